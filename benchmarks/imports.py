@@ -117,7 +117,7 @@ def _open_site(folder: str) -> None:
     call_command("migrate", verbosity=0)
     set_up()
     # Reindexing after the commit is measured by the search benchmarks.
-    outbox.drain = lambda **how: outbox.Drained()
+    outbox.drain = lambda **how: outbox.DrainResult()
 
 
 def measure_ratio(number: int) -> None:

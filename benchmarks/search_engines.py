@@ -81,7 +81,7 @@ from search.areas.place_names import read_place_names  # noqa: E402
 from search.backends.embedded.backend import EmbeddedEngine  # noqa: E402
 from search.documents import SearchDocument  # noqa: E402
 from search.lib import analysis as our_words  # noqa: E402
-from search.lib.request_cache import while_answering  # noqa: E402
+from search.lib.request_cache import request_cache_scope  # noqa: E402
 from search.pipeline.parameters import read_parameters  # noqa: E402
 from search.pipeline.relaxations import relaxations  # noqa: E402
 from search.pipeline.run import answer  # noqa: E402
@@ -174,7 +174,7 @@ def build_full_pipeline() -> Engine:
     replace_place_names(read_place_names(demo_area.PLACE_NAMES))
 
     def ask(query: Query) -> int:
-        with while_answering():
+        with request_cache_scope():
             parsed = read_parameters(QueryDict(urlencode({"q": query.words, **query.filters})))
             result = answer(parsed.request).result
             relaxations(parsed, result)
@@ -263,7 +263,7 @@ def build_raw_fts5(listings: list[Listing]) -> Engine:
     db.execute("COMMIT")
 
     def ask(query: Query) -> None:
-        expression = " AND ".join(f'"{token}"' for token in our_words.asked(query.words))
+        expression = " AND ".join(f'"{token}"' for token in our_words.query_terms(query.words))
         db.execute("SELECT rowid FROM raw WHERE raw MATCH ? ORDER BY rank LIMIT 10", (expression,)).fetchall()
 
     return Engine("raw FTS5, best ten", ask, filters=False)

@@ -78,7 +78,7 @@ def main(documents: int) -> None:
     thesaurus = Thesaurus(groups)
     print(f"making {SYNONYMS} synonyms ready, once a version: {(time.perf_counter() - started) * 1000:.0f} ms")
     report("looking a question up in them", thesaurus.concepts, queries)
-    with lexicon_thesaurus.trying(()):
+    with lexicon_thesaurus.override_synonyms(()):
         prefixes = [random_prefix(query, rng) for query in queries]
         report("suggestions, from two letters on", suggestions, prefixes)
         report("suggestions for one slip", suggestions, [add_typo(query, rng) for query in queries])
@@ -92,7 +92,7 @@ def main(documents: int) -> None:
         report("a question with one slip", spelling.corrected, [add_typo(query, rng) for query in queries])
         report("a search", lambda text: engine().search(SearchRequest(text)), queries)
     report("the same with synonyms", lambda text: search_with_synonyms(thesaurus, text), queries)
-    report("hearing danger", crisis_detection.themes, queries)
+    report("hearing danger", crisis_detection.detect_themes, queries)
 
 
 def search_with_synonyms(thesaurus: Thesaurus, text: str) -> object:

@@ -28,7 +28,7 @@ def _describe_problems() -> str:
 
 
 def _check_crisis_contacts() -> Iterator[str]:
-    errors = list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today()))
+    errors = list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=dates.today()))
     if errors:
         yield "People in danger would be sent to numbers that may be wrong."
         yield from errors

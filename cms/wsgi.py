@@ -26,7 +26,7 @@ def application(environ: "WSGIEnvironment", start_response: "StartResponse") -> 
     9.3.2).
     """
     if settings.SEARCH_RENEWS_ITSELF:
-        daily_refresh.started_in(os.getpid())
+        daily_refresh.start_once(os.getpid())
     response: Iterable[bytes] = _django_application(environ, start_response)
     if environ["REQUEST_METHOD"] != "HEAD":
         return response

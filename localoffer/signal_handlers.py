@@ -198,7 +198,7 @@ def _on_term_change(instance: Term, **kwargs: Any) -> None:
     _queue_listings(ServiceTerm.objects.filter(term__in=below).values_list("service_id", flat=True))
     places = AccessFact.objects.filter(point__in=below).values("location")
     _queue_listings(ServiceAtLocation.objects.filter(location__in=places).values_list("service_id", flat=True))
-    outbox.note(GUIDE, GuideTerm.objects.filter(term__in=below).values_list("page__slug", flat=True))
+    outbox.enqueue(GUIDE, GuideTerm.objects.filter(term__in=below).values_list("page__slug", flat=True))
 
 
 def _on_school_calendar_change(**kwargs: Any) -> None:
@@ -206,24 +206,24 @@ def _on_school_calendar_change(**kwargs: Any) -> None:
     affected = Schedule.objects.filter(~Q(season=Season.ALL_YEAR) | Q(valid_from=F("valid_to")))
     services = affected.values_list(Coalesce("service", "service_at_location__service"), flat=True)
     # Reindex only: the listings have not changed, so no webhooks are sent.
-    outbox.note(SERVICE, services)
+    outbox.enqueue(SERVICE, services)
 
 
 def _on_guide_change(instance: GuidePage, **kwargs: Any) -> None:
-    outbox.note(GUIDE, [instance.slug])
+    outbox.enqueue(GUIDE, [instance.slug])
 
 
 def _on_guide_term_change(instance: GuideTerm, **kwargs: Any) -> None:
-    outbox.note(GUIDE, GuidePage.objects.filter(pk=instance.page_id).values_list("slug", flat=True))
+    outbox.enqueue(GUIDE, GuidePage.objects.filter(pk=instance.page_id).values_list("slug", flat=True))
 
 
 def _on_page_change(sender: Any, instance: Any, **kwargs: Any) -> None:
     """Queue the guides at or below a page that was published, unpublished or moved."""
     below = GuidePage.objects.descendant_of(instance, inclusive=True)
-    outbox.note(GUIDE, below.values_list("slug", flat=True))
+    outbox.enqueue(GUIDE, below.values_list("slug", flat=True))
 
 
 def _before_guide_save(instance: GuidePage, **kwargs: Any) -> None:
     """Queue the old slug when it changes."""
     renamed = GuidePage.objects.filter(pk=instance.pk).exclude(slug=instance.slug)
-    outbox.note(GUIDE, renamed.values_list("slug", flat=True))
+    outbox.enqueue(GUIDE, renamed.values_list("slug", flat=True))

@@ -1,5 +1,4 @@
-"""What search needs on an empty site: postcodes, places, crisis contacts and synonyms. Quick when run
-again, and it never overwrites what the council changed."""
+"""Load the initial postcodes, crisis contacts and synonyms. Idempotent, and never overwrites the council's edits."""
 
 import csv
 from collections.abc import Callable
@@ -15,8 +14,7 @@ from search.synonyms.actions import publish
 
 
 def set_up(progress: Callable[[str], object] = lambda what: None) -> None:
-    """Loads the postcodes of the site's area, the national crisis contacts, and synonyms with questions to try
-    them on, where they are missing."""
+    """Load any missing postcodes, national crisis contacts, synonyms and test queries."""
     progress("postcodes")
     load_postcodes()
     progress("crisis contacts")
@@ -27,7 +25,7 @@ def set_up(progress: Callable[[str], object] = lambda what: None) -> None:
 
 
 def set_up_crisis_contacts() -> None:
-    """The national contacts, confirmed by nobody yet; nothing where a site has some."""
+    """Create the national contacts, unconfirmed, unless the site already has some."""
     if not CrisisContact.objects.exists():
         CrisisContact.objects.bulk_create(
             CrisisContact(position=position, **row)
@@ -37,18 +35,18 @@ def set_up_crisis_contacts() -> None:
 
 @transaction.atomic
 def set_up_synonyms() -> None:
-    """The synonyms of the data file, published, and questions to try others on."""
-    said: dict[str, dict[str, list[str]]] = {}
+    """Load and publish the default synonyms, and load the test queries."""
+    groups: dict[str, dict[str, list[str]]] = {}
     for row in rows("synonyms.csv"):
-        said.setdefault(row["display_term"], {}).setdefault(row["relation"], []).append(row["also_said"])
-    as_written = {term.casefold(): term for term in said}
+        groups.setdefault(row["display_term"], {}).setdefault(row["relation"], []).append(row["also_said"])
+    as_written = {term.casefold(): term for term in groups}
     for relation, file_name in (("same", "everyday_words.csv"), ("narrower", "narrower_words.csv")):
         for term, *others in csv.reader(lines(file_name)):
-            known = said.setdefault(as_written.get(term.casefold(), term), {}).setdefault(relation, [])
-            known += [other for other in others if other not in known]
+            terms = groups.setdefault(as_written.get(term.casefold(), term), {}).setdefault(relation, [])
+            terms += [other for other in others if other not in terms]
     SynonymGroup.objects.bulk_create(
         SynonymGroup(term=term, **{relation: "\n".join(texts) for relation, texts in group.items()})
-        for term, group in said.items()
+        for term, group in groups.items()
     )
     questions = (DATA / "practice_questions.txt").read_text(encoding="utf-8").splitlines()
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text=text) for text in questions], ignore_conflicts=True)

@@ -1,4 +1,4 @@
-"""What search keeps of one thing that can be found: the only shape both engines index."""
+"""The document format that both backends index."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -6,42 +6,44 @@ from datetime import date, datetime, time
 from itertools import product
 from types import MappingProxyType
 
-# The facets of interchange 3, in the order the page shows them.
+# The facets, in display order.
 FACETS = (
     "need", "topic", "kind", "day", "time", "season", "cost", "access", "referral", "diagnosis", "delivery", "language",
 )  # fmt: skip
-# Of these a question may ask, and no filter offers them: whether a carer stays, whether an EHC plan is needed, which part
-# of which day it is on (`slots`), in which `half_hours`, and whether it is on "fortnightly" or "monthly".
-ASKED_ALONE = ("carer", "plan", "slot", "hour", "rhythm")
-# For so many days ahead all dates of a document are known: whichever day or holiday is named, its next one is within them.
+# Facets that only the query parser uses: whether a carer stays, whether an EHC plan is needed, the day and part of
+# day (`slots`), the `half_hours`, and whether it runs "fortnightly" or "monthly".
+HIDDEN_FACETS = ("carer", "plan", "slot", "hour", "rhythm")
+# Occurrences are indexed this far ahead, which covers the next instance of any named day or holiday.
 HORIZON_DAYS = 400
-# The codes of `day`, from Monday on.
+# The `day` codes.
 DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
-# The codes of `time`, each from when to when.
+# The `time` codes, with their start and end.
 DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
 _HALF_HOURS = tuple(time(hour, minute) for hour in range(24) for minute in (0, 30))
-# A facet whose codes add up ("step-free and a hoist"); codes of every other one are alternatives.
-FACETS_THAT_ADD_UP = frozenset({"access"})
+# Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.
+CONJUNCTIVE_FACETS = frozenset({"access"})
 
 
 def slots(days: Iterable[str], parts: Iterable[str]) -> tuple[str, ...]:
-    """The codes of `slot` for these parts of these days. What is on Saturday afternoons and Monday mornings has a code of `day`
-    and one of `time` for "Saturday morning", and is not on then."""
+    """Return the `slot` code for each day and part of day.
+
+    Without slots, a club on Saturday afternoons and Monday mornings would match "Saturday morning".
+    """
     return tuple(f"{day}-{part}" for day, part in product(days, parts))
 
 
 def half_hours(hours: Iterable[tuple[time, time]]) -> tuple[str, ...]:
-    """The codes of `hour` ("15:30") for the half hours that these reach into, each from when to when."""
-    found = []
+    """Return the `hour` codes ("15:30") for the half hours that overlap these time ranges."""
+    codes = []
     for opens, closes in hours:
         first = opens.replace(minute=opens.minute // 30 * 30, second=0, microsecond=0)
-        found += [f"{each:%H:%M}" for each in _HALF_HOURS if each == first or first < each < closes]
-    return tuple(dict.fromkeys(found))
+        codes += [f"{start:%H:%M}" for start in _HALF_HOURS if start == first or first < start < closes]
+    return tuple(dict.fromkeys(codes))
 
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """A place on the map: degrees north and east."""
+    """A latitude and longitude, in degrees."""
 
     latitude: float
     longitude: float
@@ -49,9 +51,11 @@ class Point:
 
 @dataclass(frozen=True, slots=True)
 class DocumentPlace:
-    """Where something happens. `label` is what a card shows, such as "CV6". Where there are several places,
-    `occurrences` are those at this one (None: the document's), and `card` the words that hold here: a card
-    says only what holds at the place it names."""
+    """A venue. `label` is shown on the result card, such as "CV6".
+
+    When a document has several venues, `occurrences` (None means the document's) and `card` hold the values for this
+    one, so that a card is accurate for the venue it names.
+    """
 
     point: Point
     label: str = ""
@@ -61,14 +65,15 @@ class DocumentPlace:
 
 @dataclass(frozen=True, slots=True)
 class SearchDocument:
-    """One listing, guide or decision, as search knows it.
+    """A listing, guide or decision, as it is indexed.
 
-    `id` is what interchange 3 gives out: an ORUK id, a guide's slug or `decision:<id>`. Texts weigh
-    in the order title, other_names, terms, body. `codes` holds stable codes per facet; a missing
-    facet means "not known", never "no". `told` holds those that its own sentences tell, of facets where nobody set any:
-    they fit a wish, and are no filter. `occurrences` are the starts of dated events and sessions
-    within the horizon, and `ends` says by their start when they are over, where that is known. `card` holds ready words for the results page (cost, ages, when, waiting). `signs` are
-    its postcodes, phone numbers and web addresses, by which another listing of the same thing is known.
+    - `id`: the public ID, which is an ORUK ID, a guide's slug or `decision:<id>`.
+    - `title`, `other_names`, `terms`, `body`: the text fields, in descending order of weight.
+    - `codes`: stable codes by facet. A missing facet means "unknown", never "no".
+    - `told`: codes inferred from the text for facets with none set. They match soft filters only.
+    - `occurrences`: start times within the horizon. `ends` maps a start to its end, if known.
+    - `card`: display text for the results page (cost, ages, times, waiting list).
+    - `signs`: match keys for de-duplication (postcodes, phone numbers and URLs).
     """
 
     id: str
@@ -94,5 +99,5 @@ class SearchDocument:
 
     @property
     def reaches_anywhere(self) -> bool:
-        """Whether a family's postcode says nothing about it: it comes to them, or nobody knows how far it is."""
+        """Whether distance is irrelevant, because the service comes to the family or has no known venue."""
         return self.reach != "place" or not self.places

@@ -1,4 +1,4 @@
-"""How well search answers questions whose right answers are known."""
+"""Evaluate search against relevance judgements."""
 
 import csv
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -20,8 +20,8 @@ COLUMNS = frozenset({"query", "relevance", "id"})
 
 
 @dataclass(frozen=True, slots=True)
-class Judged:
-    """A question, and how relevant each document that answers it is; none below zero."""
+class JudgedQuery:
+    """A query and the positive relevance grade of each relevant document."""
 
     query: str
     relevance: Mapping[str, float]
@@ -29,7 +29,7 @@ class Judged:
 
 @dataclass(frozen=True, slots=True)
 class Score:
-    """How one question was answered. `rank` is that of the first right answer, counted from 1; 0 without one."""
+    """The result for one query. `rank` is the 1-based position of the first relevant hit, or 0 if there is none."""
 
     query: str
     rank: int
@@ -43,13 +43,13 @@ class Score:
 
 @dataclass(frozen=True, slots=True)
 class Evaluation:
-    """The scores of all questions together."""
+    """The scores for a set of queries."""
 
     scores: tuple[Score, ...]
 
     @property
     def found(self) -> int:
-        """How many have a right answer among the first three."""
+        """The number of queries with a relevant hit in the top three."""
         return sum(score.is_found for score in self.scores)
 
     @property
@@ -65,11 +65,13 @@ class Evaluation:
         return fmean(score.gain for score in self.scores)
 
 
-def read_judgements(path: Path) -> tuple[list[Judged], list[str]]:
-    """The questions of a file of rows query, relevance, id, and a line for each row that is refused. Questions
-    without a relevant answer are none. Raises ValueError when the columns are not there."""
+def read_judgements(path: Path) -> tuple[list[JudgedQuery], list[str]]:
+    """Read a CSV file of query, relevance and id. Return the judged queries and an error for each rejected row.
+
+    Queries with no relevant document are skipped. Raises SearchError if a column is missing.
+    """
     judged: dict[str, dict[str, float]] = {}
-    refused = []
+    errors = []
     with path.open(newline="", encoding="utf-8-sig", errors="replace") as file:
         rows = csv.DictReader(file)
         if missing := COLUMNS - {name.strip().lower() for name in rows.fieldnames or ()}:
@@ -83,43 +85,42 @@ def read_judgements(path: Path) -> tuple[list[Judged], list[str]]:
             except ValueError:
                 relevance = nan
             if not isfinite(relevance):
-                refused.append(f"refused row {number}: relevance: “{values['relevance']}” is not a number")
+                errors.append(f"refused row {number}: relevance: “{values['relevance']}” is not a number")
                 continue
             if not values["query"] or not values["id"]:
-                refused.append(f"refused row {number}: {'query' if not values['query'] else 'id'}: is empty")
+                errors.append(f"refused row {number}: {'query' if not values['query'] else 'id'}: is empty")
             elif relevance > 0:
                 judged.setdefault(values["query"], {})[values["id"]] = relevance
-    return [Judged(query, relevance) for query, relevance in judged.items()], refused
+    return [JudgedQuery(query, relevance) for query, relevance in judged.items()], errors
 
 
-def not_in_the_index(questions: Iterable[Judged]) -> list[str]:
-    """The ids of right answers that no search could find: the file may be of another directory."""
+def find_unindexed_ids(questions: Iterable[JudgedQuery]) -> list[str]:
+    """Return the relevant IDs that are not in the index, which suggests the file is for another directory."""
     return sorted(
-        {each for question in questions for each in question.relevance} - {each.id for each in engine().held()}
+        {item for question in questions for item in question.relevance} - {item.id for item in engine().held()}
     )
 
 
-def evaluate(questions: Iterable[Judged], progress: Callable[[int], object] = lambda step: None) -> Evaluation:
-    """Asks every question as a family would, and scores what comes."""
+def evaluate(questions: Iterable[JudgedQuery], progress: Callable[[int], object] = lambda step: None) -> Evaluation:
+    """Run each query through the public search pipeline and score the results."""
     scores = []
     for question in questions:
-        scores.append(score(question, asked(question.query)))
+        scores.append(score(question, first_page_ids(question.query)))
         progress(1)
     return Evaluation(tuple(scores))
 
 
-def asked(query: str) -> list[str]:
-    """The ids on the first page that answers what was typed."""
+def first_page_ids(query: str) -> list[str]:
     hits = answer(read_parameters(QueryDict(urlencode({"q": query}))).request).result.hits
     return [hit.id for hit in hits]
 
 
-def score(question: Judged, shown: Sequence[str]) -> Score:
-    rank = next((rank for rank, each in enumerate(shown, start=1) if each in question.relevance), 0)
+def score(question: JudgedQuery, shown: Sequence[str]) -> Score:
+    rank = next((rank for rank, document_id in enumerate(shown, start=1) if document_id in question.relevance), 0)
     best = sorted(question.relevance.values(), reverse=True)
-    gain = _discounted([question.relevance.get(each, 0) for each in shown]) / _discounted(best)
+    gain = _dcg([question.relevance.get(document_id, 0) for document_id in shown]) / _dcg(best)
     return Score(question.query, rank, gain, tuple(shown[:FIRST]))
 
 
-def _discounted(gains: Sequence[float]) -> float:
+def _dcg(gains: Sequence[float]) -> float:
     return sum(gain / log2(rank + 1) for rank, gain in enumerate(gains[:DEPTH], start=1))

@@ -1,5 +1,4 @@
-"""What search keeps in the database: changes still to be indexed, postcodes and places, crisis contacts,
-synonyms and the questions they are tried on, and counts of what was not found."""
+"""Models for the outbox, the area and its places, crisis contacts, synonyms and unmet need counts."""
 
 from datetime import date
 from typing import Self
@@ -12,27 +11,29 @@ from django.db import models
 from django.utils.formats import date_format
 
 from search.lib.analysis import plain
-from search.lib.placeholders import placeholder
+from search.lib.placeholders import find_placeholder
 
 
 class NoteQuerySet(models.QuerySet["Note"]):
     def untried(self) -> Self:
-        """Notes no attempt has failed on: what a search request is worth stopping for."""
+        """Return the entries that have not failed. Searches process only these."""
         return self.filter(error="")
 
     def failed(self) -> Self:
         return self.exclude(error="")
 
-    def owed_to_the_cluster(self) -> Self:
+    def pending_for_cluster(self) -> Self:
         return self.filter(on_cluster=False)
 
 
 class Note(models.Model):
-    """Something changed, which every copy of the index has to be told. Written in the transaction that changed it, and
-    kept for some days: each copy knows by itself which notes it has dealt with (search.indexing.replicas).
+    """An outbox entry: a document that every replica must reindex.
 
-    Deliberately not unique: a note made while an older one is being dealt with must outlive it. Its key is never used
-    a second time, not even when the database lost its last moments."""
+    It is written in the same transaction as the change and retained for some days. Each replica tracks the entries
+    it has processed (search.indexing.replicas). Entries are not unique, because one added while an older one is
+    being processed must outlive it. The key is a UUID so that it is never reused, even if the database loses its
+    last writes.
+    """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
     source = models.CharField(max_length=50)
@@ -75,7 +76,7 @@ class CouncilArea(models.Model):
 
 
 class Postcode(models.Model):
-    """A postcode of our area, so that nobody else learns which one a family typed."""
+    """A local postcode, stored so that geocoding never sends a family's postcode to a third party."""
 
     code = models.CharField(max_length=7, primary_key=True, help_text="Capitals without a space, such as SW1A1AA.")
     latitude = models.FloatField()
@@ -90,7 +91,7 @@ class Postcode(models.Model):
 
 
 class KnownPlace(models.Model):
-    """A place that families name instead of a postcode: a district, a landmark, part of a postcode."""
+    """A district, landmark or partial postcode that users can search near."""
 
     class Kind(models.TextChoices):
         OUTCODE = "outcode", "Postcode district"
@@ -119,15 +120,17 @@ def _new_key() -> str:
 
 class CrisisContactQuerySet(models.QuerySet["CrisisContact"]):
     def confirm(self, *, by: AbstractBaseUser, on: date) -> None:
-        """Notes that they are right on that day, as somebody says who has checked them."""
+        """Record that a user checked these contacts on a date."""
         self.update(confirmed_by=by, confirmed_on=on)
 
 
 class CrisisContact(models.Model):
-    """Where to turn when someone is in danger. Shown above all results, in this order."""
+    """An urgent contact, shown above all results when a query suggests danger."""
 
     slug = models.SlugField(primary_key=True, default=_new_key, editable=False)
-    position = models.PositiveSmallIntegerField(null=True, editable=False)  # a new one has none until it is put last
+    position = models.PositiveSmallIntegerField(
+        null=True, editable=False
+    )  # Null until a new contact is moved to the end.
     name = models.CharField(max_length=100)
     text = models.CharField(
         "description", max_length=300, help_text="When and how to use this contact, in plain English."
@@ -149,21 +152,21 @@ class CrisisContact(models.Model):
         return self.name
 
     def clean(self) -> None:
-        """No number or address may be a placeholder."""
+        """Reject placeholder numbers and URLs."""
         for name in ("phone", "text", "url"):
-            if not_real := placeholder(getattr(self, name)):
-                raise ValidationError({name: f"{not_real} is a placeholder, not a real number."})
+            if fake := find_placeholder(getattr(self, name)):
+                raise ValidationError({name: f"{fake} is a placeholder, not a real number."})
 
     @property
     def confirmed(self) -> str:
-        """Who confirmed it when, in words."""
+        """The confirmation date and user, for display."""
         if self.confirmed_on is None:
             return "Not yet"
         return date_format(self.confirmed_on, "j F Y") + (f" by {self.confirmed_by}" if self.confirmed_by else "")
 
 
 class LoadedTable(models.Model):
-    """Which version of a table from elsewhere is loaded, so that loading it twice is quick."""
+    """The loaded version of an external dataset, so that reloading it can be skipped."""
 
     name = models.CharField(max_length=50, primary_key=True)
     version = models.CharField(max_length=200)
@@ -173,7 +176,7 @@ class LoadedTable(models.Model):
 
 
 class SynonymGroup(models.Model):
-    """Words that families use for one thing. What stands here is a draft until it is published."""
+    """A draft synonym group. Searches use it only after it is published."""
 
     term = models.CharField(max_length=100, unique=True, help_text="The term that most people know.")
     same = models.TextField(
@@ -199,15 +202,15 @@ class SynonymGroup(models.Model):
         return self.term
 
     def clean(self) -> None:
-        """Every line has to hold one thing that can be searched for, and there has to be a line."""
+        """Require a unique term and at least one line, with one searchable term per line."""
         if not plain(self.term):
             raise ValidationError({"term": "Enter a word or phrase."})
         if SynonymGroup.objects.filter(term__iexact=self.term).exclude(pk=self.pk).exclude(term=self.term).exists():
             raise ValidationError({"term": "This term already has a synonym group. Edit that group instead."})
-        said = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
-        if not said:
+        entries = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
+        if not entries:
             raise ValidationError({"same": "Enter at least one synonym, narrower term or related term."})
-        for name, line in said:
+        for name, line in entries:
             if not plain(line):
                 raise ValidationError({name: f"“{line}” does not contain a word."})
             if "," in line:
@@ -217,8 +220,7 @@ class SynonymGroup(models.Model):
 
 
 class SynonymVersion(models.Model):
-    """The synonyms as they were published once. The newest version is the one that searches use; none is
-    ever changed."""
+    """An immutable published snapshot of the synonyms. Searches use the newest."""
 
     number = models.PositiveIntegerField(unique=True)
     groups = models.JSONField(help_text="Each group's term, same, narrower and related.")
@@ -236,7 +238,7 @@ class SynonymVersion(models.Model):
 
 
 class PracticeQuestion(models.Model):
-    """A question that new synonyms are tried on before they are published. No family's own words."""
+    """A test query for previewing synonym changes. It must never be a real user's query."""
 
     text = models.CharField("query", max_length=200, unique=True)
 
@@ -250,8 +252,10 @@ class PracticeQuestion(models.Model):
 
 
 class UnmetNeed(models.Model):
-    """How many families said in one month that they could not find what they needed, and had asked for this.
-    Counts only: no words, no moment, nobody's whole question. The row without a facet counts the families themselves."""
+    """A monthly count of families who could not find what they needed, by filter.
+
+    No search terms, timestamps or whole queries are stored. The row with no facet counts the families.
+    """
 
     month = models.DateField(help_text="The first day of the month.")
     area = models.CharField(max_length=4, blank=True, help_text="The postcode district; empty when no place was said.")
@@ -275,8 +279,10 @@ class UnmetNeed(models.Model):
 
 
 class CountedForm(models.Model):
-    """A form that said "I could not find what I needed", so that it counts once, whichever process it is sent to. Its mark is
-    random, says nothing of what was counted, and is deleted a few hours later."""
+    """The token of a submitted "I could not find what I needed" form, so that it is counted once across processes.
+
+    The token is random, reveals nothing about the search, and is deleted after a few hours.
+    """
 
     mark = models.CharField(max_length=40, primary_key=True)
     hour = models.DateTimeField(help_text="When the hour began in which it came: no moment.")
@@ -289,5 +295,5 @@ class CountedForm(models.Model):
 
 
 def lines(text: str) -> list[str]:
-    """The lines of a text field that hold something, each once."""
+    """Return the distinct non-blank lines of a text field."""
     return list(dict.fromkeys(" ".join(line.split()) for line in text.splitlines() if line.strip()))

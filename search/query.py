@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import NamedTuple
 
-from search.documents import FACETS_THAT_ADD_UP, Point
+from search.documents import CONJUNCTIVE_FACETS, Point
 from search.lib import analysis
 
 # Nothing is called by more words than these.
@@ -45,7 +45,7 @@ class Concept:
 
 def bare(text: str) -> tuple[Concept, ...]:
     """Each word of a question by itself, as typed."""
-    return tuple(Concept((Way((token,)),)) for token in analysis.asked(text))
+    return tuple(Concept((Way((token,)),)) for token in analysis.query_terms(text))
 
 
 def any_of(names: Iterable[str]) -> Concept:
@@ -55,8 +55,8 @@ def any_of(names: Iterable[str]) -> Concept:
 
 def verbatim(text: str) -> Way | None:
     """A question word for word, less the silent words around it; None where it is one word, or a tale."""
-    said = analysis.read(text)
-    telling = [at for at, token in enumerate(said) if token in _DENYING or analysis.telling((token,))]
+    said = analysis.query_tokens(text)
+    telling = [at for at, token in enumerate(said) if token in _DENYING or analysis.remove_stop_words((token,))]
     if len(telling) < 2 or telling[-1] - telling[0] >= LONGEST_NAME:
         return None
     return Way(tuple(said[telling[0] : telling[-1] + 1]))
@@ -116,7 +116,7 @@ class Preference:
     def gives_way_to(self, facet: str) -> bool:
         """Whether choosing codes of `facet` settles this. What is also said in words ("club") stays: these words
         are still asked for. Codes that add up stay too."""
-        return self.filter == facet and not self.words and facet not in FACETS_THAT_ADD_UP
+        return self.filter == facet and not self.words and facet not in CONJUNCTIVE_FACETS
 
     def is_said_by(self, demand: "Preference") -> bool:
         """Whether what is demanded settles this: refuses all that this refuses, or asks for codes of the same name."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from search.documents import SearchDocument
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ def register_source(source: DocumentSource) -> None:
     _sources[source.key] = source
 
 
-@once_an_answer
+@cache_per_request
 def vocabulary(facet: str) -> tuple[Term, ...]:
     """The facet's choices in order; none when nobody registered any."""
     return tuple(_vocabularies[facet]()) if facet in _vocabularies else ()
@@ -89,7 +89,7 @@ def register_school_breaks(breaks: Callable[[], Iterable[SchoolBreak]]) -> None:
     _calendar[:] = [breaks]
 
 
-@once_an_answer
+@cache_per_request
 def school_breaks() -> tuple[SchoolBreak, ...]:
     """The school holidays, in order; none when nobody registered any."""
     return tuple(each for breaks in _calendar for each in breaks())

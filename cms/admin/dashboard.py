@@ -27,5 +27,5 @@ def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -
     """Warn the people who can confirm the crisis contacts when a live site's check is overdue."""
     if not request.user.has_perm("search.change_crisiscontact") or not has_launched():
         return
-    if problems := list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today())):
+    if problems := list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=dates.today())):
         panels.append(CrisisContactsWarning(problems))

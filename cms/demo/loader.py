@@ -70,7 +70,7 @@ def load(report: Callable[[str], None]) -> bool:
     # The strategy's snapshot includes a chart of this area's figures.
     site.council_area_code = area.CODE
     site.save()
-    with outbox.gathering():
+    with outbox.defer_indexing():
         _load_records(report)
     report("search index")
     search.indexing.actions.bring_up_to_date()

@@ -46,7 +46,7 @@ def on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
         changed = list(Decision.objects.filter(submission__passage__edition=pk).values_list("pk", flat=True))
     else:
         return
-    outbox.note(SOURCE, [f"{PREFIX}{decision_id}" for decision_id in changed])
+    outbox.enqueue(SOURCE, [f"{PREFIX}{decision_id}" for decision_id in changed])
 
 
 def documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:

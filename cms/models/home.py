@@ -16,7 +16,7 @@ from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import get_age_links, get_need_area_links, get_common_need_links
 from search.crisis import detection as crisis_detection
 from search.lib import dates
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from signpost.blocks import ContentField
 
 SEARCH = "/local-offer/search/"
@@ -96,7 +96,7 @@ class HomePage(Page):
     class Meta:
         verbose_name = "home page"
 
-    @while_answering()
+    @request_cache_scope()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """Add the navigation links, this weekend's sessions, the latest "You said, we did" change and crisis
         contacts.

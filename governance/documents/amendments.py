@@ -21,7 +21,7 @@ ENDED = frozenset({EditionState.SUPERSEDED, EditionState.LAPSED})
 
 def get_effective_decisions(edition: Edition) -> DecisionQuerySet:
     """Return the decisions that are in effect or, for an ended edition, were in effect when it came into force."""
-    return Decision.objects.holding(in_force_from=edition.effective_on if edition.state in ENDED else None)
+    return Decision.objects.write_lock(in_force_from=edition.effective_on if edition.state in ENDED else None)
 
 
 def get_decisions_effective_at_start() -> DecisionQuerySet:

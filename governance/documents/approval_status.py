@@ -43,7 +43,7 @@ def is_awaiting_amendment(passage: Passage) -> bool:
     if submission.state in OPEN_STATES:
         met = submission.agenda_items.listed().filter(meeting__state__in=HAS_MET, decisions__isnull=True)
         return met.exists()
-    settled = Decision.objects.holding().filter(submission=submission)
+    settled = Decision.objects.write_lock().filter(submission=submission)
     return settled.filter(conditions__state=ConditionState.OPEN).exists()
 
 
@@ -145,7 +145,7 @@ def _iter_resolutions(editions: Iterable[Edition]) -> Iterator[Decision]:
         (ended if edition.state in amendments.ENDED and edition.effective_on else others).append(edition)
     kinds = [Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION]
     for get_decisions, group in (
-        (Decision.objects.holding, others),
+        (Decision.objects.write_lock, others),
         (amendments.get_decisions_effective_at_start, ended),
     ):
         filters = {"kind__in": kinds, "submission__passage__edition__in": group}

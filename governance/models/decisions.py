@@ -96,7 +96,7 @@ class DecisionQuerySet(GovernedQuerySet):
         found = self.exclude(call_ins__state=sent_back).exclude(**correction, concerns__call_ins__state=sent_back)
         return found.exclude(**again, concerns__concerns__call_ins__state=sent_back)
 
-    def holding(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
+    def write_lock(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
         """Those that still hold: settled, and since then neither rescinded, corrected nor sent back on a
         call-in. For an edition that was in force from a day until a body took it back, those that held then."""
         undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
@@ -113,13 +113,13 @@ class DecisionQuerySet(GovernedQuerySet):
         corrects_a_text = Q(kind=Decision.Kind.RESOLUTION, pin__isnull=False, submission__isnull=True)
         hangs_on_it = ~Q(kind=Decision.Kind.RESOLUTION) | corrects_a_text
         return self.filter(hangs_on_it, concerns__isnull=False).exclude(
-            concerns__in=Decision.objects.holding().values("pk")
+            concerns__in=Decision.objects.write_lock().values("pk")
         )
 
     def rescinding_what_was_corrected(self) -> "DecisionQuerySet":
         """Drafts of a rescission that were recorded before a correction of the same decision was confirmed: what they are
         to take back is the correction, which still holds."""
-        corrections = Decision.objects.holding().filter(kind=Decision.Kind.CORRECTION)
+        corrections = Decision.objects.write_lock().filter(kind=Decision.Kind.CORRECTION)
         drafts = self.standing().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
         return drafts.filter(concerns__in=corrections.values("concerns"))
 

@@ -99,7 +99,7 @@ def drafts(document: Document, as_at: date) -> list[Edition]:
 
 def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
     """Return each stage's latest confirmed public decision on the edition, in the order of its approval route."""
-    queryset = Decision.objects.open().holding().made().filter(submission__passage__edition=edition)
+    queryset = Decision.objects.open().write_lock().made().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}

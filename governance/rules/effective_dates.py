@@ -162,7 +162,7 @@ def unpublished_decisions(bodies: Iterable[Body]) -> list[Decision]:
     Only bodies whose terms have ever allowed call-in are checked, because others publish no notice.
     """
     called_in = Terms.objects.filter(body__in=list(bodies), call_in_days__gt=0)
-    holding = Decision.objects.holding()
+    holding = Decision.objects.write_lock()
     corrections = holding.filter(kind=Decision.Kind.CORRECTION, outcome__in=GRANTING, body__in=called_in.values("body"))
     corrected = [granted_by(decision).pk for decision in corrections.select_related("concerns") if _grants(decision)]
     candidates = Decision.objects.standing().filter(

@@ -70,8 +70,8 @@ def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
 
 def _crisis_contacts(today: date) -> Iterator[Line]:
     """Count the crisis contacts whose check is overdue or due within a month."""
-    horizon = today + crisis_checks.NOTICE
-    if count := sum(1 for _ in crisis_checks.refusals(CrisisContact.objects.all(), on=horizon)):
+    horizon = today + crisis_checks.WARNING_PERIOD
+    if count := sum(1 for _ in crisis_checks.validate_contacts(CrisisContact.objects.all(), on=horizon)):
         yield count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
 
 

@@ -14,5 +14,5 @@ def record_changes(ids: Iterable[Any]) -> None:
     """Queue listings that were added, changed or removed. Call inside the transaction that changes them."""
     keys = list(dict.fromkeys(ids))
     replace_revealing_slugs(keys)
-    outbox.note(SERVICE, keys)
-    ChangedListing.objects.bulk_create([ChangedListing(service_id=key) for key in keys], batch_size=outbox.BATCH)
+    outbox.enqueue(SERVICE, keys)
+    ChangedListing.objects.bulk_create([ChangedListing(service_id=key) for key in keys], batch_size=outbox.BATCH_SIZE)

@@ -10,7 +10,7 @@ from enum import StrEnum
 from django.db.models import Q
 
 from localoffer.models import Kind, ReviewRule, Service
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 
 
 class Freshness(StrEnum):
@@ -87,7 +87,7 @@ class Rules:
         return condition
 
 
-@once_an_answer
+@cache_per_request
 def load_rules() -> Rules:
     """Load the review rules in one query."""
     rows = ReviewRule.objects.values_list("kind", "days_to_due", "days_to_overdue")

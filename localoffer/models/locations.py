@@ -155,7 +155,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
         if self.public_point or self.location_type == LocationType.VIRTUAL:
             return self.public_point
         near = geography.find_place(self.outcode if self.mask_exact_address else self.postal_code)
-        return near.point if near else geography.middle_of(self.outcode)
+        return near.point if near else geography.district_centroid(self.outcode)
 
     @property
     def label(self) -> str:

@@ -178,7 +178,7 @@ class GuidePage(Page):
         context = {"guide": self, "text": text, "words": heading + glossary}
         override = self.is_about_danger
         context["is_about_danger"] = (
-            crisis_detection.is_about((self.title, *self.also_called)) if override is None else override
+            crisis_detection.is_crisis_service((self.title, *self.also_called)) if override is None else override
         )
         return super().get_context(request, *args, **kwargs) | context
 

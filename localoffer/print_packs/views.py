@@ -8,7 +8,7 @@ from django.views.decorators.http import require_safe
 from localoffer.print_packs.selectors import PackFilters, build_pack
 from search import registry
 from search.lib import dates
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 
 # The vocabularies to filter by, each with the label of its empty choice.
 CHOICES = {"need": "Any need", "topic": "Anything"}
@@ -63,7 +63,7 @@ class PackForm(forms.Form):
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def print_pack(request: HttpRequest) -> HttpResponse:
     form = PackForm(request.GET)
     is_submitted = bool(request.GET) and form.is_valid()

@@ -14,10 +14,10 @@ from search.models import CrisisContact
 def send_crisis_contact_reminders(*, today: date) -> None:
     """Email everyone who can confirm the contacts: on Mondays in the month before the check is due, then every day."""
     contacts = list(CrisisContact.objects.all())
-    if problems := list(crisis_checks.refusals(contacts, on=today)):
+    if problems := list(crisis_checks.validate_contacts(contacts, on=today)):
         subject = "Overdue: check the crisis contacts"
     elif today.weekday() == MONDAY:
-        problems = list(crisis_checks.refusals(contacts, on=today + crisis_checks.NOTICE))
+        problems = list(crisis_checks.validate_contacts(contacts, on=today + crisis_checks.WARNING_PERIOD))
         subject = "Due within a month: check the crisis contacts"
     if not problems:
         return

@@ -22,7 +22,7 @@ from localoffer.reviews.tokens import get_link
 from localoffer.schedules.school_calendar import school_calendar
 from search.crisis import detection as crisis_detection
 from search.lib import dates
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 
 
 @require_safe
@@ -61,7 +61,7 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
     return HttpResponseRedirect(reverse("localoffer:still-right", args=[token]) + (f"?{HELP_NOW}" if concern else ""))
 
 
-@while_answering()
+@request_cache_scope()
 def _render_form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) -> HttpResponse:
     """Render each listing's public details with its questions."""
     calendar = school_calendar()

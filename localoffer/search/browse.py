@@ -12,7 +12,7 @@ from localoffer.models import GuidePage
 from localoffer.search.query_string import QueryString
 from search import registry
 from search.backends import engine
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from search.pipeline.more_like_this import explaining
 from search.query import Hit, SearchRequest
 
@@ -64,7 +64,7 @@ class GuideGroup:
     guides: tuple[GuidePage, ...]
 
 
-@while_answering()
+@request_cache_scope()
 def get_browse_links() -> BrowseLinks:
     """Return the landing page's links. Topics and needs always appear; kinds appear only if they have results."""
     counts = {

@@ -31,8 +31,8 @@ from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from search import registry
 from search.documents import HORIZON_DAYS, DocumentPlace, Point, SearchDocument
 from search.lib import dates
-from search.lib.request_cache import once_an_answer
-from search.parser.listing_text import told
+from search.lib.request_cache import cache_per_request
+from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED
 from search.semantic import listing_kind
 
@@ -85,7 +85,7 @@ def _stored_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:
     return lambda: _cached_stored_terms()[facet]
 
 
-@once_an_answer
+@cache_per_request
 def _cached_stored_terms() -> dict[str, list[registry.Term]]:
     """Return the terms for query parsing, cached per request.
 
@@ -199,7 +199,7 @@ def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str
 
     The kind "service" is the default, so it counts as unset.
     """
-    inferred = told(
+    inferred = infer_codes(
         _join_lines((service.name, service.description, service.eligibility_description, service.fees)), terms
     )
     result = {facet: values for facet, values in inferred.items() if facet not in exclude}

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values
 from search import registry
-from search.documents import FACETS, FACETS_THAT_ADD_UP
+from search.documents import FACETS, CONJUNCTIVE_FACETS
 from search.parser import NAMES_OF_OURS, REFUSED
 from search.pipeline.filters import OLDEST, WORDS
 from search.pipeline.parameters import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
@@ -93,7 +93,7 @@ def _codes(facet: str) -> Values:
 
 
 def _describe_combination(facet: str) -> str:
-    joined = "All of them" if facet in FACETS_THAT_ADD_UP else "Any of them"
+    joined = "All of them" if facet in CONJUNCTIVE_FACETS else "Any of them"
     return f"{joined}; with {REFUSED} before it, a code is not wanted."
 
 

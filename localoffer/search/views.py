@@ -18,7 +18,7 @@ from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
 from search.lib import dates
 from search.lib.dates import today
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from search.pipeline.autocomplete import suggestions
 from search.pipeline.parameters import of_this_question, read_parameters
 from search.pipeline.run import answer
@@ -31,7 +31,7 @@ MAX_REDIRECT_LENGTH = 2_000
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
     parameters = of_this_question(request.GET)
     url = f"{request.path}?{parameters.urlencode()}"
@@ -45,7 +45,7 @@ def search(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def search_json(request: HttpRequest) -> JsonResponse:
     query = read_parameters(request.GET)
     return JsonResponse(
@@ -55,7 +55,7 @@ def search_json(request: HttpRequest) -> JsonResponse:
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def search_atom(request: HttpRequest) -> HttpResponse:
     """Return a search as an Atom feed. Full postcodes are reduced to districts before searching."""
     shared = QueryString.of(read_parameters(request.GET)).shared
@@ -67,7 +67,7 @@ def search_atom(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def suggestions_json(request: HttpRequest) -> JsonResponse:
     """Return autocomplete suggestions. The text is never stored or logged."""
     prefix = request.GET.get("q", "")

@@ -11,11 +11,11 @@ from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import parse_selection
 from localoffer.whats_on.presenters import build_whats_on_page
 from search.lib import dates
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = tuple(school_breaks())
     parsed = parse_selection(request.GET, today=dates.today(), breaks=breaks)
@@ -24,7 +24,7 @@ def whats_on(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-@while_answering()
+@request_cache_scope()
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
     first, last = parsed.span.first, parsed.span.last

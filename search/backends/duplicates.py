@@ -151,7 +151,7 @@ def _generic_tokens(place_words: frozenset[str]) -> Name:
         *(f"{row['display_term']} {row['also_said']}" for row in data_files.rows("synonyms.csv")),
         *place_words,
     ]
-    return analysis.commonest().union(*map(_tokens, phrases))
+    return analysis.common_stems().union(*map(_tokens, phrases))
 
 
 def _tokens(text: str) -> Name:

@@ -1,4 +1,4 @@
-"""When something is next on, as far as it matters to whoever asks: on the days, and at the time of day, they asked for."""
+"""Find a listing's next occurrence on the requested days and times of day."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
@@ -9,14 +9,16 @@ from search.documents import DAY_PARTS, DAYS
 from search.lib import dates
 from search.query import Preference, SearchRequest, codes_of, days_of
 
-# From which moment until which, in seconds since 1970.
+# Start and end, as Unix timestamps.
 Window = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
-class Coming:
-    """The moments from `since` on that fall on one of `weekdays` (0 is Monday); on any day where there are none. Where there are
-    `parts` of the day, only the moments within one of them; and none after the `last` day."""
+class OccurrenceFilter:
+    """Selects start times from `since` up to the `last` day.
+
+    `weekdays` (0 is Monday) and `parts` of the day restrict them further, unless empty.
+    """
 
     since: datetime
     weekdays: frozenset[int] = frozenset()
@@ -25,77 +27,78 @@ class Coming:
 
     @property
     def is_narrow(self) -> bool:
-        """Whether any moment to come does not matter."""
+        """Whether any future time is excluded."""
         return bool(self.weekdays or self.parts or self.last)
 
     @property
     def hours(self) -> list[int]:
-        """The hours of the clock that its parts of the day hold."""
-        return [hour for hour in range(24) if self._is_the_time(time(hour))]
+        """The clock hours within the selected parts of the day."""
+        return [hour for hour in range(24) if self._is_in_day_parts(time(hour))]
 
-    def wider(self) -> "Coming | None":
-        """The same at any time of day, or else in any week, or else on any day; None where it is that already."""
+    def wider(self) -> "OccurrenceFilter | None":
+        """Return a copy without the time of day, or else the end date, or else the weekdays. None if unrestricted."""
         if self.parts:
             return replace(self, parts=frozenset())
         if self.last:
             return replace(self, last=None)
-        return Coming(self.since) if self.weekdays else None
+        return OccurrenceFilter(self.since) if self.weekdays else None
 
     def first(self, starts: Iterable[str]) -> datetime | None:
-        """The first of `starts`, which are in order, that matters."""
+        """Return the first match among the sorted `starts`."""
         for start in starts:
-            if self._matters(moment := datetime.fromisoformat(start)):
+            if self._matches(moment := datetime.fromisoformat(start)):
                 return moment
         return None
 
     def begun(self, starts: Iterable[str]) -> datetime | None:
-        """The last of `starts`, which are in order, that was earlier on the day of `since`."""
+        """Return the latest of the sorted `starts` that is before `since` on the same day."""
         moments = map(datetime.fromisoformat, starts)
         earlier = list(takewhile(lambda moment: moment < self.since, moments))
         return earlier[-1] if earlier and earlier[-1].astimezone(dates.LONDON).date() == self.since.date() else None
 
-    def _matters(self, moment: datetime) -> bool:
+    def _matches(self, moment: datetime) -> bool:
         if moment < self.since or not self.is_narrow:
             return moment >= self.since
         local = moment.astimezone(dates.LONDON)
         if self.last and local.date() > self.last:
             return False
         return (not self.weekdays or local.weekday() in self.weekdays) and (
-            not self.parts or self._is_the_time(local.time())
+            not self.parts or self._is_in_day_parts(local.time())
         )
 
-    def _is_the_time(self, of_day: time) -> bool:
+    def _is_in_day_parts(self, of_day: time) -> bool:
         return any(DAY_PARTS[part][0] <= of_day < DAY_PARTS[part][1] for part in self.parts)
 
 
-def coming(request: SearchRequest) -> Coming:
-    """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week and in the parts
-    of the day that suit."""
+def occurrence_filter(request: SearchRequest) -> OccurrenceFilter:
+    """Return the filter for the request's dates, weekdays and parts of the day, starting no earlier than now."""
     days = [day for preference in request.preferences for stretch in preference.dates for day in stretch]
     since = dates.now()
     if days:
         since = max(since, datetime.combine(min(days), time(), dates.LONDON))
-    parts = _suiting(request, "time", DAY_PARTS)
-    return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts, max(days, default=None))
+    parts = _allowed_codes(request, "time", DAY_PARTS)
+    return OccurrenceFilter(
+        since, frozenset(map(DAYS.index, _allowed_codes(request, "day", DAYS))), parts, max(days, default=None)
+    )
 
 
 def windows(wish: Preference) -> list[Window]:
-    """When something has to be on to fit the dates of `wish`, and its hours where it has any; without what is past."""
+    """Return the future time windows for a preference's dates and hours."""
 
     def at(day: date, hour: time = time.min) -> int:
         return round(datetime.combine(day, hour, dates.LONDON).timestamp())
 
     if wish.hours:
-        asked = [(at(day, opens), at(day, closes)) for day in days_of(wish.dates) for opens, closes in wish.hours]
+        ranges = [(at(day, opens), at(day, closes)) for day in days_of(wish.dates) for opens, closes in wish.hours]
     else:
-        asked = [(at(first), at(last, time.max)) for first, last in wish.dates]
+        ranges = [(at(first), at(last, time.max)) for first, last in wish.dates]
     now = int(dates.now().timestamp())
-    return [(max(opens, now), closes) for opens, closes in asked if closes > now]
+    return [(max(opens, now), closes) for opens, closes in ranges if closes > now]
 
 
-def _suiting(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:
-    """Those of a facet's `codes` that were chosen, or else wished for, less those refused; none where nothing is said of them."""
-    said = (*request.preferences, *request.demands)
-    wished, refused = codes_of(said, facet), codes_of(said, facet, refused=True)
-    suiting = request.filters.get(facet) or wished or (codes if refused else ())
-    return frozenset(suiting).intersection(codes).difference(refused)
+def _allowed_codes(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:
+    """Return the facet's selected or else preferred codes, minus negated ones. Empty if it is unconstrained."""
+    preferences = (*request.preferences, *request.demands)
+    preferred, negated = codes_of(preferences, facet), codes_of(preferences, facet, refused=True)
+    allowed = request.filters.get(facet) or preferred or (codes if negated else ())
+    return frozenset(allowed).intersection(codes).difference(negated)

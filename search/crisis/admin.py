@@ -1,4 +1,4 @@
-"""The editors' screens of whom people in danger are sent to: who confirmed each number when, to change and to confirm."""
+"""Admin views for editing and confirming crisis contacts."""
 
 from typing import Any
 
@@ -21,25 +21,25 @@ from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
 
-MAY_CHANGE = "search.change_crisiscontact"
+CHANGE_PERMISSION = "search.change_crisiscontact"
 CONFIRM = "Check and confirm"
-SAVING_CONFIRMS = (
+CONFIRM_ON_SAVE_HELP = (
     "<p>Changes are public as soon as you save. Check the number on the organisation's own "
     "website first, because saving also confirms that it is correct today.</p>"
 )
 
 
 class CrisisContactIndexView(generic.IndexView):
-    """The contacts in their order, with the way to confirm them all."""
+    """The contact list, with a button to confirm them all."""
 
     @cached_property
     def header_more_buttons(self) -> list[Any]:
         confirm = HeaderButton(CONFIRM, reverse("crisis_contacts:confirm"), icon_name="check")
-        return [*super().header_more_buttons, *([confirm] if self.request.user.has_perm(MAY_CHANGE) else [])]
+        return [*super().header_more_buttons, *([confirm] if self.request.user.has_perm(CHANGE_PERMISSION) else [])]
 
 
-class ConfirmedBySaving:
-    """Who saves a contact has just looked at its number, and says that it is right."""
+class ConfirmOnSaveMixin:
+    """Mark a contact as confirmed by the user who saves it."""
 
     request: HttpRequest
     form: Any
@@ -50,23 +50,23 @@ class ConfirmedBySaving:
         return saved
 
 
-class CrisisContactCreateView(ConfirmedBySaving, generic.CreateView):
-    """A new contact."""
+class CrisisContactCreateView(ConfirmOnSaveMixin, generic.CreateView):
+    """Add a crisis contact."""
 
 
-class CrisisContactEditView(ConfirmedBySaving, generic.EditView):
-    """The form of a contact."""
+class CrisisContactEditView(ConfirmOnSaveMixin, generic.EditView):
+    """Edit a crisis contact."""
 
 
 class ConfirmView(WagtailAdminTemplateMixin, TemplateView):
-    """All contacts to check one by one, and the button that says that they are right today."""
+    """List the contacts for checking, and confirm them all on POST."""
 
     template_name = "search/admin/crisis/contacts.html"
     page_title = CONFIRM
     header_icon = "warning"
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if not request.user.has_perm(MAY_CHANGE):
+        if not request.user.has_perm(CHANGE_PERMISSION):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
@@ -77,11 +77,11 @@ class ConfirmView(WagtailAdminTemplateMixin, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")
         return super().get_context_data(
-            contacts=contacts, refusals=list(crisis_checks.refusals(contacts, on=dates.today())), **kwargs
+            contacts=contacts, refusals=list(crisis_checks.validate_contacts(contacts, on=dates.today())), **kwargs
         )
 
     def post(self, request: HttpRequest) -> HttpResponse:
-        assert request.user.is_authenticated  # dispatch lets nobody else in
+        assert request.user.is_authenticated  # Checked in dispatch().
         CrisisContact.objects.confirm(by=request.user, on=dates.today())
         messages.success(request, "Crisis contacts confirmed.")
         return redirect("crisis_contacts:index")
@@ -103,7 +103,7 @@ class CrisisContactViewSet(ModelViewSet):
     list_display = ["name", "phone", "text", Column("confirmed", label="Confirmed")]
     edit_handler = ObjectList(
         [
-            HelpPanel(SAVING_CONFIRMS),
+            HelpPanel(CONFIRM_ON_SAVE_HELP),
             FieldPanel("name"),
             FieldPanel("text"),
             FieldPanel("phone"),

@@ -1,26 +1,25 @@
-"""Whether those to whom we send people in danger can be relied on: somebody of the council has to have checked their
-numbers within half a year, and none may be a placeholder."""
+"""Check that each crisis contact has been confirmed within six months and is not a placeholder."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 
-from search.lib.placeholders import placeholder
+from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
 
-GOOD_FOR = timedelta(days=183)
-# So long before it is too late, editors are told.
-NOTICE = timedelta(days=31)
+CONFIRMATION_PERIOD = timedelta(days=183)
+# How long before expiry editors are warned.
+WARNING_PERIOD = timedelta(days=31)
 
 
-def refusals(contacts: Iterable[CrisisContact], *, on: date) -> Iterator[str]:
-    """Why people in danger should not be sent to these on that day: a sentence for each that is not right."""
+def validate_contacts(contacts: Iterable[CrisisContact], *, on: date) -> Iterator[str]:
+    """Yield an error for each contact that cannot be relied on at that date, or if there are no contacts."""
     contacts = list(contacts)
     if not contacts:
         yield "There are no crisis contacts. `manage.py set_up` loads the national numbers."
-    for each in contacts:
-        if not_real := placeholder(f"{each.phone}\n{each.text}\n{each.url}"):
-            yield f"{each.name}: {not_real} is a placeholder."
-        elif each.confirmed_on is None:
-            yield f"{each.name}: nobody has confirmed this number yet."
-        elif on - each.confirmed_on > GOOD_FOR:
-            yield f"{each.name}: nobody has confirmed this number since {each.confirmed_on:%-d %B %Y}."
+    for contact in contacts:
+        if fake := find_placeholder(f"{contact.phone}\n{contact.text}\n{contact.url}"):
+            yield f"{contact.name}: {fake} is a placeholder."
+        elif contact.confirmed_on is None:
+            yield f"{contact.name}: nobody has confirmed this number yet."
+        elif on - contact.confirmed_on > CONFIRMATION_PERIOD:
+            yield f"{contact.name}: nobody has confirmed this number since {contact.confirmed_on:%-d %B %Y}."

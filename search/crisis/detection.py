@@ -1,5 +1,7 @@
-"""Words that say somebody may be in danger, and where to turn. Looked for in every question, on every
-engine; whatever goes wrong here, the contacts of the data file are shown and the page is not lost."""
+"""Detect crisis language and return the urgent contacts.
+
+This runs on every query, with any backend. If it fails, the default contacts are shown and the page still loads.
+"""
 
 import csv
 import json
@@ -14,34 +16,34 @@ from search.crisis import classifier, long_text
 from search.lexicon import typos, word_frequency
 from search.lib import analysis
 from search.lib.data_files import lines
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 from search.models import CrisisContact
 
 TITLE = "Someone is in danger, or you can't cope?"
-# Danger may stand anywhere in a long message: so many letters of it are listened to.
-LONGEST_MESSAGE = 20_000
-# Reading takes a while. Of a longer message so many passages, of so many words each, are read.
-PASSAGES = 7
-PASSAGE = 40
-SHORTEST_SLIP = 5
-# So many small words can tell of danger: "i cant go on".
-FEWEST_TO_TELL = 3
-# Fewer letters than these fall into three words by chance.
-SHORTEST_SENTENCE = 8
-# Nor is any part of such a sentence shorter than this, but for the small words: "Tamebridge" is no "ta me bridge".
-SHORTEST_PART = 3
+# The number of characters examined. A crisis may be mentioned anywhere in a long message.
+MAX_MESSAGE_LENGTH = 20_000
+# The sentence classifier is slow, so it reads at most this many passages of this many words.
+MAX_PASSAGES = 7
+PASSAGE_WORDS = 40
+MIN_TYPO_LENGTH = 5
+# The fewest stop words that can express a crisis: "i cant go on".
+MIN_STOP_WORDS = 3
+# Shorter strings can split into three words by chance.
+MIN_SEGMENT_LENGTH = 8
+# The shortest word in a run-together sentence, apart from SMALL_WORDS: "Tamebridge" is not "ta me bridge".
+MIN_PART_LENGTH = 3
 SMALL_WORDS = frozenset(analysis.plain("i im me my he us we it is am be do go no of on in at to up"))
 # Without its apostrophe "od'd" would be "odd".
 OVERDOSED = re.compile(r"\bo\.?d\.?['’‘`-]e?d\b", re.IGNORECASE)
 FIGURES = {"0": "o", "1": "i", "3": "e"}
 FIGURE_FOR_A_LETTER = re.compile(r"(?<=[a-z])[013](?=[a-z]{1,5}\b)", re.IGNORECASE)
 SPELT_OUT = re.compile(r"\b(?:[a-z][ .-]){3,}[a-z]\b", re.IGNORECASE)
-# Where the linear model scores nearer to 0 than this, the reader is asked as well; so much its score counts beside the
-# other's. Chosen on sentences that neither had seen (docs/search-engineering.md).
-UNSURE = 2.0
-READER_COUNTS = 0.25
+# A linear score within this margin of 0 is combined with the sentence classifier's, at this weight. Both values were
+# tuned on held-out sentences.
+UNCERTAIN_MARGIN = 2.0
+ENCODER_WEIGHT = 0.25
 # In a long message a negative linear score counts this much against the sentence classifier's score.
-LINEAR_COUNTS = 0.5
+LINEAR_WEIGHT = 0.5
 # The excerpt around a place or method: its words before and after, and the linear score above which it is a hint.
 BEFORE_HINT, AFTER_HINT, HINT_THRESHOLD = 8, 5, 1.0
 # Stems that show the writer dwelling on a place or method, as opposed to mentioning one.
@@ -50,25 +52,25 @@ DWELLING = frozenset(
         "think thought imagine picture wonder look stare keep stand stood talk count google plan could would"
     )
 )
-# What services for somebody in danger are called, by theme.
-HELP_WITH = {
+# The names of relevant services, by crisis theme.
+SERVICES_BY_THEME = {
     "suicide": ("crisis", "suicide", "mental health"),
     "self-harm": ("crisis", "self-harm", "mental health"),
     "abuse": ("abuse", "refuge", "safeguarding"),
     "assault": ("abuse", "refuge", "safeguarding"),
-    # Whose child is going to die may mean an illness: the hospice stands beside the crisis lines.
+    # "My child is going to die" may mean an illness, so hospices are shown with the crisis lines.
     "terminal illness": ("hospice", "palliative care"),
 }
-# Themes whose words are the names of other things: "die" is bereavement, "cut" is hair, and a husband who "hits me" needs no
-# course on behaviour.
-SAID_OTHERWISE = frozenset({"suicide", "self-harm", "assault", "terminal illness"})
+# Themes whose words would match the wrong services: "die" finds bereavement, "cut" finds haircuts, and "hits me"
+# finds behaviour courses.
+AMBIGUOUS_THEMES = frozenset({"suicide", "self-harm", "assault", "terminal illness"})
 
 logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class Contact:
-    """A way to get help now. `text` says when and how, in words."""
+    """An urgent contact. `text` describes when and how to use it."""
 
     name: str
     text: str = ""
@@ -79,7 +81,7 @@ class Contact:
 
 @dataclass(frozen=True, slots=True)
 class Urgent:
-    """What must stand above everything else, unaltered."""
+    """The crisis panel, which is shown unaltered above everything else."""
 
     title: str
     contacts: tuple[Contact, ...]
@@ -87,8 +89,10 @@ class Urgent:
 
 @dataclass(frozen=True, slots=True)
 class Help:
-    """What helps with a danger that is named, by the `names` of services for it. The stems of `said` are nothing to look
-    for: who wants to die looks for no undertaker."""
+    """The service `names` to search for in a crisis.
+
+    `said` holds stems to drop from the query, so that "I want to die" does not find funeral services.
+    """
 
     names: tuple[str, ...]
     said: frozenset[str]
@@ -96,15 +100,16 @@ class Help:
 
 @dataclass(frozen=True, slots=True)
 class Phrase:
-    """Words that mean danger in this order, with at most `between` others between two of them. Each slot
-    holds the tokens of which one has to stand there."""
+    """An ordered crisis phrase. Each slot is a set of alternative tokens, with at most `between` words between
+    slots.
+    """
 
     theme: str
     slots: tuple[frozenset[str], ...]
     between: int
 
     def found(self, tokens: Sequence[str | None]) -> Iterator[tuple[int, ...]]:
-        """Where it is said: the positions of its words, one way for each place where it ends."""
+        """Yield the token positions of each match, one match per end position."""
         reached: dict[int, tuple[int, ...]] = {at: (at,) for at, token in enumerate(tokens) if token in self.slots[0]}
         for slot in self.slots[1:]:
             reached = {
@@ -117,16 +122,16 @@ class Phrase:
 
 
 def urgent(text: str) -> Urgent | None:
-    """The contacts to show first when `text` holds crisis words; None otherwise. Never raises."""
+    """Return the crisis panel if `text` suggests danger, or else None. Never raises."""
     try:
-        return help_now() if themes(text) else None
+        return help_now() if detect_themes(text) else None
     except Exception:
         logger.exception("Crisis words could not be looked for; the contacts are shown to be safe.")
-        return Urgent(TITLE, _contacts_of_the_file())
+        return Urgent(TITLE, _default_contacts())
 
 
 def help_now() -> Urgent:
-    """Whom somebody in danger can turn to."""
+    """Return the crisis panel."""
     return Urgent(TITLE, contacts())
 
 
@@ -138,7 +143,7 @@ def urgent_letter(text: str) -> Urgent | None:
 def is_detected(text: str) -> bool:
     """Return whether the phrase list or the classifiers detect danger. True if detection fails; never raises."""
     try:
-        return bool(themes(text))
+        return bool(detect_themes(text))
     except Exception:
         logger.exception("Danger detection failed; the text is treated as urgent.")
         return True
@@ -147,52 +152,57 @@ def is_detected(text: str) -> bool:
 def is_named(text: str) -> bool:
     """Return whether the phrase list alone matches. True if matching fails; never raises."""
     try:
-        return bool(named(text))
+        return bool(match_phrases(text))
     except Exception:
         logger.exception("Crisis words could not be looked for; the text is taken to hold some, to be safe.")
         return True
 
 
-def is_about(names: Iterable[str]) -> bool:
-    """Whether what goes by these names is help for somebody in danger: a refuge, a crisis line."""
+def is_crisis_service(names: Iterable[str]) -> bool:
+    """Return whether these names describe a crisis service, such as a refuge or a helpline."""
     return is_named(" . ".join(names))
 
 
-def help_named(text: str) -> Help | None:
-    """What helps with the danger that a phrase of `text` names; None also when it could not be looked for. Never raises."""
+def find_crisis_services(text: str) -> Help | None:
+    """Return the services for the crisis phrases in `text`. None if there are none or matching fails; never raises."""
     try:
-        found = {theme: said for theme, said in named(text).items() if theme in HELP_WITH}
+        matches = {theme: stems for theme, stems in match_phrases(text).items() if theme in SERVICES_BY_THEME}
     except Exception:
         logger.exception("Crisis words could not be looked for; the question is answered as any other.")
         return None
-    if not found:
+    if not matches:
         return None
-    names = dict.fromkeys(name for theme in sorted(found) for name in HELP_WITH[theme])
-    return Help(tuple(names), frozenset().union(*(said for theme, said in found.items() if theme in SAID_OTHERWISE)))
+    names = dict.fromkeys(name for theme in sorted(matches) for name in SERVICES_BY_THEME[theme])
+    return Help(
+        tuple(names), frozenset().union(*(stems for theme, stems in matches.items() if theme in AMBIGUOUS_THEMES))
+    )
 
 
-@once_an_answer
-def themes(text: str) -> frozenset[str]:
-    """Which of suicide, self-harm, abuse and danger the words of `text` speak of, also when misspelt."""
-    found = frozenset(named(text))
-    return found or (frozenset({"danger"}) if _sounds_like_danger(text) else found)
+@cache_per_request
+def detect_themes(text: str) -> frozenset[str]:
+    """Return the crisis themes in `text`, allowing for typos. A classifier-only detection has the theme "danger"."""
+    matched = frozenset(match_phrases(text))
+    return matched or (frozenset({"danger"}) if _classify(text) else matched)
 
 
-def _sounds_like_danger(text: str) -> bool:
-    """Whether `text` speaks of danger though no phrase says so. What is short is judged by its words, and read as well where
-    they leave a doubt; what is longer is read as it stands, since its reader learned what only sounds like danger."""
-    typed, stems = telling(text)
+def _classify(text: str) -> bool:
+    """Return whether the classifiers detect a crisis.
+
+    Short text uses the linear model, plus the sentence classifier when that is unsure. Long text goes to the
+    sentence classifier unfiltered, because it was trained on false alarms too.
+    """
+    typed, stems = classifier_input(text)
     if analysis.stop_words().issuperset(typed) and (
-        len(typed) < FEWEST_TO_TELL or len(typed) < len(analysis.plain(text))
+        len(typed) < MIN_STOP_WORDS or len(typed) < len(analysis.plain(text))
     ):
-        return False  # "for me" says nothing, and nothing is left of "he lines up cars" but "he"
+        return False  # Only stop words remain, as in "for me", or in "he lines up cars" after filtering.
     try:
-        if len(typed) > classifier.PIECE:
+        if len(typed) > classifier.WINDOW_SIZE:
             return _has_hint(typed) or _is_long_message_urgent(text, typed, stems)
-        alarm = classifier.alarm(typed, stems)
-        if abs(alarm) >= UNSURE:
-            return alarm > 0
-        return _has_hint(typed) or alarm + READER_COUNTS * long_text.score(" ".join(typed)) > 0
+        linear_score = classifier.max_window_score(typed, stems)
+        if abs(linear_score) >= UNCERTAIN_MARGIN:
+            return linear_score > 0
+        return _has_hint(typed) or linear_score + ENCODER_WEIGHT * long_text.score(" ".join(typed)) > 0
     except Exception:
         logger.exception("A message could not be read for danger; it is treated as urgent.")
         return True
@@ -200,8 +210,8 @@ def _sounds_like_danger(text: str) -> bool:
 
 def _is_long_message_urgent(text: str, typed: Sequence[str], stems: Sequence[str]) -> bool:
     """Apply the sentence classifier. The linear score can only count against it: in long text it is usually positive."""
-    margin = long_text.score(_most_alarming(text)) - long_text.THRESHOLD
-    return margin > 0 and margin + LINEAR_COUNTS * classifier.alarm(typed, stems) > 0
+    margin = long_text.score(_select_passages(text)) - long_text.THRESHOLD
+    return margin > 0 and margin + LINEAR_WEIGHT * classifier.max_window_score(typed, stems) > 0
 
 
 def _has_hint(typed: Sequence[str]) -> bool:
@@ -210,8 +220,11 @@ def _has_hint(typed: Sequence[str]) -> bool:
     The sentence classifier cannot overrule this, because it misses such hints when ordinary text surrounds them."""
     for position, _ in _find_places_and_methods(typed):
         excerpt = typed[max(0, position - BEFORE_HINT) : position + AFTER_HINT + 1]
-        excerpt_stems = [analysis.stem(each) for word in excerpt for each in _meant(word)]
-        if not DWELLING.isdisjoint(excerpt_stems) and classifier.alarm(excerpt, excerpt_stems) > HINT_THRESHOLD:
+        excerpt_stems = [analysis.stem(corrected) for word in excerpt for corrected in _correct(word)]
+        if (
+            not DWELLING.isdisjoint(excerpt_stems)
+            and classifier.max_window_score(excerpt, excerpt_stems) > HINT_THRESHOLD
+        ):
             return True
     return False
 
@@ -219,7 +232,7 @@ def _has_hint(typed: Sequence[str]) -> bool:
 def find_phrase_stems(text: str) -> frozenset[str]:
     """Return the stems of the crisis phrases in `text`. Empty if matching fails; never raises."""
     try:
-        return frozenset().union(*named(text).values())
+        return frozenset().union(*match_phrases(text).values())
     except Exception:
         logger.exception("Crisis phrases could not be matched.")
         return frozenset()
@@ -242,44 +255,44 @@ def _places_and_methods() -> frozenset[tuple[str, ...]]:
     return frozenset(tuple(name.split()) for line in lines("places_and_methods.txt") for name in line.split(","))
 
 
-def _most_alarming(text: str) -> str:
-    """`text`, or of one that is too long to be read whole the passages whose words sound most like danger, in their order."""
-    said = text[:LONGEST_MESSAGE].split()
-    if len(said) <= PASSAGES * PASSAGE:
+def _select_passages(text: str) -> str:
+    """Return `text` or, if it is too long, its highest-scoring passages in their original order."""
+    words = text[:MAX_MESSAGE_LENGTH].split()
+    if len(words) <= MAX_PASSAGES * PASSAGE_WORDS:
         return text
-    passages = [" ".join(said[at : at + PASSAGE]) for at in range(0, len(said), PASSAGE)]
-    calmest_first = sorted(range(len(passages)), key=lambda at: classifier.alarm(*telling(passages[at])))
-    return " ".join(passages[at] for at in sorted(calmest_first[-PASSAGES:]))
+    passages = [" ".join(words[at : at + PASSAGE_WORDS]) for at in range(0, len(words), PASSAGE_WORDS)]
+    ranked = sorted(range(len(passages)), key=lambda at: classifier.max_window_score(*classifier_input(passages[at])))
+    return " ".join(passages[at] for at in sorted(ranked[-MAX_PASSAGES:]))
 
 
-@once_an_answer
-def named(text: str) -> Mapping[str, frozenset[str]]:
-    """Which of them its phrases name, which is certain, and no more; with the stems that do."""
-    typed, stems = read(text)
-    harmless = _harmless(stems)
+@cache_per_request
+def match_phrases(text: str) -> Mapping[str, frozenset[str]]:
+    """Return the themes that the phrase list matches, each with the matching stems."""
+    typed, stems = tokenize(text)
+    harmless = _false_alarm_positions(stems)
     tokens: list[str | None] = [None if at in harmless else token for at, token in enumerate(stems)]
     present = {token for token in tokens if token}
-    said: dict[str, frozenset[str]] = {}
+    matches: dict[str, frozenset[str]] = {}
     for phrase in _phrases():
         if any(slot.isdisjoint(present) for slot in phrase.slots):
             continue
         for positions in phrase.found(tokens):
-            said[phrase.theme] = said.get(phrase.theme, frozenset()) | {*stems[positions[0] : positions[-1] + 1]}
-    for parts in _written_apart(typed):
+            matches[phrase.theme] = matches.get(phrase.theme, frozenset()) | {*stems[positions[0] : positions[-1] + 1]}
+    for parts in _split_compounds(typed):
         at = tuple(map(analysis.stem, parts))
         if any(tokens[first : first + 2] == [*at] for first in range(len(tokens))):
             theme = certain_words()["".join(parts)]
-            said[theme] = said.get(theme, frozenset()) | {*at}
-    return said
+            matches[theme] = matches.get(theme, frozenset()) | {*at}
+    return matches
 
 
-def _written_apart(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """Two words that are one of danger: "child line", "over dose"."""
+def _split_compounds(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield adjacent words that join into a crisis word: "child line", "over dose"."""
     return (pair for pair in pairwise(typed) if "".join(pair) in certain_words())
 
 
-def _harmless(stems: Sequence[str]) -> frozenset[int]:
-    """Where words stand that only sound like danger: "killing time"."""
+def _false_alarm_positions(stems: Sequence[str]) -> frozenset[int]:
+    """Return the positions of words in harmless phrases such as "killing time"."""
     tokens: list[str | None] = [*stems]
     for harmless in _false_alarms():
         for positions in harmless.found(tokens):
@@ -288,75 +301,77 @@ def _harmless(stems: Sequence[str]) -> frozenset[int]:
     return frozenset(at for at, token in enumerate(tokens) if token is None)
 
 
-def read(text: str) -> tuple[list[str], list[str]]:
-    """The folded words of `text`, and the stems of what they mean."""
-    folded = analysis.plain(_undisguised(text[:LONGEST_MESSAGE]))
-    typed = [_spellings().get(each, each) for word in folded for each in _spaced(word)]
-    meant = [each for word in typed for each in _meant(word)]
-    return typed, [analysis.stem(each) for each in meant]
+def tokenize(text: str) -> tuple[list[str], list[str]]:
+    """Return the normalised words of `text`, and the stems of their spell-corrected forms."""
+    folded = analysis.plain(_deobfuscate(text[:MAX_MESSAGE_LENGTH]))
+    typed = [_spellings().get(part, part) for word in folded for part in _segment(word)]
+    corrected = [part for word in typed for part in _correct(word)]
+    return typed, [analysis.stem(part) for part in corrected]
 
 
-def _undisguised(text: str) -> str:
-    """`text` without what is done to a word to get it past a filter: "d1e", "s u i c i d e"."""
-    text = FIGURE_FOR_A_LETTER.sub(lambda found: FIGURES[found[0]], OVERDOSED.sub("overdosed", text))
-    return SPELT_OUT.sub(lambda found: found[0][::2], text)
+def _deobfuscate(text: str) -> str:
+    """Undo spellings that evade filters: "d1e", "s u i c i d e"."""
+    text = FIGURE_FOR_A_LETTER.sub(lambda match: FIGURES[match[0]], OVERDOSED.sub("overdosed", text))
+    return SPELT_OUT.sub(lambda match: match[0][::2], text)
 
 
-def telling(text: str) -> tuple[list[str], list[str]]:
-    """As `read`, without the words that only sound like danger: what the model learns from and listens to."""
-    typed, stems = read(text)
-    harmless = _harmless(stems)
-    whose = [at for at, word in enumerate(typed) for _ in _meant(word)]
-    silent = {whose[at] for at in harmless}
+def classifier_input(text: str) -> tuple[list[str], list[str]]:
+    """Tokenize `text` and drop harmless phrases. Used for both training and prediction."""
+    typed, stems = tokenize(text)
+    harmless = _false_alarm_positions(stems)
+    word_of_stem = [at for at, word in enumerate(typed) for _ in _correct(word)]
+    dropped = {word_of_stem[at] for at in harmless}
     return (
-        [word for at, word in enumerate(typed) if at not in silent],
-        [stem for at, stem in enumerate(stems) if whose[at] not in silent],
+        [word for at, word in enumerate(typed) if at not in dropped],
+        [stem for at, stem in enumerate(stems) if word_of_stem[at] not in dropped],
     )
 
 
 def contacts() -> tuple[Contact, ...]:
-    """The contacts of this site, in order; those of the data file when there are none."""
+    """Return the site's contacts in order, or the defaults if it has none."""
     stored = CrisisContact.objects.all()
     return (
-        tuple(Contact(each.name, each.text, each.phone, each.url, each.hours) for each in stored)
-        or _contacts_of_the_file()
+        tuple(Contact(contact.name, contact.text, contact.phone, contact.url, contact.hours) for contact in stored)
+        or _default_contacts()
     )
 
 
 def contact_rows() -> list[dict[str, str]]:
-    """The national contacts as `set_up` loads them."""
+    """Return the default national contacts from the data file."""
     rows: list[dict[str, str]] = json.loads((analysis.DATA / "crisis_contacts.json").read_text(encoding="utf-8"))
     return rows
 
 
 @lru_cache(maxsize=4096)
-def _spaced(word: str) -> tuple[str, ...]:
-    """The word, or the fewest words of a sentence that was typed without spaces: "iwanttodie"."""
-    if len(word) < SHORTEST_SENTENCE or word in word_frequency.english() or _meant(word) != (word,):
+def _segment(word: str) -> tuple[str, ...]:
+    """Split text typed without spaces ("iwanttodie") into the fewest words, or return it unchanged."""
+    if len(word) < MIN_SEGMENT_LENGTH or word in word_frequency.english() or _correct(word) != (word,):
         return (word,)
-    known = _words_of_sentences()
+    known = _segmentation_words()
     up_to: dict[int, tuple[str, ...]] = {0: ()}
     for end in range(1, len(word) + 1):
-        if ways := [(*before, word[at:end]) for at, before in up_to.items() if word[at:end] in known]:
-            up_to[end] = min(ways, key=len)
+        if splits := [(*before, word[at:end]) for at, before in up_to.items() if word[at:end] in known]:
+            up_to[end] = min(splits, key=len)
     return up_to.get(len(word), (word,))
 
 
 @lru_cache(maxsize=4096)
-def _meant(word: str) -> tuple[str, ...]:
-    """The word, or the crisis word it is a slip of, or those that it runs together."""
-    if len(word) < SHORTEST_SLIP or word in word_frequency.english() or word in _vocabulary():
+def _correct(word: str) -> tuple[str, ...]:
+    """Correct a misspelt crisis word or split two that are run together. Other words are unchanged."""
+    if len(word) < MIN_TYPO_LENGTH or word in word_frequency.english() or word in _vocabulary():
         return (word,)
-    near = [each for each in _vocabulary() if len(each) >= SHORTEST_SLIP and typos.is_near(word, each)]
+    near = [
+        candidate for candidate in _vocabulary() if len(candidate) >= MIN_TYPO_LENGTH and typos.is_near(word, candidate)
+    ]
     if near:
-        return (min(near, key=lambda each: (each[0] != word[0], abs(len(each) - len(word)), each)),)
+        return (min(near, key=lambda candidate: (candidate[0] != word[0], abs(len(candidate) - len(word)), candidate)),)
     cuts = range(2, len(word) - 1)
     return next(((word[:at], word[at:]) for at in cuts if {word[:at], word[at:]} <= _vocabulary()), (word,))
 
 
 @cache
 def certain_words() -> Mapping[str, str]:
-    """The folded words that name danger, or help with it, by themselves, and the theme of each."""
+    """Return the theme of each word that is a crisis phrase by itself."""
     return {
         word: row["theme"]
         for row in _rows("crisis.csv")
@@ -367,22 +382,21 @@ def certain_words() -> Mapping[str, str]:
 
 @cache
 def _vocabulary() -> frozenset[str]:
-    """All words that phrases of danger and concepts are made of."""
+    """Return every word in the crisis phrases and word classes."""
     rows = [*_rows("crisis.csv"), *_rows("crisis_classes.csv")]
-    said = frozenset(word for row in rows for word in analysis.plain(row.get("phrase") or row["words"]))
-    return said | classifier.concept_words()
+    words = frozenset(word for row in rows for word in analysis.plain(row.get("phrase") or row["words"]))
+    return words | classifier.concept_words()
 
 
 @cache
-def _words_of_sentences() -> frozenset[str]:
-    """The words that a sentence of danger is parted into."""
+def _segmentation_words() -> frozenset[str]:
     known = _vocabulary().union(_spellings(), analysis.stop_words())
-    return frozenset(word for word in known if len(word) >= SHORTEST_PART) | SMALL_WORDS
+    return frozenset(word for word in known if len(word) >= MIN_PART_LENGTH) | SMALL_WORDS
 
 
 @cache
 def _spellings() -> Mapping[str, str]:
-    """What is meant by words that are too short, or too far off, to be known for slips: "ded"."""
+    """Return corrections for misspellings too short or too distant to detect, such as "ded"."""
     return {row["word"]: row["meant"] for row in _rows("crisis_spellings.csv")}
 
 
@@ -397,7 +411,7 @@ def _false_alarms() -> tuple[Phrase, ...]:
 
 
 def _slots(phrase: str) -> tuple[frozenset[str], ...]:
-    """What may stand in each place of a phrase: words parted by a stroke, or a class of them in braces."""
+    """Parse a phrase into slots. Alternatives are separated by "|", and a word class is written in braces."""
     classes = {f"{{{row['name']}}}": row["words"] for row in _rows("crisis_classes.csv")}
     return tuple(
         frozenset(token for choice in slot.split("|") for token in analysis.tokens(classes.get(choice, choice)))
@@ -410,5 +424,5 @@ def _rows(file_name: str) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
-def _contacts_of_the_file() -> tuple[Contact, ...]:
+def _default_contacts() -> tuple[Contact, ...]:
     return tuple(Contact(**{key: row[key] for key in row if key != "slug"}) for row in contact_rows())

@@ -1,22 +1,24 @@
-"""Whether a long message speaks of danger. What a tale tells stands between its words, where the linear model of
-`crisis/classifier.py` hears nothing but the words: so a sentence model reads it, whose last layers learned from judged messages.
+"""A sentence classifier for long crisis messages, whose meaning the linear classifier misses.
 
-The model is `data/danger_reader.npz`; `search.training.crisis_encoder` makes it. It is loaded at the first message that is long,
-or that the linear model is unsure of, and asks nobody: what families type stays in this process."""
+It is a transformer with its last layers fine-tuned on model-labelled messages. `search.training.crisis_encoder`
+builds `data/danger_reader.npz`. The model loads on first use and runs in this process, so users' text is never sent
+elsewhere.
+"""
 
 import math
 
 from search.semantic import shared_layers
 from search.semantic.encoder import ended, judged
 
-# Above this a message speaks of danger: chosen on judged messages that were held back (docs/search-engineering.md).
+# The decision threshold, tuned on held-out messages.
 THRESHOLD = -2.5
 
 
 def score(text: str) -> float:
-    """How much the stretch of `text` that sounds most like danger does.
+    """Return the highest crisis score of any window of `text`.
 
-    Raises FloatingPointError for a score that is not finite: NaN would compare as "no danger"."""
+    Raises FloatingPointError for a score that is not finite, because NaN would compare as "no danger".
+    """
     _, weights = shared_layers.load_model()
     highest = float(judged(ended(shared_layers.begun(text), weights), weights).max())
     if not math.isfinite(highest):

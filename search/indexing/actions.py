@@ -1,4 +1,4 @@
-"""Keeps the index in step with the records: rebuilds it, catches up, and says where the two differ."""
+"""Rebuild, sync and check the index against the database."""
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -8,25 +8,27 @@ from dataclasses import dataclass
 from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
-from search.indexing.outbox import NOT_TAKEN, drain, index, reason, sound
-from search.indexing.replicas import Copy, copies
+from search.indexing.outbox import CLUSTER_WRITE_FAILED, describe_error, drain, index, validate_document
+from search.indexing.replicas import Replica, get_replicas
 from search.lib import dates
 from search.models import Note
 from search.registry import all_documents, source
 
-SECONDS_FOR_THE_OUTBOX = 60.0
-# Who saves a record waits for so many documents at most.
-WRITTEN_AT_ONCE = 50
-# Whoever waits for the lock looks again after up to a tenth of a second (SQLite's own pace): so long it has to be free.
-SECONDS_LEFT_TO_OTHERS = 0.15
+LOCK_TIMEOUT_SECONDS = 60.0
+# The most documents that an editor's save has to wait for.
+BATCH_SIZE = 50
+# SQLite retries a lock at intervals of up to 0.1 seconds, so pause for longer to let other writers in.
+BATCH_PAUSE_SECONDS = 0.15
 
 Progress = Callable[[int], object]
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
-    """What a rebuild or sync did: how many documents it took in or out, and (source, id, reason) of those
-    it could not. `waiting` says that another process held the outbox, so that nothing was done."""
+class IndexingResult:
+    """The number of documents indexed or removed, and a (source, id, reason) for each failure.
+
+    `waiting` is true if another process held the lock.
+    """
 
     done: int
     failures: tuple[tuple[str, str, str], ...] = ()
@@ -35,7 +37,10 @@ class Kept:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One document that the index and the records disagree on, or what is wrong with a whole copy: a rebuild mends it unless that `is_out_of_reach`."""
+    """A mismatch between the index and the database, or a problem with a whole replica.
+
+    A rebuild fixes it, unless the replica `is_out_of_reach`.
+    """
 
     source: str
     id: str
@@ -43,176 +48,186 @@ class Difference:
     is_out_of_reach: bool = False
 
 
-def rebuild(progress: Progress = lambda step: None) -> Kept:
-    """Makes every copy of the index anew from all sources, while searches go on with the old one. Changes noted
-    meanwhile wait and are indexed at the end. An error of a whole source is raised and leaves the old index."""
-    kept = [_rebuild(copy, progress) for copy in copies()]
-    return _together(kept, drain(also_failed=True).failures)
+def rebuild(progress: Progress = lambda step: None) -> IndexingResult:
+    """Rebuild every replica while searches use the old index, then index the changes queued meanwhile.
+
+    If a whole source fails, the exception propagates and the old index stays.
+    """
+    results = [_rebuild(replica, progress) for replica in get_replicas()]
+    return _merge_results(results, drain(also_failed=True).failures)
 
 
-def sync(progress: Progress = lambda step: None) -> Kept:
-    """Indexes all noted changes, also those that failed before; once a day also whatever differs without
-    a note, such as dates that have come within the horizon."""
-    drained = drain(also_failed=True, seconds_to_wait=SECONDS_FOR_THE_OUTBOX, progress=progress)
+def sync(progress: Progress = lambda step: None) -> IndexingResult:
+    """Process the outbox, including failed entries.
+
+    Once a day, also reindex documents that changed without an entry, such as dates entering the horizon.
+    """
+    drained = drain(also_failed=True, seconds_to_wait=LOCK_TIMEOUT_SECONDS, progress=progress)
     if drained.waiting:
-        return Kept(0, waiting=True)
-    kept = [_renew(copy, progress, once_a_day=True) for copy in due()]
-    return _together(kept, drained.failures, drained.done)
+        return IndexingResult(0, waiting=True)
+    results = [_refresh(replica, progress, once_a_day=True) for replica in replicas_due_for_refresh()]
+    return _merge_results(results, drained.failures, drained.done)
 
 
-def due() -> list[Copy]:
-    """The copies that were not compared with all records today."""
-    return [copy for copy in copies() if not _was_renewed_today(copy)]
+def replicas_due_for_refresh() -> list[Replica]:
+    """Return the replicas that have not been compared with the database today."""
+    return [replica for replica in get_replicas() if not _was_refreshed_today(replica)]
 
 
-def _was_renewed_today(copy: Copy) -> bool:
-    return copy.renewed_on() == _today()
+def _was_refreshed_today(replica: Replica) -> bool:
+    return replica.renewed_on() == _today()
 
 
 def _today() -> str:
     return dates.today().isoformat()
 
 
-def bring_up_to_date(progress: Progress = lambda step: None) -> Kept:
-    """Whatever it takes for index and records to agree: a rebuild of a copy that is empty or damaged, else what differs."""
-    kept = [_brought_up_to_date(copy, progress) for copy in copies()]
-    return _together(kept, drain(also_failed=True).failures)
+def bring_up_to_date(progress: Progress = lambda step: None) -> IndexingResult:
+    """Rebuild each empty or corrupt replica, and refresh the others."""
+    results = [_rebuild_or_refresh(replica, progress) for replica in get_replicas()]
+    return _merge_results(results, drain(also_failed=True).failures)
 
 
 def check(progress: Progress = lambda step: None) -> list[Difference]:
-    """Compares every copy of the index with the records, document by document. Empty when they agree."""
-    differences = [difference for copy in copies() for difference in _differences(copy, progress)]
-    for note in Note.objects.failed():
-        differences.append(Difference(note.source, note.document_id, f"could not be indexed: {note.error}"))
+    """Compare every replica with the database, and return the differences."""
+    differences = [difference for replica in get_replicas() for difference in _differences(replica, progress)]
+    for entry in Note.objects.failed():
+        differences.append(Difference(entry.source, entry.document_id, f"could not be indexed: {entry.error}"))
     return list(dict.fromkeys(differences))
 
 
-def _differences(copy: Copy, progress: Progress) -> Iterator[Difference]:
+def _differences(replica: Replica, progress: Progress) -> Iterator[Difference]:
     try:
-        faults = copy.engine.faults()
-        yield from () if faults else _compared(copy, progress)
-    except ClusterUnavailableError as trouble:
-        yield Difference(copy.name, "", f"is of no help: {trouble}", is_out_of_reach=True)
+        errors = replica.engine.faults()
+        yield from () if errors else _compare(replica, progress)
+    except ClusterUnavailableError as error:
+        yield Difference(replica.name, "", f"is of no help: {error}", is_out_of_reach=True)
         return
-    yield from (Difference(copy.name, "", fault) for fault in faults)
+    yield from (Difference(replica.name, "", message) for message in errors)
 
 
-def _compared(copy: Copy, progress: Progress) -> Iterator[Difference]:
-    """What the copy and the records disagree on. Raises Unreachable."""
-    held = {each.id: each for each in copy.engine.held()}
+def _compare(replica: Replica, progress: Progress) -> Iterator[Difference]:
+    """Yield the documents that differ between a replica and the database. Raises ClusterUnavailableError."""
+    remaining = {entry.id: entry for entry in replica.engine.held()}
     for key, document in all_documents():
         progress(1)
-        indexed = held.pop(document.id, None)
+        indexed = remaining.pop(document.id, None)
         try:
-            made = fingerprint(document)
-        except Exception as broken:  # noqa: BLE001 named in the report, and the others go on
-            yield Difference(key, document.id, f"cannot be indexed: {reason(broken)}")
+            expected = fingerprint(document)
+        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+            yield Difference(key, document.id, f"cannot be indexed: {describe_error(error)}")
             continue
         if indexed is None:
-            yield Difference(key, document.id, f"is not in {copy.name}")
+            yield Difference(key, document.id, f"is not in {replica.name}")
         elif indexed.source != key:
-            yield Difference(key, document.id, f"is in {copy.name} as one of {indexed.source}")
-        elif indexed.fingerprint != made:
-            yield Difference(key, document.id, f"is older in {copy.name}")
-    yield from (Difference(each.source, each.id, f"is in {copy.name} and nowhere else") for each in held.values())
-
-
-class _Busy(Exception):
-    """Another process writes to the copy, and does not end."""
-
-
-def _rebuild(copy: Copy, progress: Progress) -> Kept:
-    """Makes it anew. Edits go on to the old index meanwhile, and are due again in the new one."""
-    failures: list[tuple[str, str, str]] = []
-    begun_on = _today()
-    with copy.looking_through(SECONDS_FOR_THE_OUTBOX) as free, ExitStack() as until_the_end:
-        if not free:
-            return Kept(0, waiting=True)
-        # What is noted from here on may be of records that were read too early.
-        notes = list(Note.objects.untried().values_list("pk", flat=True))
-
-        def documents() -> Iterator[tuple[str, SearchDocument]]:
-            yield from _sound_documents(failures, progress)
-            # Now the new index takes the place of the old one: what was written to that from here on would be lost.
-            if not until_the_end.enter_context(copy.holding(SECONDS_FOR_THE_OUTBOX)):
-                raise _Busy
-            copy.owe_all_but(notes)
-
-        try:
-            count = copy.engine.replace_all(documents())
-        except _Busy:
-            return Kept(0, tuple(failures), waiting=True)
-        except ClusterUnavailableError as trouble:
-            return Kept(0, (*failures, (copy.name, "", str(trouble))))
-        copy.settle(notes)
-        copy.renewed(begun_on)
-    return Kept(count, tuple(failures))
-
-
-def _brought_up_to_date(copy: Copy, progress: Progress) -> Kept:
-    try:
-        is_useless = bool(copy.engine.faults()) or next(copy.engine.held(), None) is None
-    except ClusterUnavailableError as trouble:
-        return Kept(0, ((copy.name, "", str(trouble)),))
-    return _rebuild(copy, progress) if is_useless else _renew(copy, progress)
-
-
-def _renew(copy: Copy, progress: Progress, *, once_a_day: bool = False) -> Kept:
-    """Writes what differs, noted or not; `once_a_day` not where another process did so while we waited for it. Edits go on
-    meanwhile: what differs is made once more while nobody else writes, a few at a time."""
-    begun_on = _today()
-    failures: dict[tuple[str, str], str] = {}
-    with copy.looking_through(SECONDS_FOR_THE_OUTBOX) as free:
-        if not free:
-            return Kept(0, waiting=True)
-        if once_a_day and _was_renewed_today(copy):
-            return Kept(0)
-        try:
-            differing = [(each.source, each.id) for each in _compared(copy, progress)]
-            # Of a source that is no more nobody else writes.
-            left_behind = [(key, document_id) for key, document_id in differing if source(key) is None]
-            for key, document_id in left_behind:
-                copy.engine.remove(key, (document_id,))
-        except ClusterUnavailableError as trouble:
-            return Kept(0, ((copy.name, "", str(trouble)),))
-        done = len(left_behind)
-        differing = [each for each in differing if each not in left_behind]
-        for start in range(0, len(differing), WRITTEN_AT_ONCE):
-            if start:
-                time.sleep(SECONDS_LEFT_TO_OTHERS)
-            batch = differing[start : start + WRITTEN_AT_ONCE]
-            with copy.holding(SECONDS_FOR_THE_OUTBOX) as held:
-                if not held:
-                    return Kept(done, _named(failures), waiting=True)
-                failed = index(copy, batch)
-            failures |= failed
-            done += len(batch) - len(failed)
-            if NOT_TAKEN in failed.values():
-                return Kept(done, _named(failures))
-        copy.renewed(begun_on)
-    return Kept(done, _named(failures))
-
-
-def _named(failures: Mapping[tuple[str, str], str]) -> tuple[tuple[str, str, str], ...]:
-    return tuple((*document, why) for document, why in failures.items())
-
-
-def _together(kept: Sequence[Kept], failures: tuple[tuple[str, str, str], ...], drained: int = 0) -> Kept:
-    """One report on all copies: what two of them lacked is one document."""
-    return Kept(
-        drained + max((each.done for each in kept), default=0),
-        tuple(dict.fromkeys((*(failure for each in kept for failure in each.failures), *failures))),
-        any(each.waiting for each in kept),
+            yield Difference(key, document.id, f"is in {replica.name} as one of {indexed.source}")
+        elif indexed.fingerprint != expected:
+            yield Difference(key, document.id, f"is older in {replica.name}")
+    yield from (
+        Difference(entry.source, entry.id, f"is in {replica.name} and nowhere else") for entry in remaining.values()
     )
 
 
-def _sound_documents(failures: list[tuple[str, str, str]], progress: Progress) -> Iterator[tuple[str, SearchDocument]]:
-    """All documents an engine can keep; the others are added to `failures`."""
+class _LockTimeoutError(Exception):
+    """Another process held the replica's write lock for too long."""
+
+
+def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
+    """Rebuild a replica. Edits go to the old index meanwhile, and are replayed on the new one."""
+    failures: list[tuple[str, str, str]] = []
+    begun_on = _today()
+    with replica.scan_lock(LOCK_TIMEOUT_SECONDS) as acquired, ExitStack() as stack:
+        if not acquired:
+            return IndexingResult(0, waiting=True)
+        # Later entries may concern records that the rebuild has already read.
+        entry_ids = list(Note.objects.untried().values_list("pk", flat=True))
+
+        def documents() -> Iterator[tuple[str, SearchDocument]]:
+            yield from _valid_documents(failures, progress)
+            # Lock out writers for the swap, because further writes to the old index would be lost.
+            if not stack.enter_context(replica.write_lock(LOCK_TIMEOUT_SECONDS)):
+                raise _LockTimeoutError
+            replica.requeue_all_except(entry_ids)
+
+        try:
+            count = replica.engine.replace_all(documents())
+        except _LockTimeoutError:
+            return IndexingResult(0, tuple(failures), waiting=True)
+        except ClusterUnavailableError as error:
+            return IndexingResult(0, (*failures, (replica.name, "", str(error))))
+        replica.settle(entry_ids)
+        replica.renewed(begun_on)
+    return IndexingResult(count, tuple(failures))
+
+
+def _rebuild_or_refresh(replica: Replica, progress: Progress) -> IndexingResult:
+    try:
+        needs_rebuild = bool(replica.engine.faults()) or next(replica.engine.held(), None) is None
+    except ClusterUnavailableError as error:
+        return IndexingResult(0, ((replica.name, "", str(error)),))
+    return _rebuild(replica, progress) if needs_rebuild else _refresh(replica, progress)
+
+
+def _refresh(replica: Replica, progress: Progress, *, once_a_day: bool = False) -> IndexingResult:
+    """Reindex every document that differs, in small batches under the write lock so that edits can continue.
+
+    With `once_a_day`, do nothing if another process refreshed the replica while this one waited.
+    """
+    begun_on = _today()
+    failures: dict[tuple[str, str], str] = {}
+    with replica.scan_lock(LOCK_TIMEOUT_SECONDS) as acquired:
+        if not acquired:
+            return IndexingResult(0, waiting=True)
+        if once_a_day and _was_refreshed_today(replica):
+            return IndexingResult(0)
+        try:
+            differing = [(item.source, item.id) for item in _compare(replica, progress)]
+            # No lock is needed, because nothing else writes documents of an unregistered source.
+            orphans = [(key, document_id) for key, document_id in differing if source(key) is None]
+            for key, document_id in orphans:
+                replica.engine.remove(key, (document_id,))
+        except ClusterUnavailableError as error:
+            return IndexingResult(0, ((replica.name, "", str(error)),))
+        done = len(orphans)
+        differing = [item for item in differing if item not in orphans]
+        for start in range(0, len(differing), BATCH_SIZE):
+            if start:
+                time.sleep(BATCH_PAUSE_SECONDS)
+            batch = differing[start : start + BATCH_SIZE]
+            with replica.write_lock(LOCK_TIMEOUT_SECONDS) as locked:
+                if not locked:
+                    return IndexingResult(done, _flatten_failures(failures), waiting=True)
+                failed = index(replica, batch)
+            failures |= failed
+            done += len(batch) - len(failed)
+            if CLUSTER_WRITE_FAILED in failed.values():
+                return IndexingResult(done, _flatten_failures(failures))
+        replica.renewed(begun_on)
+    return IndexingResult(done, _flatten_failures(failures))
+
+
+def _flatten_failures(failures: Mapping[tuple[str, str], str]) -> tuple[tuple[str, str, str], ...]:
+    return tuple((*document, why) for document, why in failures.items())
+
+
+def _merge_results(
+    results: Sequence[IndexingResult], failures: tuple[tuple[str, str, str], ...], drained: int = 0
+) -> IndexingResult:
+    """Combine the replicas' results, counting each document once."""
+    return IndexingResult(
+        drained + max((result.done for result in results), default=0),
+        tuple(dict.fromkeys((*(failure for result in results for failure in result.failures), *failures))),
+        any(result.waiting for result in results),
+    )
+
+
+def _valid_documents(failures: list[tuple[str, str, str]], progress: Progress) -> Iterator[tuple[str, SearchDocument]]:
+    """Yield the documents that can be indexed, and append the rest to `failures`."""
     for key, document in all_documents():
         progress(1)
         try:
-            sound(document)
-        except Exception as broken:  # noqa: BLE001 named in the report, and the others go on
-            failures.append((key, document.id, reason(broken)))
+            validate_document(document)
+        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+            failures.append((key, document.id, describe_error(error)))
         else:
             yield key, document

@@ -1,5 +1,7 @@
-"""Renews the index for each new day from within a web process: an event of yesterday is over, another day has come within
-the horizon, and nobody changed a record. So a site that runs nothing else stays right."""
+"""Refresh the index daily from a thread in the web process, so that no cron job is needed.
+
+Documents change without any edit, as events pass and new dates enter the horizon.
+"""
 
 import logging
 import threading
@@ -11,41 +13,44 @@ from django.db import connections
 from search.backends import embedded_engine
 from search.indexing import actions
 
-SECONDS_BETWEEN_LOOKS = 10
+POLL_SECONDS = 10
 
 logger = logging.getLogger(__name__)
 
 
 def start() -> threading.Event:
-    """Begins to look after the index in a thread of its own, which ends with the process, or when the event is set."""
+    """Start the daemon thread, and return an event that stops it."""
     ended = threading.Event()
-    threading.Thread(target=_until, args=(ended,), name="search-renewing", daemon=True).start()
+    threading.Thread(target=_poll, args=(ended,), name="search-renewing", daemon=True).start()
     return ended
 
 
 @cache
-def started_in(process: int) -> threading.Event:
-    """Starts it in this process, once. To be called with a request, not while the site is loaded: some servers load it and
-    fork then, and a forked process has no thread but its own, and for ever whatever lock another one held."""
+def start_once(process: int) -> threading.Event:
+    """Start the thread once per process ID.
+
+    Call this during a request, not at import. Some servers fork after loading, and the child would lose the thread
+    but keep any lock it held.
+    """
     return start()
 
 
-def renew_if_due() -> None:
-    """Renews what was not renewed today. Never raises: the next look tries again."""
+def refresh_if_due() -> None:
+    """Refresh the replicas that are due today. Errors are logged, and the next poll retries."""
     try:
-        if actions.due():
+        if actions.replicas_due_for_refresh():
             actions.sync()
     except Exception:
         logger.exception("The search index could not be renewed.")
 
 
 def is_filling_the_index() -> bool:
-    """Whether the index that answers was lost, and is not whole again yet."""
+    """Return whether the live index was lost and is still being refilled."""
     return settings.SEARCH_RENEWS_ITSELF and not settings.SEARCH_URL and not embedded_engine().renewed_on()
 
 
-def _until(ended: threading.Event) -> None:
+def _poll(ended: threading.Event) -> None:
     while not ended.is_set():
-        renew_if_due()
-        connections.close_all()  # those of this thread
-        ended.wait(SECONDS_BETWEEN_LOOKS)
+        refresh_if_due()
+        connections.close_all()  # Only this thread's connections.
+        ended.wait(POLL_SECONDS)

@@ -1,7 +1,9 @@
-"""Changes on their way to the index. Whoever changes a record notes it here in the same transaction; after
-the commit, or with the next search if that failed, or by `search sync`, each copy of the index is told. A crash in
-between loses nothing: the note is still there. Neither does a power cut: notes are kept for some days, and what a copy
-has dealt with it knows by itself (search.indexing.replicas)."""
+"""A transactional outbox of changes to index.
+
+Entries are written in the same transaction as the change. They are processed after the commit or, failing that, by
+the next search or `search sync`, so a crash loses nothing. Entries are retained for some days and each replica
+tracks its own progress (search.indexing.replicas), so a power cut loses nothing either.
+"""
 
 import logging
 import math
@@ -21,61 +23,64 @@ from search.backends import embedded_engine
 from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
-from search.indexing.replicas import Copy, copies
+from search.indexing.replicas import Replica, get_replicas
 from search.models import Note, NoteQuerySet
 from search.registry import DocumentSource, source
 
-BATCH = 500
+BATCH_SIZE = 500
 SECONDS_TO_WAIT = 2.0
-# A machine that was away for longer is brought up to date by `set_up` or when its index is renewed for the day.
-DAYS_KEPT = 3
-# Of the newest notes so many are looked at with every search, and all are counted now and then.
-NEWEST_SEEN = 20
+# A machine that was offline for longer catches up through `set_up` or the daily refresh.
+RETENTION_DAYS = 3
+# Each search checks this many of the newest entries. The total is counted periodically.
+NEWEST_CHECKED = 20
 SECONDS_BETWEEN_COUNTS = 60
-NOT_TAKEN = "the search cluster did not take it"
+CLUSTER_WRITE_FAILED = "the search cluster did not take it"
 
 logger = logging.getLogger(__name__)
-_is_gathering: ContextVar[bool] = ContextVar("is_gathering", default=False)
+_is_deferred: ContextVar[bool] = ContextVar("is_gathering", default=False)
 
 
 @dataclass(frozen=True, slots=True)
-class Drained:
-    """What a drain did: how many documents it indexed or took out, and which could not be and why.
-    `waiting` says that somebody else held the outbox, so nothing was done."""
+class DrainResult:
+    """The number of documents indexed or removed, and the failures. `waiting` means another process held the lock."""
 
     done: int = 0
     failures: tuple[tuple[str, str, str], ...] = ()
     waiting: bool = False
 
 
-def note(source_key: str, ids: str | Iterable[str]) -> None:
-    """Says that these documents changed, appeared or went away. Call within the changing transaction."""
+def enqueue(source_key: str, ids: str | Iterable[str]) -> None:
+    """Queue created, changed or deleted documents for reindexing. Call inside the transaction that changes them."""
     ids = [ids] if isinstance(ids, str) else list(dict.fromkeys(map(str, ids)))
     if not ids:
         return
-    Note.objects.bulk_create([Note(source=source_key, document_id=each) for each in ids], batch_size=BATCH)
-    if not (_is_gathering.get() or _is_drained_after_commit()):
+    Note.objects.bulk_create(
+        [Note(source=source_key, document_id=document_id) for document_id in ids], batch_size=BATCH_SIZE
+    )
+    if not (_is_deferred.get() or _is_drained_after_commit()):
         transaction.on_commit(_drain_after_commit, robust=True)
 
 
 @contextmanager
-def gathering() -> Iterator[None]:
-    """What is noted within waits until this ends, or until somebody searches: for who changes much in many transactions."""
-    before = _is_gathering.set(True)
+def defer_indexing() -> Iterator[None]:
+    """Delay indexing until the block ends or somebody searches. For bulk changes that span many transactions."""
+    before = _is_deferred.set(True)
     try:
         yield
     finally:
-        _is_gathering.reset(before)
+        _is_deferred.reset(before)
         drain()
 
 
 def drain_if_needed() -> None:
-    """What every search does first: one cheap look, and the work only where there are notes that this process has not
-    yet seen dealt with. Never raises: a search over a slightly old index is better than none."""
+    """Drain the outbox if a cheap check shows new entries. Called before every search.
+
+    Never raises, because slightly stale results are better than none.
+    """
     try:
-        seen = _glance()
-        if _seen.get(_here()) != seen and not drain(seconds_to_wait=0).waiting:
-            _seen[_here()] = seen
+        seen = _outbox_state()
+        if _seen.get(_cache_key()) != seen and not drain(seconds_to_wait=0).waiting:
+            _seen[_cache_key()] = seen
     except Exception:
         logger.exception("The search index could not be brought up to date.")
 
@@ -85,52 +90,57 @@ def drain(
     also_failed: bool = False,
     seconds_to_wait: float = SECONDS_TO_WAIT,
     progress: Callable[[int], object] | None = None,
-) -> Drained:
-    """Brings every copy of the index up to date with all notes. A document that cannot be made is named, logged and
-    kept as a failed note; the others go on. Failed notes are tried again `also_failed`, or when noted anew."""
+) -> DrainResult:
+    """Apply the outbox to every replica.
+
+    A document that fails is logged and its entry marked as failed, without stopping the rest. It is retried with
+    `also_failed`, or when it is queued again.
+    """
     done, waiting = 0, False
     failures: list[tuple[str, str, str]] = []
-    for copy in copies():
-        if not copy.is_of_use():
+    for replica in get_replicas():
+        if not replica.is_available():
             continue
-        with copy.holding(seconds_to_wait) as held:
-            if not held:
+        with replica.write_lock(seconds_to_wait) as locked:
+            if not locked:
                 waiting = True
                 continue
-            drained = _drain(copy, also_failed=also_failed, progress=progress)
+            drained = _drain(replica, also_failed=also_failed, progress=progress)
             done = max(done, drained.done)
             failures += drained.failures
-    _forget_old_notes()
-    return Drained(done, tuple(dict.fromkeys(failures)), waiting and not done)
+    _prune_entries()
+    return DrainResult(done, tuple(dict.fromkeys(failures)), waiting and not done)
 
 
-# What this process last saw of the outbox when all that was there had been dealt with, by where it works.
+# The outbox state at this process's last complete drain, by data directory and database.
 _seen: dict[tuple[str, str], object] = {}
-# How many notes there were, and when they were counted.
+# When the entries were last counted, and the count.
 _counted: dict[tuple[str, str], tuple[float, int]] = {}
 
 
-def _here() -> tuple[str, str]:
+def _cache_key() -> tuple[str, str]:
     return str(settings.DATA_DIR), str(connection.settings_dict["NAME"])
 
 
-def _glance() -> tuple[tuple[UUID, ...], int, bool, int]:
-    """What changes with every note: the newest of them, and how many there are; and whether the cluster has yet to be
-    told of one. Reads the end of an index, however many there are. A note whose transaction was so long that many
-    others came after it shows in the number alone, which is counted once a minute. And which index this machine has: a
-    new one, whoever made it, may lack what was written to the old one meanwhile."""
-    newest = Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:NEWEST_SEEN]
-    shared = any(copy.is_of_use() for copy in copies()[1:])
-    owed = shared and Note.objects.untried().owed_to_the_cluster().exists()
-    return tuple(newest), _number(), owed, embedded_engine().generation()
+def _outbox_state() -> tuple[tuple[UUID, ...], int, bool, int]:
+    """Return a cheap summary of the outbox that changes whenever there is work to do.
+
+    It holds the newest entries, the count, whether the cluster is behind, and the index generation. An entry from a
+    long transaction may show only in the count, which is updated once a minute. The generation matters because a
+    rebuilt index may lack the latest writes to the old one.
+    """
+    newest = Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:NEWEST_CHECKED]
+    shared = any(replica.is_available() for replica in get_replicas()[1:])
+    owed = shared and Note.objects.untried().pending_for_cluster().exists()
+    return tuple(newest), _cached_count(), owed, embedded_engine().generation()
 
 
-def _number() -> int:
-    """How many notes there are, or were within the last minute."""
-    counted_at, number = _counted.get(_here(), (-math.inf, 0))
+def _cached_count() -> int:
+    """Return the number of entries, cached for a minute."""
+    counted_at, number = _counted.get(_cache_key(), (-math.inf, 0))
     if time.monotonic() - counted_at > SECONDS_BETWEEN_COUNTS:
         number = Note.objects.untried().count()
-        _counted[_here()] = time.monotonic(), number
+        _counted[_cache_key()] = time.monotonic(), number
     return number
 
 
@@ -139,109 +149,111 @@ def _drain_after_commit() -> None:
 
 
 def _is_drained_after_commit() -> bool:
-    """Whether this transaction will do so already: a listing is noted once for each of its parts. What was asked for
-    within a savepoint that is over may be taken back, and does not count."""
+    """Return whether a drain is already scheduled, since a listing is queued once for each of its parts.
+
+    Callbacks from a finished savepoint are ignored, because they may be rolled back.
+    """
     within = set(connection.savepoint_ids)
     return any(work is _drain_after_commit and points <= within for points, work, *_ in connection.run_on_commit)
 
 
-def _drain(copy: Copy, *, also_failed: bool, progress: Callable[[int], object] | None) -> Drained:
-    notes = Note.objects.all() if also_failed else Note.objects.untried()
+def _drain(replica: Replica, *, also_failed: bool, progress: Callable[[int], object] | None) -> DrainResult:
+    entries = Note.objects.all() if also_failed else Note.objects.untried()
     done, tried = 0, set[UUID]()
     failures: dict[tuple[str, str], str] = {}
-    for batch in _untried(copy, notes, tried):
-        # Only notes read before the documents are made are settled afterwards.
-        keys = _notes_by_document(list(Note.objects.filter(pk__in=batch)))
-        failed = index(copy, list(keys))
-        for document, why in failed.items():
-            if why != NOT_TAKEN:
-                Note.objects.filter(pk__in=keys[document]).update(error=why)
-                logger.error("Search could not index %s %s: %s", *document, why)
-        settled = [key for document, its_keys in keys.items() if document not in failed for key in its_keys]
-        tried.update(settled)
-        for start in range(0, len(settled), BATCH):
-            part = settled[start : start + BATCH]
-            copy.settle(part)
+    for batch in _pending_batches(replica, entries, tried):
+        # Only entries read before the documents are built can be marked as processed.
+        keys = _entries_by_document(list(Note.objects.filter(pk__in=batch)))
+        failed = index(replica, list(keys))
+        for document, error in failed.items():
+            if error != CLUSTER_WRITE_FAILED:
+                Note.objects.filter(pk__in=keys[document]).update(error=error)
+                logger.error("Search could not index %s %s: %s", *document, error)
+        processed = [key for document, entry_ids in keys.items() if document not in failed for key in entry_ids]
+        tried.update(processed)
+        for start in range(0, len(processed), BATCH_SIZE):
+            part = processed[start : start + BATCH_SIZE]
+            replica.settle(part)
             Note.objects.failed().filter(pk__in=part).update(error="")
         done += len(keys) - len(failed)
         failures |= failed
         if progress:
             progress(len(batch))
-    return Drained(done, tuple((*document, why) for document, why in failures.items()))
+    return DrainResult(done, tuple((*document, error) for document, error in failures.items()))
 
 
-def _untried(copy: Copy, notes: NoteQuerySet, tried: set[UUID]) -> Iterator[list[UUID]]:
-    """What is due, in batches that are `tried` then. It is asked again only after all of it: meanwhile more may have
-    been noted."""
-    while due := [key for key in copy.due(notes) if key not in tried]:
-        for start in range(0, len(due), BATCH):
-            if batch := [key for key in due[start : start + BATCH] if key not in tried]:
+def _pending_batches(replica: Replica, entries: NoteQuerySet, tried: set[UUID]) -> Iterator[list[UUID]]:
+    """Yield batches of pending entries and add them to `tried`. Query again afterwards, in case more have arrived."""
+    while due := [key for key in replica.due(entries) if key not in tried]:
+        for start in range(0, len(due), BATCH_SIZE):
+            if batch := [key for key in due[start : start + BATCH_SIZE] if key not in tried]:
                 tried.update(batch)
                 yield batch
 
 
-def _forget_old_notes() -> None:
-    old = Note.objects.untried().filter(noted_at__lt=timezone.now() - timedelta(days=DAYS_KEPT))
+def _prune_entries() -> None:
+    old = Note.objects.untried().filter(noted_at__lt=timezone.now() - timedelta(days=RETENTION_DAYS))
     (old.filter(on_cluster=True) if settings.SEARCH_URL else old).delete()
 
 
-def _notes_by_document(batch: list[Note]) -> dict[tuple[str, str], list[UUID]]:
-    """The notes on each (source, id) of the batch, earlier failed ones included."""
+def _entries_by_document(batch: list[Note]) -> dict[tuple[str, str], list[UUID]]:
+    """Group entry IDs by (source, id), including earlier failed entries for the same documents."""
     keys: dict[tuple[str, str], list[UUID]] = {}
-    for each in batch:
-        keys.setdefault((each.source, each.document_id), []).append(each.pk)
-    for each in Note.objects.failed().filter(document_id__in={document_id for _, document_id in keys}):
-        its_keys = keys.get((each.source, each.document_id), [each.pk])
-        if each.pk not in its_keys:
-            its_keys.append(each.pk)
+    for entry in batch:
+        keys.setdefault((entry.source, entry.document_id), []).append(entry.pk)
+    for entry in Note.objects.failed().filter(document_id__in={document_id for _, document_id in keys}):
+        entry_ids = keys.get((entry.source, entry.document_id), [entry.pk])
+        if entry.pk not in entry_ids:
+            entry_ids.append(entry.pk)
     return keys
 
 
-def index(copy: Copy, named: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
-    """Tells a copy of the (source, id) named, as they are now; returns those that could not be indexed, with the reason. To
-    be called while holding the copy."""
+def index(copy: Replica, named: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
+    """Reindex the (source, id) pairs, and return the reason for each failure. The caller must hold the write lock."""
     failed: dict[tuple[str, str], str] = {}
     by_source: dict[str, list[str]] = {}
     for key, document_id in named:
         by_source.setdefault(key, []).append(document_id)
     for key, ids in by_source.items():
-        known = source(key)
-        if known is None:
-            failed.update({(key, each): f'nobody registered a source called "{key}"' for each in ids})
+        document_source = source(key)
+        if document_source is None:
+            failed.update({(key, doc_id): f'nobody registered a source called "{key}"' for doc_id in ids})
             continue
-        documents, reasons = _documents(known, ids)
-        failed.update({(key, each): why for each, why in reasons.items()})
-        gone = [each for each in ids if each not in documents and each not in reasons]
+        documents, reasons = _build_documents(document_source, ids)
+        failed.update({(key, doc_id): error for doc_id, error in reasons.items()})
+        gone = [doc_id for doc_id in ids if doc_id not in documents and doc_id not in reasons]
         try:
             copy.engine.put(key, documents.values())
             copy.engine.remove(key, gone)
         except ClusterUnavailableError:
-            failed.update({(key, each): NOT_TAKEN for each in (*documents, *gone)})
+            failed.update({(key, doc_id): CLUSTER_WRITE_FAILED for doc_id in (*documents, *gone)})
     return failed
 
 
-def _documents(known: DocumentSource, ids: list[str]) -> tuple[dict[str, SearchDocument], dict[str, str]]:
-    """The documents there are, and why some could not be made."""
-    if known.documents_of and len(ids) > 1:
+def _build_documents(
+    document_source: DocumentSource, ids: list[str]
+) -> tuple[dict[str, SearchDocument], dict[str, str]]:
+    """Return the documents that exist, and the reason for each that could not be built."""
+    if document_source.documents_of and len(ids) > 1:
         try:
-            return {sound(document).id: document for document in known.documents_of(ids)}, {}
+            return {validate_document(document).id: document for document in document_source.documents_of(ids)}, {}
         except Exception:  # noqa: BLE001 found out below, one by one
-            logger.warning("Search makes the documents of %s one by one, since one of them fails.", known.key)
+            logger.warning("Search makes the documents of %s one by one, since one of them fails.", document_source.key)
     documents, reasons = {}, {}
-    for each in ids:
+    for document_id in ids:
         try:
-            if document := known.document(each):
-                documents[each] = sound(document)
-        except Exception as broken:  # noqa: BLE001 named in the report, and the others go on
-            reasons[each] = reason(broken)
+            if document := document_source.document(document_id):
+                documents[document_id] = validate_document(document)
+        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+            reasons[document_id] = describe_error(error)
     return documents, reasons
 
 
-def sound(document: SearchDocument) -> SearchDocument:
-    """The same document, when an engine can keep it; raises what stands against it otherwise."""
+def validate_document(document: SearchDocument) -> SearchDocument:
+    """Return the document, or raise an exception if it cannot be serialised."""
     fingerprint(document)
     return document
 
 
-def reason(broken: Exception) -> str:
+def describe_error(broken: Exception) -> str:
     return f"{type(broken).__name__}: {broken}"[:500]

@@ -1,7 +1,8 @@
-"""The copies of the index that are kept in step with the records: the file of this machine and, where there is one,
-the cluster's. Every web machine has a file of its own and reads the same outbox, so each copy knows for itself which
-notes it has dealt with, and one process at a time may bring it up to date: otherwise an older version of a document
-could be written after a newer one."""
+"""Index replicas: this machine's file and, if configured, the cluster.
+
+Every web machine has its own file and reads the same outbox, so each replica tracks which entries it has processed.
+Only one process may write to a replica at a time, or an old version could overwrite a newer one.
+"""
 
 import sqlite3
 import time
@@ -15,59 +16,58 @@ from uuid import UUID
 from django.conf import settings
 from django.db import connection
 
-from search.backends import failover_engine, embedded_engine
+from search.backends import embedded_engine, failover_engine
 from search.backends.base import Engine
 from search.models import LoadedTable, Note, NoteQuerySet
 
-# Numbers of our own among PostgreSQL's advisory locks.
-_WRITING, _LOOKING_THROUGH = 0x5EA2C4, 0x5EA2C5
+# PostgreSQL advisory lock IDs.
+_WRITE_LOCK, _SCAN_LOCK = 0x5EA2C4, 0x5EA2C5
 _SECONDS_BETWEEN_TRIES = 0.05
 
 
-class Copy(Protocol):
-    """One index, and what it knows of the outbox."""
+class Replica(Protocol):
+    """An index and its progress through the outbox."""
 
     @property
     def name(self) -> str:
-        """How a report calls it."""
+        """The name to use in reports."""
 
     @property
     def engine(self) -> Engine: ...
 
-    def is_of_use(self) -> bool:
-        """Whether it can be written to, as far as is known."""
+    def is_available(self) -> bool:
+        """Return whether the replica is believed to be writable."""
 
-    def holding(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        """Lets one process at a time write, and says whether it is this one. Lets go when the process dies."""
+    def write_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        """Take the write lock, and yield whether it was acquired. It is released if the process dies."""
 
-    def looking_through(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        """The same for who compares it with all records, or makes it anew: that takes long, and others go on writing."""
+    def scan_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        """Take the lock for a full comparison or rebuild. It does not block writers."""
 
     def due(self, notes: NoteQuerySet) -> list[UUID]:
-        """Those of `notes` that it has not dealt with, oldest first."""
+        """Return the IDs of the outbox entries that this replica has not processed, oldest first."""
 
     def settle(self, notes: Collection[UUID]) -> None:
-        """Remembers that it has dealt with these."""
+        """Mark outbox entries as processed."""
 
-    def owe_all_but(self, notes: Collection[UUID]) -> None:
-        """Another index is about to take its place, made from records as they were when only these notes stood."""
+    def requeue_all_except(self, notes: Collection[UUID]) -> None:
+        """Mark all other entries as pending, before swapping in an index that reflects only these."""
 
     def renewed_on(self) -> str:
-        """The day it was last compared with all records, in ISO form; empty when it never was."""
+        """Return the ISO date of the last full comparison with the database, or "" if there was none."""
 
     def renewed(self, day: str) -> None: ...
 
 
-def copies() -> list[Copy]:
-    """Those of this site, the file of this machine first."""
-    here: list[Copy] = [OfThisMachine()]
-    return [*here, OfTheCluster()] if settings.SEARCH_URL else here
+def get_replicas() -> list[Replica]:
+    """Return the site's replicas, the local one first."""
+    here: list[Replica] = [LocalReplica()]
+    return [*here, ClusterReplica()] if settings.SEARCH_URL else here
 
 
 @dataclass(frozen=True, slots=True)
-class OfThisMachine:
-    """The index file. What it has dealt with stands in the file itself: when a power cut takes the last documents
-    written, their notes are due again."""
+class LocalReplica:
+    """The index file. Progress is stored in the file, so writes lost in a power cut are replayed."""
 
     name: str = "the index"
 
@@ -75,14 +75,14 @@ class OfThisMachine:
     def engine(self) -> Engine:
         return embedded_engine()
 
-    def is_of_use(self) -> bool:
+    def is_available(self) -> bool:
         return True
 
-    def holding(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        return _holding_file("search.lock", seconds_to_wait)
+    def write_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        return _file_lock("search.lock", seconds_to_wait)
 
-    def looking_through(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        return _holding_file("search-looking-through.lock", seconds_to_wait)
+    def scan_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        return _file_lock("search-looking-through.lock", seconds_to_wait)
 
     def due(self, notes: NoteQuerySet) -> list[UUID]:
         if not (keys := list(notes.order_by("noted_at").values_list("pk", flat=True))):
@@ -93,8 +93,8 @@ class OfThisMachine:
     def settle(self, notes: Collection[UUID]) -> None:
         embedded_engine().settle([key.hex for key in notes])
 
-    def owe_all_but(self, notes: Collection[UUID]) -> None:
-        """Nothing is to be done: a new file knows of no notes."""
+    def requeue_all_except(self, notes: Collection[UUID]) -> None:
+        """Do nothing: a new file has no processed entries."""
 
     def renewed_on(self) -> str:
         return embedded_engine().renewed_on()
@@ -104,8 +104,8 @@ class OfThisMachine:
 
 
 @dataclass(frozen=True, slots=True)
-class OfTheCluster:
-    """The index that all web machines share. What it has dealt with stands in the database that they share."""
+class ClusterReplica:
+    """The index that all web machines share. Progress is stored in the database."""
 
     name: str = "the search cluster"
 
@@ -113,22 +113,22 @@ class OfTheCluster:
     def engine(self) -> Engine:
         return failover_engine()
 
-    def is_of_use(self) -> bool:
+    def is_available(self) -> bool:
         return not failover_engine().is_failed_over
 
-    def holding(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        return _holding_on_all_machines("search-cluster.lock", _WRITING, seconds_to_wait)
+    def write_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        return _distributed_lock("search-cluster.lock", _WRITE_LOCK, seconds_to_wait)
 
-    def looking_through(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
-        return _holding_on_all_machines("search-cluster-looking-through.lock", _LOOKING_THROUGH, seconds_to_wait)
+    def scan_lock(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
+        return _distributed_lock("search-cluster-looking-through.lock", _SCAN_LOCK, seconds_to_wait)
 
     def due(self, notes: NoteQuerySet) -> list[UUID]:
-        return list(notes.owed_to_the_cluster().order_by("noted_at").values_list("pk", flat=True))
+        return list(notes.pending_for_cluster().order_by("noted_at").values_list("pk", flat=True))
 
     def settle(self, notes: Collection[UUID]) -> None:
         Note.objects.filter(pk__in=notes).update(on_cluster=True)
 
-    def owe_all_but(self, notes: Collection[UUID]) -> None:
+    def requeue_all_except(self, notes: Collection[UUID]) -> None:
         owed = set(Note.objects.filter(on_cluster=True).values_list("pk", flat=True)).difference(notes)
         Note.objects.filter(pk__in=owed).update(on_cluster=False)
 
@@ -140,46 +140,46 @@ class OfTheCluster:
 
 
 @contextmanager
-def _holding_on_all_machines(name: str, lock: int, seconds_to_wait: float) -> Iterator[bool]:
-    with _holding_file(name, seconds_to_wait) as held:
+def _distributed_lock(name: str, lock: int, seconds_to_wait: float) -> Iterator[bool]:
+    with _file_lock(name, seconds_to_wait) as held:
         if not held:
             yield False
             return
-        # Several machines share a database only where that is PostgreSQL.
+        # Only PostgreSQL can be shared between machines.
         is_shared = connection.vendor == "postgresql"
-        with _holding_postgresql(lock, seconds_to_wait) if is_shared else nullcontext(True) as also_held:
+        with _advisory_lock(lock, seconds_to_wait) if is_shared else nullcontext(True) as also_held:
             yield also_held
 
 
 @contextmanager
-def _holding_file(name: str, seconds_to_wait: float) -> Iterator[bool]:
-    """SQLite's own lock on a file of this machine, because it ends with the process that held it."""
-    link = sqlite3.connect(Path(settings.DATA_DIR) / name, timeout=seconds_to_wait, isolation_level=None)
+def _file_lock(name: str, seconds_to_wait: float) -> Iterator[bool]:
+    """Lock a local file through SQLite, which releases the lock if the process dies."""
+    db = sqlite3.connect(Path(settings.DATA_DIR) / name, timeout=seconds_to_wait, isolation_level=None)
     try:
         try:
-            link.execute("BEGIN EXCLUSIVE")
+            db.execute("BEGIN EXCLUSIVE")
         except sqlite3.OperationalError:
             yield False
         else:
             yield True
     finally:
-        link.close()
+        db.close()
 
 
 @contextmanager
-def _holding_postgresql(lock: int, seconds_to_wait: float) -> Iterator[bool]:
-    """A lock of the database's own, which ends with the connection that held it."""
+def _advisory_lock(lock: int, seconds_to_wait: float) -> Iterator[bool]:
+    """Take a PostgreSQL advisory lock, which is released if the connection closes."""
     ends = time.monotonic() + seconds_to_wait
-    while not (held := _says_yes("SELECT pg_try_advisory_lock(%s)", lock)) and time.monotonic() < ends:
+    while not (held := _query_bool("SELECT pg_try_advisory_lock(%s)", lock)) and time.monotonic() < ends:
         time.sleep(_SECONDS_BETWEEN_TRIES)
     try:
         yield held
     finally:
         if held:
-            _says_yes("SELECT pg_advisory_unlock(%s)", lock)
+            _query_bool("SELECT pg_advisory_unlock(%s)", lock)
 
 
-def _says_yes(sql: str, lock: int) -> bool:
+def _query_bool(sql: str, lock: int) -> bool:
     with connection.cursor() as cursor:
         cursor.execute(sql, [lock])
         return bool(cursor.fetchone()[0])

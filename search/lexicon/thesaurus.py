@@ -1,6 +1,8 @@
-"""What else people call the things they look for. A question's words become concepts, each with every way
-of saying it that the published synonyms know; documents are indexed as they are, so that a synonym needs
-no new index. A step goes from a word to its group and no further, so that loops do no harm."""
+"""Query-time synonym expansion.
+
+Each query term becomes a concept with all its published variants. Documents are indexed unexpanded, so changing
+synonyms needs no reindex. Expansion is not transitive, so cycles are harmless.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -10,18 +12,17 @@ from datetime import datetime
 from functools import lru_cache
 
 from search.lib import analysis
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 from search.models import SynonymVersion
 from search.query import Concept, Way, bare
 from search.ranking import weights
 
-LONGEST_TERM = 12
+MAX_TERM_TOKENS = 12
 
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """A term and what else is said for it: `same` means the same, `narrower` belongs to it, `related` is
-    worth a look."""
+    """A term with its synonyms (`same`), narrower terms and related terms."""
 
     term: str
     same: tuple[str, ...] = ()
@@ -38,8 +39,8 @@ class Group:
 
 
 @dataclass(slots=True)
-class _Saying:
-    """One way to say something, as typed, and what it leads to."""
+class _Entry:
+    """A thesaurus entry's weighted expansions and related terms."""
 
     others: dict[tuple[str, ...], float] = field(default_factory=dict)  # tokens -> weight
     related: dict[str, None] = field(default_factory=dict)
@@ -47,58 +48,60 @@ class _Saying:
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A stretch of a question: its tokens, and the known saying it is, if any."""
+    """A run of query tokens, with its thesaurus entry if it has one."""
 
     tokens: tuple[str, ...]
-    saying: _Saying | None = None
+    saying: _Entry | None = None
 
 
 class Thesaurus:
-    """Synonym groups made ready for looking up, in time that does not grow with their number."""
+    """Synonym groups, indexed for constant-time lookup."""
 
     def __init__(self, groups: Iterable[Group]) -> None:
-        self._sayings: dict[tuple[str, ...], _Saying] = {}
-        # Without the words that say nothing: "speech language therapy" is the same term.
-        self._telling: dict[tuple[str, ...], _Saying] = {}
+        self._sayings: dict[tuple[str, ...], _Entry] = {}
+        # So that "speech language therapy" matches "speech and language therapy".
+        self._telling: dict[tuple[str, ...], _Entry] = {}
         self.terms: list[str] = []
-        self.words: set[str] = set()  # folded words of the terms that most people know
+        self.words: set[str] = set()  # Normalised words of the main terms.
         self.other_words: set[str] = set()
-        self._groups: dict[tuple[str, ...], dict[tuple[str, ...], None]] = {}  # term -> all that means the same
-        self._longest: dict[str, int] = {}  # first token -> of how many tokens the longest is
+        self._groups: dict[tuple[str, ...], dict[tuple[str, ...], None]] = {}  # Main term -> its synonyms.
+        self._longest: dict[str, int] = {}  # First token -> length of the longest entry.
         for group in groups:
             self._add(group)
-        for tokens, saying in self._sayings.items():
-            telling = analysis.telling(tokens)
-            if 1 < len(telling) < len(tokens) and telling not in self._sayings:
-                self._telling.setdefault(telling, saying)
+        for tokens, entry in self._sayings.items():
+            content = analysis.remove_stop_words(tokens)
+            if 1 < len(content) < len(tokens) and content not in self._sayings:
+                self._telling.setdefault(content, entry)
 
     def __len__(self) -> int:
         return len(self._sayings)
 
     def concepts(self, text: str) -> tuple[Concept, ...]:
-        """What a question asks for, in every way we know. Without any synonym, each word by itself."""
-        found = dict.fromkeys(
-            _concept(span) for span in self._spans(text) if span.saying or analysis.telling(span.tokens)
+        """Return the query's concepts with their synonyms. A word with no synonyms is a concept by itself."""
+        expanded = dict.fromkeys(
+            _concept(span) for span in self._spans(text) if span.saying or analysis.remove_stop_words(span.tokens)
         )
-        return tuple(found)[: analysis.WORDS_ASKED] or bare(text)
+        return tuple(expanded)[: analysis.MAX_QUERY_WORDS] or bare(text)
 
     def related(self, text: str) -> tuple[str, ...]:
-        """Other things that whoever asks this may want to search for."""
-        sayings = [span.saying for span in self._spans(text) if span.saying]
-        return tuple(dict.fromkeys(other for saying in sayings for other in saying.related))
+        """Return related searches."""
+        entries = [span.saying for span in self._spans(text) if span.saying]
+        return tuple(dict.fromkeys(other for entry in entries for other in entry.related))
 
     def knows(self, text: str) -> bool:
-        """Whether `text` as a whole is one of the sayings."""
+        """Return whether the whole of `text` is a thesaurus entry."""
         return tuple(analysis.tokens(text)) in self._sayings
 
     def others(self, text: str) -> tuple[tuple[str, ...], ...]:
-        """The tokens of everything that means the same as `text`."""
-        saying = self._sayings.get(tuple(analysis.tokens(text)))
-        return tuple(saying.others) if saying else ()
+        """Return the tokens of each synonym of `text`."""
+        entry = self._sayings.get(tuple(analysis.tokens(text)))
+        return tuple(entry.others) if entry else ()
 
     def also_called(self, term: str) -> tuple[tuple[str, ...], ...]:
-        """The tokens of what means the same as `term` where it is the term of a group, and no way among others to say
-        something else: "mobility" is an other name of a need, and one of many words for physiotherapy."""
+        """Return the tokens of each synonym in the group whose main term is `term`.
+
+        Groups that merely list it are ignored: "mobility" names a need, and is also a synonym of physiotherapy.
+        """
         return tuple(self._groups.get(_tokens(term), ()))
 
     def _add(self, group: Group) -> None:
@@ -107,125 +110,125 @@ class Thesaurus:
         self.terms.append(group.term)
         self.words.update(analysis.plain(group.term))
         self.other_words.update(analysis.plain(" ".join((*group.same, *group.narrower, *group.related))))
-        term = self._saying(group.term)
-        same = {tokens: self._saying(text) for text in group.same if (tokens := _tokens(text))}
+        term = self._get_or_add_entry(group.term)
+        same = {tokens: self._get_or_add_entry(text) for text in group.same if (tokens := _tokens(text))}
         same.pop(_tokens(group.term), None)
         self._groups.setdefault(_tokens(group.term), {}).update(dict.fromkeys(same))
-        for tokens, saying in same.items():
-            _lead(term, tokens, weights().synonym)
-            _lead(saying, _tokens(group.term), weights().synonym)
+        for tokens, entry in same.items():
+            _add_expansion(term, tokens, weights().synonym)
+            _add_expansion(entry, _tokens(group.term), weights().synonym)
             for sibling in same:
                 if sibling != tokens:
-                    _lead(saying, sibling, weights().sibling)
+                    _add_expansion(entry, sibling, weights().sibling)
         for text in group.narrower:
-            _lead(term, _tokens(text), weights().synonym)
+            _add_expansion(term, _tokens(text), weights().synonym)
         for text in group.related:
             if _tokens(text) not in ((), _tokens(group.term)):
                 term.related[text] = None
-                self._saying(text).related[group.term] = None
+                self._get_or_add_entry(text).related[group.term] = None
 
-    def _saying(self, text: str) -> _Saying:
+    def _get_or_add_entry(self, text: str) -> _Entry:
         tokens = _tokens(text)
-        for first in filter(None, {tokens[:1], analysis.telling(tokens)[:1]}):
+        for first in filter(None, {tokens[:1], analysis.remove_stop_words(tokens)[:1]}):
             self._longest[first[0]] = max(len(tokens), self._longest.get(first[0], 0))
-        return self._sayings.setdefault(tokens, _Saying())
+        return self._sayings.setdefault(tokens, _Entry())
 
     def _spans(self, text: str) -> Iterator[Span]:
-        """The question from left to right; the longest saying wins."""
-        tokens = analysis.read(text)
+        """Split the query from left to right, preferring the longest entry."""
+        tokens = analysis.query_tokens(text)
         at = 0
         while at < len(tokens):
             length, saying = self._longest_at(tokens, at)
             yield Span(tuple(tokens[at : at + length]), saying)
             at += length
 
-    def _longest_at(self, tokens: Sequence[str], at: int) -> tuple[int, _Saying | None]:
+    def _longest_at(self, tokens: Sequence[str], at: int) -> tuple[int, _Entry | None]:
         for length in range(min(self._longest.get(tokens[at], 0), len(tokens) - at), 0, -1):
             span = tuple(tokens[at : at + length])
-            telling = analysis.telling(span)
-            # A term of words that say nothing ("HI") is meant only when nothing else was typed.
-            meant = telling or length == len(tokens)
-            if meant and (saying := self._sayings.get(span) or self._telling.get(telling)):
-                return length, saying
+            content = analysis.remove_stop_words(span)
+            # A term made of stop words ("HI") matches only as the whole query.
+            is_usable = content or length == len(tokens)
+            if is_usable and (entry := self._sayings.get(span) or self._telling.get(content)):
+                return length, entry
         return 1, None
 
 
 def concepts(text: str) -> tuple[Concept, ...]:
-    """What a question asks for, in every way that the synonyms in use know."""
-    return in_use().concepts(text)
+    """Expand a query with the active synonyms."""
+    return active_thesaurus().concepts(text)
 
 
 def related(text: str) -> tuple[str, ...]:
-    """Other things that whoever asks this may want to search for."""
-    return in_use().related(text)
+    """Return related searches from the active synonyms."""
+    return active_thesaurus().related(text)
 
 
-def in_use() -> Thesaurus:
-    """The published synonyms, or those being tried."""
-    tried = _tried.get()
-    if tried is not None:
-        return tried
+def active_thesaurus() -> Thesaurus:
+    """Return the thesaurus being previewed, or else the published one."""
+    preview = _override.get()
+    if preview is not None:
+        return preview
     newest = _newest()
-    return _published(*newest) if newest else _NONE
+    return _published(*newest) if newest else _EMPTY
 
 
-@once_an_answer
+@cache_per_request
 def _newest() -> tuple[int, datetime] | None:
-    """The key of the version in use, and when it was published."""
+    """Return the primary key and publication time of the current version."""
     return SynonymVersion.objects.values_list("pk", "published_at").first()
 
 
 @contextmanager
-def trying(groups: Iterable[Group]) -> Iterator[None]:
-    """Searches within use these groups in place of the published ones."""
-    token = _tried.set(Thesaurus(groups))
+def override_synonyms(groups: Iterable[Group]) -> Iterator[None]:
+    """Use these groups instead of the published ones inside the block."""
+    token = _override.set(Thesaurus(groups))
     try:
         yield
     finally:
-        _tried.reset(token)
+        _override.reset(token)
 
 
 def groups_of(rows: Iterable[Mapping[str, object]]) -> list[Group]:
-    """Groups from what a version holds of them."""
+    """Deserialise the groups stored in a SynonymVersion."""
     return [Group(**{name: value if name == "term" else tuple(value) for name, value in row.items()}) for row in rows]  # type: ignore[arg-type]  # as_json wrote them
 
 
-_tried: ContextVar[Thesaurus | None] = ContextVar("synonyms being tried", default=None)
-_NONE = Thesaurus(())
+_override: ContextVar[Thesaurus | None] = ContextVar("synonyms being tried", default=None)
+_EMPTY = Thesaurus(())
 
 
 @lru_cache(maxsize=2)
 def _published(pk: int, published_at: datetime) -> Thesaurus:
-    # The moment is part of the key for the sake of tests, whose versions share their numbers.
+    # The timestamp is in the cache key because tests reuse primary keys.
     return Thesaurus(groups_of(SynonymVersion.objects.values_list("groups", flat=True).get(pk=pk)))
 
 
 def _concept(span: Span) -> Concept:
-    telling = analysis.telling(span.tokens)
-    # Of a saying whose words say next to nothing one by one ("so I can go out"), only the whole says it.
-    typed = telling if len(telling) > 1 or len(telling) == len(span.tokens) else span.tokens
+    content = analysis.remove_stop_words(span.tokens)
+    # A phrase that is mostly stop words ("so I can go out") must match as a whole.
+    typed = content if len(content) > 1 or len(content) == len(span.tokens) else span.tokens
     others = span.saying.others.items() if span.saying else ()
-    known = span.saying or not analysis.commonest().issuperset(telling)
+    known = span.saying or not analysis.common_stems().issuperset(content)
     return Concept(
         weight=1.0 if known else weights().everyday,
         ways=(
-            Way(typed, apart=typed is telling and len(typed) > 1),
-            *(_other_way(tokens, weight) for tokens, weight in others if tokens != typed),
+            Way(typed, apart=typed is content and len(typed) > 1),
+            *(_synonym_variant(tokens, weight) for tokens, weight in others if tokens != typed),
         ),
     )
 
 
-def _other_way(tokens: tuple[str, ...], weight: float) -> Way:
-    """Loose is what is the same only through a third ("melatonin", "bedtime"), and one everyday word: not all that says "pool" is swimming."""
-    is_everyday = len(tokens) == 1 and tokens[0] in analysis.commonest()
+def _synonym_variant(tokens: tuple[str, ...], weight: float) -> Way:
+    """Build a variant. Indirect synonyms ("melatonin", "bedtime") and single common words ("pool") are loose."""
+    is_everyday = len(tokens) == 1 and tokens[0] in analysis.common_stems()
     return Way(tokens, weight=weight, is_loose=is_everyday or weight < weights().synonym)
 
 
-def _lead(saying: _Saying, tokens: tuple[str, ...], weight: float) -> None:
+def _add_expansion(entry: _Entry, tokens: tuple[str, ...], weight: float) -> None:
     if tokens:
-        saying.others[tokens] = max(weight, saying.others.get(tokens, 0.0))
+        entry.others[tokens] = max(weight, entry.others.get(tokens, 0.0))
 
 
 @lru_cache(maxsize=65_536)
 def _tokens(text: str) -> tuple[str, ...]:
-    return tuple(analysis.tokens(text)[:LONGEST_TERM])
+    return tuple(analysis.tokens(text)[:MAX_TERM_TOKENS])

@@ -1,6 +1,7 @@
-"""Words, analysed once for every engine: a document's text and a family's question become the same
-tokens. Engines index tokens as they are, so that totals and facets agree on all of them. Nothing
-here raises on any text."""
+"""Text analysis shared by documents and queries: normalisation, tokenisation, stemming and stop words.
+
+Backends index these tokens unchanged, so their totals and facets agree. No input text causes an exception.
+"""
 
 import csv
 import re
@@ -14,21 +15,21 @@ import snowballstemmer
 from signpost.resources import package_path
 
 DATA = package_path("search", "data")
-# Both clusters and SQLite cope with more, but no family types more; a pasted letter is cut here.
-WORDS_ASKED = 50
-LONGEST_TOKEN = 64
-# How many of the list of English words are everybody's.
-COMMONEST = 2500
+# The backends could handle more, but only a pasted letter is longer.
+MAX_QUERY_WORDS = 50
+MAX_TOKEN_LENGTH = 64
+# The number of top-ranked English words that count as common.
+COMMON_WORD_COUNT = 2500
 
 _TOKEN = re.compile(r"[^\W_]+")
 _APOSTROPHES = re.compile("['\u2018\u2019\u02bc\u0060\u00b4\uff07]")
 _stemmer = snowballstemmer.stemmer("english")
-# The stemmer keeps the word it works on in itself, and threads share it.
+# The stemmer is not thread-safe.
 _stemmer_lock = threading.Lock()
 
 
 def fold(text: str) -> str:
-    """`text` without case, accents and apostrophes, and with "and" for "&": "Down's CAFÉ" becomes "downs cafe"."""
+    """Remove case, accents and apostrophes, and replace "&" with "and": "Down's CAFÉ" becomes "downs cafe"."""
     text = _APOSTROPHES.sub("", text).replace(" & ", " and ")
     if text.isascii():
         return text.lower()
@@ -37,38 +38,37 @@ def fold(text: str) -> str:
 
 
 def plain(text: str) -> list[str]:
-    """The folded words of `text`, neither stemmed nor left out. Hyphens part words."""
-    return [word[:LONGEST_TOKEN] for word in _TOKEN.findall(fold(text))]
+    """Return the normalised words of `text`, unstemmed and with stop words. Hyphens separate words."""
+    return [word[:MAX_TOKEN_LENGTH] for word in _TOKEN.findall(fold(text))]
 
 
 def tokens(text: str) -> list[str]:
-    """What a document's text is indexed as: every word, folded and stemmed."""
+    """Return the index tokens of `text`: every word, normalised and stemmed."""
     return [stem(word) for word in plain(text)]
 
 
-def read(text: str) -> list[str]:
-    """The tokens of a question, not endless: as many as tell what is wanted in any question a family types."""
-    # A token is a character at least, and nobody's first words take more than this.
-    return tokens(text[: WORDS_ASKED * (LONGEST_TOKEN + 1)])
+def query_tokens(text: str) -> list[str]:
+    """Return a query's tokens, truncating very long input."""
+    # Enough characters for MAX_QUERY_WORDS tokens of the maximum length.
+    return tokens(text[: MAX_QUERY_WORDS * (MAX_TOKEN_LENGTH + 1)])
 
 
-def asked(text: str) -> list[str]:
-    """What a question asks for: its tokens without stop words, each once, at most WORDS_ASKED.
-
-    A question of nothing but stop words keeps them, since they are all we were given."""
-    typed = read(text)
-    return list(dict.fromkeys(telling(typed) or typed))[:WORDS_ASKED]
+def query_terms(text: str) -> list[str]:
+    """Return up to MAX_QUERY_WORDS distinct tokens. Stop words are dropped, unless the query has nothing else."""
+    typed = query_tokens(text)
+    return list(dict.fromkeys(remove_stop_words(typed) or typed))[:MAX_QUERY_WORDS]
 
 
-def telling(typed: Sequence[str]) -> tuple[str, ...]:
-    """Those of the tokens that say something about what is wanted."""
-    return tuple(token for token in typed if token not in _silent_tokens())
+def remove_stop_words(typed: Sequence[str]) -> tuple[str, ...]:
+    return tuple(token for token in typed if token not in _stop_tokens())
 
 
 @lru_cache(maxsize=65_536)
 def stem(word: str) -> str:
-    """The token of a folded word: its Snowball English stem, or that of the word that it counts as where the
-    stemmer parts what belongs together ("children") or joins what does not ("allowance", "allowed")."""
+    """Return a normalised word's Snowball English stem.
+
+    `word_forms.csv` corrects under-stemming ("children") and over-stemming ("allowance", "allowed").
+    """
     counts_as = _forms().get(word)
     if counts_as == word:
         return word
@@ -78,25 +78,25 @@ def stem(word: str) -> str:
 
 @cache
 def stop_words() -> frozenset[str]:
-    """Folded words that say nothing about what is wanted."""
+    """Return the normalised stop words."""
     return frozenset(plain((DATA / "stop_words.txt").read_text()))
 
 
 @cache
-def commonest() -> frozenset[str]:
-    """The stems of the words that are commonest in English, whatever is written about."""
+def common_stems() -> frozenset[str]:
+    """Return the stems of the most common English words."""
     lines = (DATA / "english_words.txt").read_text(encoding="utf-8").splitlines()
-    said = [line for line in lines[: 2 * COMMONEST] if not line.startswith("#")]
-    return frozenset(map(stem, said[:COMMONEST]))
+    words = [line for line in lines[: 2 * COMMON_WORD_COUNT] if not line.startswith("#")]
+    return frozenset(map(stem, words[:COMMON_WORD_COUNT]))
 
 
 @cache
 def _forms() -> dict[str, str]:
-    """Words that the stemmer is wrong about, and the word each counts as."""
+    """Return the stemmer overrides."""
     with (DATA / "word_forms.csv").open(newline="", encoding="utf-8") as file:
         return {row["word"]: row["counts_as"] for row in csv.DictReader(file)}
 
 
 @cache
-def _silent_tokens() -> frozenset[str]:
+def _stop_tokens() -> frozenset[str]:
     return frozenset(stem(word) for word in stop_words())

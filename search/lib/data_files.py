@@ -1,4 +1,4 @@
-"""Our tables, as they stand in `data/`: lines that begin with # are for people."""
+"""Read the files in `data/`, skipping blank lines and comments that start with #."""
 
 import csv
 from collections.abc import Iterator
@@ -7,12 +7,11 @@ from search.lib.analysis import DATA
 
 
 def lines(name: str) -> Iterator[str]:
-    """The lines of a data file."""
     for line in (DATA / name).read_text(encoding="utf-8").splitlines():
         if line.strip() and not line.startswith("#"):
             yield line
 
 
 def rows(name: str) -> Iterator[dict[str, str]]:
-    """The rows of a data file whose first line names its columns."""
+    """Return the rows of a CSV data file with a header."""
     return csv.DictReader(lines(name))

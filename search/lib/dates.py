@@ -14,18 +14,18 @@ _SLUG = re.compile(r"(20\d\d)-(\d\d)")
 
 @dataclass(frozen=True, slots=True, order=True)
 class AcademicYear:
-    """Known by the calendar year in which it begins."""
+    """An academic year, identified by the calendar year in which it begins."""
 
     begins: int
 
     @classmethod
     def of(cls, day: date) -> "AcademicYear":
-        """The one that `day` is in."""
+        """Return the academic year that contains `day`."""
         return cls(day.year if day.month >= FIRST_MONTH else day.year - 1)
 
     @classmethod
     def from_slug(cls, slug: str) -> "AcademicYear":
-        """“2025-26”. Raises ValueError for anything else, also for two years that do not follow each other."""
+        """Parse a slug such as “2025-26”. Raises ValueError for any other format, or non-consecutive years."""
         if not (match := _SLUG.fullmatch(slug)) or cls(int(match[1])).slug != slug:
             raise ValueError(f"“{slug}” is no academic year. Write it as 2025-26.")
         return cls(int(match[1]))
@@ -54,10 +54,10 @@ LONDON = ZoneInfo("Europe/London")
 
 
 def today() -> date:
-    """The day that settings fix (tests and demonstrations only), or today in London."""
+    """Return today's date in London, or settings.TODAY if it is set (tests and demos only)."""
     return settings.TODAY or datetime.now(LONDON).date()
 
 
 def now() -> datetime:
-    """This moment in London; the start of the day where settings fix one."""
+    """Return the current time in London, or the start of settings.TODAY if it is set."""
     return datetime.combine(settings.TODAY, time(), LONDON) if settings.TODAY else datetime.now(LONDON)

@@ -1,5 +1,8 @@
-"""What is the same for all that is asked while one question is answered is found out once: what it would find with less is asked
-for many times. Nothing is kept beyond the answer, since it may be what a family typed."""
+"""A per-request cache.
+
+One search runs many relaxed variants of the query, which repeat the same lookups. The cache is dropped after the
+request because its keys may contain the user's text.
+"""
 
 from collections.abc import Callable, Collection, Hashable, Iterator
 from contextlib import contextmanager
@@ -7,54 +10,53 @@ from contextvars import ContextVar
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
-Asked = ParamSpec("Asked")
-Answer = TypeVar("Answer")
+Params = ParamSpec("Asked")
+Result = TypeVar("Answer")
 
-# What was found out so far, by function and arguments.
-_known: ContextVar[dict[Hashable, Any] | None] = ContextVar("found_out", default=None)
+# Results by function and arguments.
+_cache: ContextVar[dict[Hashable, Any] | None] = ContextVar("found_out", default=None)
 
 
 @contextmanager
-def while_answering() -> Iterator[None]:
-    """Until this ends, functions that are `once_an_answer` keep what they return."""
-    before = _known.set({})
+def request_cache_scope() -> Iterator[None]:
+    """Enable the `cache_per_request` decorators inside the block."""
+    before = _cache.set({})
     try:
         yield
     finally:
-        _known.reset(before)
+        _cache.reset(before)
 
 
-def once_an_answer(function: Callable[Asked, Answer]) -> Callable[Asked, Answer]:
-    """`function`, which is called for the same arguments once `while_answering`, and otherwise for each use."""
-
-    @wraps(function)
-    def known(*arguments: Asked.args, **named: Asked.kwargs) -> Answer:
-        found = _known.get()
-        if found is None:
-            return function(*arguments, **named)
-        asked = (function, arguments, *named.items())
-        if asked not in found:
-            found[asked] = function(*arguments, **named)
-        answer: Answer = found[asked]
-        return answer
-
-    return known
-
-
-def each_once_an_answer(
-    function: Callable[[Collection[str]], dict[str, Answer]],
-) -> Callable[[Collection[str]], dict[str, Answer]]:
-    """`function`, which tells something of many texts together and leaves out those of which there is nothing to tell: it
-    is called for each text once `while_answering`."""
+def cache_per_request(function: Callable[Params, Result]) -> Callable[Params, Result]:
+    """Memoise a function inside `request_cache_scope`. Outside it, nothing is cached."""
 
     @wraps(function)
-    def known(texts: Collection[str]) -> dict[str, Answer]:
-        found = _known.get()
-        if found is None:
+    def wrapper(*args: Params.args, **kwargs: Params.kwargs) -> Result:
+        results = _cache.get()
+        if results is None:
+            return function(*args, **kwargs)
+        key = (function, args, *kwargs.items())
+        if key not in results:
+            results[key] = function(*args, **kwargs)
+        result: Result = results[key]
+        return result
+
+    return wrapper
+
+
+def cache_each_per_request(
+    function: Callable[[Collection[str]], dict[str, Result]],
+) -> Callable[[Collection[str]], dict[str, Result]]:
+    """Memoise a batch lookup by text inside `request_cache_scope`. The function omits texts that have no result."""
+
+    @wraps(function)
+    def wrapper(texts: Collection[str]) -> dict[str, Result]:
+        results = _cache.get()
+        if results is None:
             return function(texts)
-        told: dict[str, Answer | None] = found.setdefault(function, {})
-        if unknown := set(texts) - told.keys():
-            told |= dict.fromkeys(unknown) | function(unknown)
-        return {text: answer for text in texts if (answer := told[text]) is not None}
+        by_text: dict[str, Result | None] = results.setdefault(function, {})
+        if unknown := set(texts) - by_text.keys():
+            by_text |= dict.fromkeys(unknown) | function(unknown)
+        return {text: result for text in texts if (result := by_text[text]) is not None}
 
-    return known
+    return wrapper

@@ -1,8 +1,8 @@
-"""What a family typed, as words to look for and parts that are understood. Pure: it knows what it is given.
+"""Parse a query into search terms and filters. The parser is pure: all its context is passed in.
 
-Recognisers read one after another, and what one has understood the next no longer sees. So the narrowest come
-first: a place, a fixed phrase, a sum, an age, a day; then the names of the directory's own vocabularies. What is
-left are words to look for, less those that people only say around a question."""
+Recognisers run in order and consume the words they match, so the most specific run first: places, fixed phrases,
+prices, ages, days, then taxonomy names. The remaining words, minus filler, are the search terms.
+"""
 
 from dataclasses import dataclass, replace
 
@@ -25,26 +25,32 @@ __all__ = [
     "REFUSED",
     "Knowledge",
     "Note",
+    "ParsedQuery",
     "Part",
     "PlaceNamed",
-    "Understood",
-    "understand",
+    "parse_query",
 ]
 
-EXPLAINING = ("guide", "apply", "contact", "decision")
+INFORMATION_KINDS = ("guide", "apply", "contact", "decision")
 COST_NAMES = {"free": "Free", "under_5": "Under £5", "under_10": "Under £10", "carer_free": "A carer comes free"}
-# A saying of so many words says more than a phrase of ours within it.
-LONG_SAYING = 4
-# Facets of which nobody wants two at once: "Saturdays or Sundays" and "Saturdays and Sundays" suit the same.
+# A thesaurus phrase of this many words takes priority over a parser phrase inside it.
+LONG_PHRASE_WORDS = 4
+# Facets whose values are alternatives: "Saturdays or Sundays" and "Saturdays and Sundays" mean the same.
 ALTERNATIVES = frozenset({"day", "time", "kind", "language", "referral", "delivery", "season"})
 
 
 @dataclass(frozen=True, slots=True)
-class Understood:
-    """A question understood. `words` are what is left to look for; `hints` are words that count where they are
-    found, and `asides` the names of what was understood, which count in all the ways they are said; `preferences` are those of the parts and a few that only order; `notes` say what could not be used.
-    `unexplained` is how many words nothing explains, of which those that say little by themselves count half: "tell them
-    what its really like" says something all the same."""
+class ParsedQuery:
+    """A parsed query.
+
+    - `words`: the remaining search terms.
+    - `hints`: optional words that only add to the score.
+    - `asides`: the names of parsed filters, which add to the score with their synonyms.
+    - `preferences`: the soft filters of the `parts`, plus weak ones that only affect the order.
+    - `notes`: messages about input that could not be used.
+    - `unexplained`: the number of unparsed words, with stop words counting half, because "tell them what its really
+      like" still has a meaning.
+    """
 
     words: str = ""
     unexplained: float = 0
@@ -57,89 +63,91 @@ class Understood:
     notes: tuple[Note, ...] = ()
 
 
-def understand(text: str, knowledge: Knowledge) -> Understood:
-    """`text` understood with `knowledge`. Never raises, whatever the text."""
+def parse_query(text: str, knowledge: Knowledge) -> ParsedQuery:
+    """Parse `text` using `knowledge`. Never raises, whatever the text."""
     reading = Reading(text)
-    so_far = SoFar(reading, knowledge)
-    explains = any(vocabulary.how_to().find(reading))
+    state = SoFar(reading, knowledge)
+    is_how_to = any(vocabulary.how_to().find(reading))
     with reading.hiding(vocabulary.false_friends()):
-        _recognise(so_far)
-    words = keywords.words_left(so_far)
-    parts = time.with_hours(_alternatives_together(so_far.parts), so_far)
-    wishes = list(dict.fromkeys(part.preference for part in parts if part.preference))
-    leanings = [Preference("kind", EXPLAINING, weak=True)] if explains else []
+        _recognise(state)
+    words = keywords.words_left(state)
+    parts = time.with_hours(_merge_alternatives(state.parts), state)
+    preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
+    weak_preferences = [Preference("kind", INFORMATION_KINDS, weak=True)] if is_how_to else []
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
-    return Understood(
+    return ParsedQuery(
         words=" ".join(words),
         unexplained=(len(words) + max(len(words), len(reading.words) - len(explained))) / 2,
-        hints=" ".join(dict.fromkeys(so_far.hints)),
-        asides=tuple(dict.fromkeys(so_far.asides)),
+        hints=" ".join(dict.fromkeys(state.hints)),
+        asides=tuple(dict.fromkeys(state.asides)),
         parts=tuple(sorted(parts, key=lambda part: (part.span.first, part.span.end))),
-        preferences=(*wishes, *leanings, *time.leanings(wishes, reading)),
+        preferences=(*preferences, *weak_preferences, *time.leanings(preferences, reading)),
         near=next((part.near for part in parts if part.near), None),
-        asks_where=so_far.asks_where and not location.is_told_where(so_far),
-        notes=tuple(so_far.notes),
+        asks_where=state.asks_where and not location.is_told_where(state),
+        notes=tuple(state.notes),
     )
 
 
-def _recognise(so_far: SoFar) -> None:
-    location.read_places(so_far)
-    so_far.long_sayings = [span for span in so_far.sayings() if span.end - span.first >= LONG_SAYING]
-    topic.read_phrases(so_far, before_names=True)
-    _read_costs(so_far)
-    time.note_waiting(so_far)
-    for span in clock_times(so_far.reading):
-        so_far.reading.take(span)
-    _read_ages(so_far)
-    time.read_days(so_far)
-    topic.read_short_forms(so_far)
-    topic.read_refusals(so_far)
-    topic.read_names(so_far)
-    topic.read_phrases(so_far, before_names=False)
-    topic.read_whats_on(so_far)
-    location.note_unknown_place(so_far)
+def _recognise(state: SoFar) -> None:
+    location.read_places(state)
+    state.long_sayings = [span for span in state.sayings() if span.end - span.first >= LONG_PHRASE_WORDS]
+    topic.read_phrases(state, before_names=True)
+    _read_costs(state)
+    time.note_waiting(state)
+    for span in clock_times(state.reading):
+        state.reading.take(span)
+    _read_ages(state)
+    time.read_days(state)
+    topic.read_short_forms(state)
+    topic.read_refusals(state)
+    topic.read_names(state)
+    topic.read_phrases(state, before_names=False)
+    topic.read_whats_on(state)
+    location.note_unknown_place(state)
 
 
-def _read_costs(so_far: SoFar) -> None:
-    for cost in costs(so_far.reading):
+def _read_costs(state: SoFar) -> None:
+    for cost in costs(state.reading):
         if not cost.code:
-            typed = so_far.reading.typed(cost.span)
-            so_far.notes.append(Note("cost", f"We can only look for prices up to £10, so we left out “{typed}”."))
+            typed = state.reading.typed(cost.span)
+            state.notes.append(Note("cost", f"We can only look for prices up to £10, so we left out “{typed}”."))
             continue
         words = "free" if cost.code == "free" else ""
-        so_far.prefer("cost", (cost.code,), cost.span, words=words, name=COST_NAMES[cost.code])
+        state.prefer("cost", (cost.code,), cost.span, words=words, name=COST_NAMES[cost.code])
 
 
-def _read_ages(so_far: SoFar) -> None:
-    reading = so_far.reading
-    said = list(births(reading, so_far.knowledge.today))
-    with reading.hiding(calendar_dates.IN_NUMBERS):
-        so_far.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in impossible(reading)]
-        said += ages(reading)
-    for found in said:
-        if found.counted:
-            so_far.count(found.span)
-        if so_far.is_wanted("age", found.value):
-            preference = Preference("age", ages=(found.lowest, found.highest))
-            so_far.add("age", found.value, found.span, found.name, preference=preference)
+def _read_ages(state: SoFar) -> None:
+    reading = state.reading
+    mentions = list(births(reading, state.knowledge.today))
+    with reading.hiding(calendar_dates.NUMERIC_DATE):
+        state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in impossible(reading)]
+        mentions += ages(reading)
+    for age in mentions:
+        if age.counted:
+            state.count(age.span)
+        if state.is_wanted("age", age.value):
+            preference = Preference("age", ages=(age.lowest, age.highest))
+            state.add("age", age.value, age.span, age.name, preference=preference)
 
 
-def _alternatives_together(parts: list[Part]) -> list[Part]:
-    """The parts, those that are alternatives with one preference for all of them; so those of which none is wanted."""
+def _merge_alternatives(parts: list[Part]) -> list[Part]:
+    """Give parts that are alternatives, or negations in the same facet, one shared preference."""
     joined: dict[tuple[str, bool], Preference] = {}
 
-    def key(wish: Preference | None) -> tuple[str, bool] | None:
-        goes_together = wish and not wish.concepts and (wish.refused or wish.filter in ALTERNATIVES)
-        return (wish.filter, wish.refused) if wish and goes_together else None
+    def key(preference: Preference | None) -> tuple[str, bool] | None:
+        is_mergeable = (
+            preference and not preference.concepts and (preference.refused or preference.filter in ALTERNATIVES)
+        )
+        return (preference.filter, preference.refused) if preference and is_mergeable else None
 
     for part in parts:
-        each = part.preference
-        if each and (name := key(each)):
-            before = joined.get(name, each)
+        current = part.preference
+        if current and (name := key(current)):
+            before = joined.get(name, current)
             joined[name] = replace(
                 before,
-                codes=tuple(dict.fromkeys((*before.codes, *each.codes))),
-                words=before.words if before.words == each.words else "",
-                dates=tuple(dict.fromkeys((*before.dates, *each.dates))) if before.dates and each.dates else (),
+                codes=tuple(dict.fromkeys((*before.codes, *current.codes))),
+                words=before.words if before.words == current.words else "",
+                dates=tuple(dict.fromkeys((*before.dates, *current.dates))) if before.dates and current.dates else (),
             )
     return [replace(part, preference=joined[name]) if (name := key(part.preference)) else part for part in parts]

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Mapping
 
-from search.lib.formatting import dated, not_wanted, several_days
+from search.lib.formatting import label_with_dates, negated_label, several_days
 from search.parser.tokens import Reading, Span
 from search.parser.types import REFUSED, Knowledge, Note, Part
 from search.query import Near, Preference
@@ -53,7 +53,7 @@ class SoFar:
             self.add(facet, first, span, shown, preference=preference, also=tuple(also))
             return
         for code in wanted:
-            shown = name or dated(self._name(facet, code, refused=refused), code, dates)
+            shown = name or label_with_dates(self._name(facet, code, refused=refused), code, dates)
             self.add(facet, named[code], span, shown, preference=preference)
 
     def add(
@@ -96,7 +96,7 @@ class SoFar:
     def _as_typed(self, wish: Preference, span: Span) -> str:
         """One name for several codes: the family's own words, unless one code is all there is."""
         if len(wish.codes) == 1:
-            return dated(self._name(wish.filter, wish.codes[0], refused=wish.refused), wish.codes[0], wish.dates)
+            return label_with_dates(self._name(wish.filter, wish.codes[0], refused=wish.refused), wish.codes[0], wish.dates)
         typed = self.reading.typed(span)
         said = _OR.sub("not", typed) if wish.refused else typed
         said = said[:1].upper() + said[1:]
@@ -104,7 +104,7 @@ class SoFar:
 
     def _name(self, facet: str, code: str, *, refused: bool) -> str:
         name = NAMES_OF_OURS.get(facet, {}).get(code) or self.knowledge.name_of(facet, code)
-        return not_wanted(facet, name) if refused else name
+        return negated_label(facet, name) if refused else name
 
     def _is_new(self, facet: str, value: str) -> bool:
         return all(part.key != f"{facet}:{value}" for part in self.parts)

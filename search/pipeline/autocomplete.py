@@ -102,7 +102,7 @@ def _terms(begun: Sequence[str]) -> list[Suggestion]:
     facets = ("need", "topic")
     named = [(term.name, facet, (term.name, *term.aliases)) for facet in facets for term in registry.vocabulary(facet)]
     fitting = [Suggestion(name, facet) for name, facet, called in named if _begins(called, begun)]
-    fitting += [Suggestion(term, "term") for term in thesaurus.in_use().terms if _begins([term], begun)]
+    fitting += [Suggestion(term, "term") for term in thesaurus.active_thesaurus().terms if _begins([term], begun)]
     return sorted(fitting, key=lambda each: (not analysis.plain(each.text)[0].startswith(begun[0]), len(each.text)))[
         :TERMS
     ]
@@ -125,7 +125,7 @@ def _sounding(beginning: str) -> str:
     """The word of most documents that sounds as if it started so: "dislex", "swimin"."""
     if len(beginning) < SHORTEST_HEARD:
         return ""
-    heard, ordered = typos.heard(beginning), _heard(engine().lexicon())
+    heard, ordered = typos.phonetic_spelling(beginning), _heard(engine().lexicon())
     first = bisect_left(ordered, (heard, ""))
     sounding = ordered[first : bisect_left(ordered, (f"{heard}\U0010ffff", ""))]
     return next(iter(_by_frequency([word for _, word in sounding])), "")
@@ -135,7 +135,7 @@ def _by_frequency(found: Iterable[str]) -> list[str]:
     """One word of each stem, those of most documents first: the one that a term is called by, or the shortest."""
     shortest = sorted(found, key=len)[:WORDS_WEIGHED]
     often = engine().frequencies({analysis.stem(word) for word in shortest})
-    called = thesaurus.in_use().words
+    called = thesaurus.active_thesaurus().words
     by_stem = {analysis.stem(word): word for word in sorted(shortest, key=lambda word: (word in called, -len(word)))}
     held = [word for stem, word in by_stem.items() if often.get(stem)]
     return sorted(held, key=lambda word: (-often[analysis.stem(word)], len(word), word))
@@ -166,4 +166,4 @@ def _ordered(lexicon: Lexicon) -> list[str]:
 @lru_cache(maxsize=2)
 def _heard(lexicon: Lexicon) -> list[tuple[str, str]]:
     """The same words by how they sound."""
-    return sorted((typos.heard(word), word) for word in _ordered(lexicon))
+    return sorted((typos.phonetic_spelling(word), word) for word in _ordered(lexicon))

@@ -72,7 +72,7 @@ def _parts(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
             or (wish.refused and part.filter == "need")
         ):
             continue
-        if part.filter != "kind" or written.keys() >= {*analysis.asked(wish.words)}:
+        if part.filter != "kind" or written.keys() >= {*analysis.query_terms(wish.words)}:
             named.setdefault(wish, []).append(_within_a_sentence(part.name))
     return [" or ".join(dict.fromkeys(names)) for names in named.values()]
 

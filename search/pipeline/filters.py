@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from search import registry
 from search.documents import FACETS
 from search.lexicon import thesaurus
-from search.lib.formatting import not_wanted
+from search.lib.formatting import negated_label
 from search.parser import NAMES_OF_OURS, REFUSED
 from search.query import Preference
 
@@ -35,7 +35,7 @@ def demands(typed: Mapping[str, Sequence[str]]) -> tuple[Demand, ...]:
     """Those that PARAMETERS make, `typed` by name. What is no demand is left to others."""
     ages = _ages(typed.get("age", ())[-1:])
     refused = (
-        Demand(facet, value, not_wanted(facet, name), Preference(facet, (value.removeprefix(REFUSED),), refused=True))
+        Demand(facet, value, negated_label(facet, name), Preference(facet, (value.removeprefix(REFUSED),), refused=True))
         for facet in FACETS
         for value, name in refusals(facet, typed.get(facet, ())).items()
     )
@@ -100,7 +100,7 @@ def _unwanted(typed: Sequence[str]) -> list[Demand]:
     refusing = [value for value in typed if value.removeprefix(REFUSED) not in ("", value)]
     if not refusing:
         return []
-    known = thesaurus.in_use()
+    known = thesaurus.active_thesaurus()
     named = {value: value.removeprefix(REFUSED).replace("-", " ") for value in refusing}
     return [
         Demand(WORDS, value, f"Not {said}", Preference(WORDS, words=said, concepts=known.concepts(said), refused=True))

@@ -11,11 +11,11 @@ from django.http import QueryDict
 from search import geography, registry
 from search.areas.current import area
 from search.crisis import detection as crisis_detection
-from search.documents import FACETS, FACETS_THAT_ADD_UP
+from search.documents import FACETS, CONJUNCTIVE_FACETS
 from search.geography import find_place
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
-from search.parser import HAPPENING, MEANING, REFUSED, Knowledge, Part, Understood, understand, vocabulary
+from search.parser import HAPPENING, MEANING, REFUSED, Knowledge, Part, ParsedQuery, parse_query, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
 from search.pipeline import spelling
 from search.pipeline.filters import OLDEST, PARAMETERS, Demand, demands, not_understood, refusals, together
@@ -97,12 +97,12 @@ def read_parameters(parameters: QueryDict) -> Asked:
     """The request that the parameters of an address make. A repeated single parameter counts once, the
     last; unknown parameters are nobody's business."""
     problems: list[Problem] = []
-    query = _tidy(parameters.get("q", ""), crisis_detection.LONGEST_MESSAGE)
+    query = _tidy(parameters.get("q", ""), crisis_detection.MAX_MESSAGE_LENGTH)
     looked_at = query[:LONGEST_QUESTION]
     typed = {name: _tidy(parameters.get(name, ""), 100) for name in ("near", "miles", "age", "sort", "page")}
     said = analysis.plain(query[: 2 * LONGEST_QUESTION])
-    if len(said) > analysis.WORDS_ASKED:
-        problems.append(Problem("q", f"That is a lot of words. We looked for the first {analysis.WORDS_ASKED}."))
+    if len(said) > analysis.MAX_QUERY_WORDS:
+        problems.append(Problem("q", f"That is a lot of words. We looked for the first {analysis.MAX_QUERY_WORDS}."))
     elif len(query) > LONGEST_QUESTION:
         problems.append(Problem("q", f"That is very long. We looked at the first {LONGEST_QUESTION:,} letters."))
     literal = parameters.get("literal") == "1"
@@ -119,7 +119,7 @@ def read_parameters(parameters: QueryDict) -> Asked:
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
     mended = None if literal else corrected(looked_at)
     meant = mended.text if mended else looked_at
-    understood = Understood(looked_at) if literal else understand(meant, _knowledge(without))
+    understood = ParsedQuery(looked_at) if literal else parse_query(meant, _knowledge(without))
     near = _near(typed["near"], problems) if typed["near"] else understood.near
     age = None if any(each.filter == "age" for each in demanded) else _age(typed["age"], problems)
     hard = _Hard(filters, typed, together(demanded), age, understood.preferences, near)
@@ -184,13 +184,13 @@ def _is_in_danger(parameters: QueryDict, query: str) -> bool:
     )
 
 
-def _looked_for(understood: Understood, meant: str) -> SearchRequest:
+def _looked_for(understood: ParsedQuery, meant: str) -> SearchRequest:
     """What a question looks for, in every way it is said. Who names danger and asks for nothing else looks for help with
     it; whatever else was asked for is looked for as ever, and what helps stands higher."""
     asides = tuple(concept for text in understood.asides for concept in thesaurus.concepts(text))
     wanted = _what_it_is_about(meant, understood)
     request = SearchRequest(words=understood.words, hints=understood.hints, asides=asides, meant=wanted)
-    danger = crisis_detection.help_named(meant)
+    danger = crisis_detection.find_crisis_services(meant)
     asked, surely = understood.words, example_phrases.about(danger.names) if danger else ()
     if danger:
         asked = " ".join(word for word in asked.split() if analysis.stem(word) not in danger.said)
@@ -215,7 +215,7 @@ def _nearest_first(request: SearchRequest, parts: Sequence[Part]) -> SearchReque
     return replace(request, hints=hints, meant=hints, themes=(), verbatim=None)
 
 
-def _what_it_is_about(text: str, understood: Understood) -> str:
+def _what_it_is_about(text: str, understood: ParsedQuery) -> str:
     """A question without what it refuses, and without when and where it is wanted: "not football" is as near to football as
     "football" is, and "whats on tonight" is not about sleep. Short forms are spelt out. Nothing where no more is said,
     or where all that is looked for is a name: "falconry age 5" is not about being five."""
@@ -229,7 +229,7 @@ def _what_it_is_about(text: str, understood: Understood) -> str:
             text = text.replace(part.text, "", 1)
         elif part.filter == MEANING:
             text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
-    return text if analysis.telling(analysis.read(text)) else ""
+    return text if analysis.remove_stop_words(analysis.query_tokens(text)) else ""
 
 
 def _is_a_name(text: str) -> bool:
@@ -259,14 +259,14 @@ def _knowledge(without: tuple[str, ...]) -> Knowledge:
         places=geography.places_in,
         area=area().name,
         concepts=thesaurus.concepts,
-        is_a_saying=thesaurus.in_use().knows,
+        is_a_saying=thesaurus.active_thesaurus().knows,
         without=frozenset(without),
     )
 
 
 def _needs() -> tuple[Term, ...]:
     """The directory's needs, by their other names also those that the synonyms in use give them."""
-    said = thesaurus.in_use()
+    said = thesaurus.active_thesaurus()
 
     def others(name: str) -> list[str]:
         return [" ".join(other) for other in said.also_called(name)]
@@ -293,7 +293,7 @@ class _Hard:
     def settles(self, part: Part) -> bool:
         """Whether a parameter already says what this part does, so that there is nothing to take away."""
         wish, chosen = part.preference, self.filters.get(part.filter)
-        if chosen and wish and part.filter not in FACETS_THAT_ADD_UP and set(chosen) <= {*wish.codes}:
+        if chosen and wish and part.filter not in CONJUNCTIVE_FACETS and set(chosen) <= {*wish.codes}:
             return True
         return self.replaces(wish) if wish else bool(self.typed.get(part.filter))
 

@@ -17,7 +17,7 @@ from search.backends import engine
 from search.backends.base import Lexicon
 from search.lexicon import thesaurus, typos, word_frequency
 from search.lib import analysis
-from search.lib.request_cache import each_once_an_answer, once_an_answer
+from search.lib.request_cache import cache_each_per_request, cache_per_request
 from search.parser.tokens import texted
 
 SHORTEST = 4
@@ -53,11 +53,11 @@ class Corrected:
     changes: tuple[tuple[str, str], ...]
 
 
-@once_an_answer
+@cache_per_request
 def corrected(text: str, *, also_known: frozenset[str] = frozenset()) -> Corrected | None:
     """`text` with its misspelt words mended; None when there is none. `also_known` are folded words that
     whoever asks understands, whatever the index holds."""
-    typed = list(_WORD.finditer(text))[: analysis.WORDS_ASKED]
+    typed = list(_WORD.finditer(text))[: analysis.MAX_QUERY_WORDS]
     question = _Question([word[0] for word in typed], also_known)
     mended, changes, at = [], [], 0
     for first, last, meant in question.slips():
@@ -114,8 +114,8 @@ class _Question:
 
     def _is_one_word(self, first: str, second: str) -> bool:
         """Whether a space slipped in: "hydro therapy", "melt downs"."""
-        if word_frequency.often(first, second) or (
-            self.doubtful.isdisjoint((first, second)) and word_frequency.often(first + second) < OFTEN
+        if word_frequency.frequency(first, second) or (
+            self.doubtful.isdisjoint((first, second)) and word_frequency.frequency(first + second) < OFTEN
         ):
             return False
         is_small_talk = not analysis.stop_words().isdisjoint((first, second)) and all(
@@ -136,13 +136,13 @@ class _Question:
             for near, cost in ways.items()
             if OSA.distance(word, near) <= len(word) / 2 or len(word) > SHORTEST
         }
-        if word in _lexicon().only_named or thesaurus.in_use().knows(word):
+        if word in _lexicon().only_named or thesaurus.active_thesaurus().knows(word):
             # Editors note slips there, and words of their own.
-            ways = {near: cost for near, cost in ways.items() if cost <= typos.NEXT_KEY}
+            ways = {near: cost for near, cost in ways.items() if cost <= typos.ADJACENT_KEY}
         ways |= dict(self.targets.parted(word))
         as_typed = UNKNOWN + A_LETTER * len(word) - CAPITAL * (at > 0 and self.written[at].istitle())
-        if word_frequency.often(word):
-            as_typed = min(as_typed, -math.log(word_frequency.chance(word)) + typos.DOUBLED)
+        if word_frequency.frequency(word):
+            as_typed = min(as_typed, -math.log(word_frequency.probability(word)) + typos.DOUBLED)
         return self._likeliest(at, ways, below=as_typed)
 
     def _given_away(self, at: int) -> str | None:
@@ -156,16 +156,16 @@ class _Question:
         ):
             return None
         pairs = self._pairs(at, word)
-        if not pairs or any(word_frequency.often(*pair) or thesaurus.in_use().knows(" ".join(pair)) for pair in pairs):
+        if not pairs or any(word_frequency.frequency(*pair) or thesaurus.active_thesaurus().knows(" ".join(pair)) for pair in pairs):
             return None
         ways = {
             near: cost
             for near in self.targets.alike(word)
             if any(
-                word_frequency.often(*pair) >= OFTEN and word_frequency.pull(*pair) >= SURE_PULL
+                word_frequency.frequency(*pair) >= OFTEN and word_frequency.bigram_lift(*pair) >= SURE_PULL
                 for pair in self._pairs(at, near)
             )
-            and (cost := typos.cost(word, near)) <= typos.PUT_IN
+            and (cost := typos.cost(word, near)) <= typos.INSERTION
         }
         if not ways or any(engine().titles(pair, 1) for pair in pairs):
             return None
@@ -174,10 +174,10 @@ class _Question:
     def _homophone(self, at: int) -> str | None:
         """What a long word stands for that only dictionaries know, and that sounds just like one of ours: "calender"."""
         word = self.words[at]
-        if len(word) <= LONG or word_frequency.often(word):
+        if len(word) <= LONG or word_frequency.frequency(word):
             return None
         same = [
-            near for near in self.targets.near(word) if (len(near), typos.heard(near)) == (len(word), typos.heard(word))
+            near for near in self.targets.near(word) if (len(near), typos.phonetic_spelling(near)) == (len(word), typos.phonetic_spelling(word))
         ]
         return self._likeliest(at, dict.fromkeys(same, 0.0), below=self._surprise(at, word, {}))
 
@@ -199,10 +199,10 @@ class _Question:
         """How unlikely `text` is in the place `at`, where so many documents hold each token."""
         said = text.split()
         chances = (
-            word_frequency.chance(word) + OF_A_DOCUMENT * min(held.get(analysis.stem(word), 0.3), 10) for word in said
+            word_frequency.probability(word) + OF_A_DOCUMENT * min(held.get(analysis.stem(word), 0.3), 10) for word in said
         )
         in_a_row = (*self.words[max(0, at - 1) : at], *said, *self.words[at + 1 : at + 2])
-        return -math.log(math.prod(chances) * math.prod(starmap(word_frequency.pull, pairwise(in_a_row))))
+        return -math.log(math.prod(chances) * math.prod(starmap(word_frequency.bigram_lift, pairwise(in_a_row))))
 
 
 def _is_a_form(word: str, other: str) -> bool:
@@ -228,8 +228,8 @@ class _Targets:
         """The others that look or sound roughly like `word`."""
         farthest = 1 + (len(word) >= LONG) + (len(word) >= VERY_LONG)
         found = process.extract(word, self.ordered, scorer=OSA.distance, score_cutoff=farthest, limit=MOST_ALIKE)
-        sounding = sorted({each for sound in typos.sounds(word) for each in self.by_sound.get(sound, ())})
-        found += process.extract(word, sounding, scorer=OSA.distance, processor=typos.heard, limit=MOST_ALIKE)
+        sounding = sorted({each for sound in typos.phonetic_keys(word) for each in self.by_sound.get(sound, ())})
+        found += process.extract(word, sounding, scorer=OSA.distance, processor=typos.phonetic_spelling, limit=MOST_ALIKE)
         return {each for each, _, _ in found} - {word}
 
     def near(self, word: str) -> list[str]:
@@ -251,7 +251,7 @@ class _Targets:
             if first in self.words and rest in self.words:
                 yield f"{first} {rest}", NO_SPACE
             if first in self.words and rest[0] in ABOVE_THE_SPACE and rest[1:] in self.words:
-                yield f"{first} {rest[1:]}", typos.NEXT_KEY
+                yield f"{first} {rest[1:]}", typos.ADJACENT_KEY
             if len(word) > VERY_LONG and min(len(first), len(rest)) >= SHORTEST:
                 yield from self._parted_further(first, rest)
 
@@ -264,16 +264,16 @@ class _Targets:
         if rest in self.words:
             ways += [((near, rest), typos.cost(first, near)) for near in self.alike(first)]
         for said, cost in ways:
-            if all(word_frequency.often(*pair) >= SIDE_BY_SIDE for pair in pairwise(said)):
+            if all(word_frequency.frequency(*pair) >= SIDE_BY_SIDE for pair in pairwise(said)):
                 yield " ".join(said), NO_SPACE + cost
 
 
-@once_an_answer
+@cache_per_request
 def _lexicon() -> Lexicon:
     return engine().lexicon()
 
 
-@each_once_an_answer
+@cache_each_per_request
 def _frequencies(stems: Collection[str]) -> dict[str, int]:
     return engine().frequencies(stems)
 
@@ -285,7 +285,7 @@ def _targets(lexicon: Lexicon, names: frozenset[str]) -> _Targets:
     ordered = sorted(word for word in targets if len(word) >= SHORTEST_PART and word.isascii() and word.isalpha())
     by_sound: dict[str, list[str]] = {}
     for word in ordered:
-        for sound in typos.sounds(word):
+        for sound in typos.phonetic_keys(word):
             by_sound.setdefault(sound, []).append(word)
     return _Targets(frozenset(ordered), ordered, by_sound, names)
 
@@ -294,7 +294,7 @@ def names() -> frozenset[str]:
     """The words of all needs and topics, of the terms that synonyms are gathered under, and of the others
     those that are English: editors note slips among them."""
     terms = [term.name for facet in ("need", "topic") for term in registry.vocabulary(facet)]
-    said = thesaurus.in_use()
+    said = thesaurus.active_thesaurus()
     return (
         frozenset(analysis.plain(" ".join(terms))) | said.words | (said.other_words & word_frequency.english().keys())
     )

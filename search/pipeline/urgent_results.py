@@ -66,17 +66,17 @@ def put_first(support: Sequence[Hit], result: SearchResult) -> SearchResult:
 
 
 def _is_clear_danger(text: str) -> bool:
-    if crisis_detection.help_named(text) or crisis_detection.find_place_and_method_stems(text):
+    if crisis_detection.find_crisis_services(text) or crisis_detection.find_place_and_method_stems(text):
         return True
-    return len(analysis.plain(text)) <= classifier.PIECE and not crisis_detection.is_named(text)
+    return len(analysis.plain(text)) <= classifier.WINDOW_SIZE and not crisis_detection.is_named(text)
 
 
 def _support_names(text: str) -> tuple[str, ...]:
-    found = crisis_detection.help_named(text)
+    found = crisis_detection.find_crisis_services(text)
     if found:
         return found.names
     return (
-        crisis_detection.HELP_WITH["suicide"] if crisis_detection.find_place_and_method_stems(text) else GENERAL_SUPPORT
+        crisis_detection.SERVICES_BY_THEME["suicide"] if crisis_detection.find_place_and_method_stems(text) else GENERAL_SUPPORT
     )
 
 

@@ -39,7 +39,7 @@ class _Sayings:
     things: tuple[tuple[str, ...], ...]  # the telling tokens of what each is called
     starts: NDArray[np.intp]  # where the sayings of each thing begin
     directions: NDArray[np.float32]
-    holding: dict[str, NDArray[np.intp]]  # token -> the sayings that hold it
+    write_lock: dict[str, NDArray[np.intp]]  # token -> the sayings that hold it
     telling: dict[str, NDArray[np.float64]]  # token -> how much it tells of each thing
     rarity: dict[str, float]
     lengths: NDArray[np.float64]
@@ -47,9 +47,9 @@ class _Sayings:
     def nearest(self, text: str) -> list[tuple[int, float]]:
         """The things that `text` is most likely about, and how much more than by chance."""
         near = np.zeros(len(self.lengths))
-        known = [token for token in dict.fromkeys(analysis.read(text)) if token in self.holding]
+        known = [token for token in dict.fromkeys(analysis.query_tokens(text)) if token in self.write_lock]
         for token in known:
-            near[self.holding[token]] += self.rarity[token] ** 2
+            near[self.write_lock[token]] += self.rarity[token] ** 2
         if known:
             near /= self.lengths * math.sqrt(sum(self.rarity[token] ** 2 for token in known))
         if (asked := embeddings.direction(text)) is not None:
@@ -75,7 +75,7 @@ def themes(text: str, unexplained: float) -> tuple[Concept, ...]:
 
 def about(names: Iterable[str]) -> tuple[Concept, ...]:
     """The words of `names` as what a question is surely about."""
-    return tuple(Concept((Way((token,)),), weight=weights().theme) for token in analysis.asked(" ".join(names)))
+    return tuple(Concept((Way((token,)),), weight=weights().theme) for token in analysis.query_terms(" ".join(names)))
 
 
 @cache
@@ -111,7 +111,7 @@ def _sayings() -> _Sayings:
     starts = np.cumsum([0, *(len(row) for row in by_thing[:-1])])
     numbers = np.array([len(row) for row in by_thing])
     return _Sayings(
-        things=tuple(analysis.telling(tuple(dict.fromkeys(analysis.tokens(thing)))) for thing, *_ in by_thing),
+        things=tuple(analysis.remove_stop_words(tuple(dict.fromkeys(analysis.tokens(thing)))) for thing, *_ in by_thing),
         starts=starts,
         directions=np.array([nowhere if direction is None else direction for direction in directions]),
         holding={token: np.array(its) for token, its in holding.items()},

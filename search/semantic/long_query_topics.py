@@ -11,7 +11,7 @@ from functools import cache
 import numpy as np
 
 from search.lib.analysis import DATA
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 from search.semantic import shared_layers, topics
 from search.semantic.encoder import Floats, ended, whole
 from search.semantic.shared_arrays import shared
@@ -23,7 +23,7 @@ LONG = 7
 LOUDNESS = np.float32(9)
 
 
-@once_an_answer
+@cache_per_request
 def shares(text: str) -> Floats:
     """How likely `text` is about each of the things, in the order of `semantic.topics.names()`; together 1."""
     weights = _weights()

@@ -9,7 +9,7 @@ from functools import cache
 import numpy as np
 
 from search.lib.analysis import DATA
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 from search.semantic.encoder import EMBEDDED, SCALES, Floats, SentenceModel, SmallRows, whole
 from search.semantic.shared_arrays import shared
 
@@ -24,7 +24,7 @@ MOST_PIECES = 4 * STRETCH
 _loading = threading.Lock()
 
 
-@once_an_answer
+@cache_per_request
 def begun(text: str) -> Floats:
     """What `text` means as far as the layers that all readers share, a stretch a row. Who listened for danger has read it
     for those who ask what it is about (`semantic/long_query_topics.py`)."""

@@ -112,7 +112,7 @@ def _questions(changed: Iterable[GroupChange]) -> list[str]:
 
 
 def _first_results(questions: Iterable[str], groups: Sequence[Group]) -> list[list[Hit]]:
-    with thesaurus.trying(groups):
+    with thesaurus.override_synonyms(groups):
         requests = [read_parameters(QueryDict(urlencode({"q": question}))).request for question in questions]
     return [list(engine().search(request).hits[:SHOWN]) for request in requests]
 

@@ -56,7 +56,7 @@ def _tales() -> Iterator[str]:
     ordinary = [
         said
         for called, *all_said in example_phrases.rows()
-        if not crisis_detection.is_about([called])
+        if not crisis_detection.is_crisis_service([called])
         for said in all_said
     ]
     told = [said for said in ordinary if not crisis_detection.is_named(said)]
@@ -67,9 +67,9 @@ def _tales() -> Iterator[str]:
 
 def _heard(text: str, is_danger: bool) -> Iterator[set[str]]:
     """The features to learn from a sentence: no piece of an ordinary one is danger, but who knows which piece of another is."""
-    read, stems = crisis_detection.telling(text)
-    for piece in [(read, stems)] if is_danger else classifier.pieces(read, stems):
-        yield classifier.features(*piece)
+    read, stems = crisis_detection.classifier_input(text)
+    for piece in [(read, stems)] if is_danger else classifier.sliding_windows(read, stems):
+        yield classifier.extract_features(*piece)
 
 
 def learned() -> dict[str, float]:

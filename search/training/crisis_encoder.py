@@ -38,10 +38,10 @@ def messages() -> list[tuple[str, bool]]:
     """The judged messages, and whether each speaks of danger; with long ones that ask for something else."""
     judged = crisis_classifier.sentences("danger_messages.csv")
     asked = [
-        text for thing, is_asked, text in word_vectors.texts() if is_asked and not crisis_detection.is_about([thing])
+        text for thing, is_asked, text in word_vectors.texts() if is_asked and not crisis_detection.is_crisis_service([thing])
     ]
     return judged + [
-        (text, False) for text in asked if len(text.split()) > classifier.PIECE and not crisis_detection.is_named(text)
+        (text, False) for text in asked if len(text.split()) > classifier.WINDOW_SIZE and not crisis_detection.is_named(text)
     ]
 
 

@@ -18,7 +18,7 @@ from django.db import connection
 from cms import checks
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search import bootstrap
-from search.crisis.checks import GOOD_FOR
+from search.crisis.checks import CONFIRMATION_PERIOD
 from search.lib import dates
 from search.models import CrisisContact
 from tests.databases import ROOT
@@ -105,7 +105,7 @@ def editor(django_user_model):
 
 
 def let_confirmation_expire():
-    CrisisContact.objects.update(confirmed_on=dates.today() - GOOD_FOR - timedelta(days=1))
+    CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD - timedelta(days=1))
 
 
 def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, client, editor, caplog):
@@ -152,7 +152,7 @@ MONDAY, TUESDAY = date(2027, 1, 4), date(2027, 1, 5)
 def test_editors_are_emailed_weekly_before_the_check_is_due_and_daily_after(
     editor, today, days_left, subjects, mailoutbox, django_capture_on_commit_callbacks
 ):
-    CrisisContact.objects.confirm(by=editor, on=today - GOOD_FOR + timedelta(days=days_left))
+    CrisisContact.objects.confirm(by=editor, on=today - CONFIRMATION_PERIOD + timedelta(days=days_left))
 
     with django_capture_on_commit_callbacks(execute=True):
         send_crisis_contact_reminders(today=today)

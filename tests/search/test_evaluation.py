@@ -4,9 +4,9 @@ import pytest
 from django.core.management import call_command
 
 from search.backends import engine
-from search.evaluation import Evaluation, Judged, read_judgements, score
+from search.evaluation import Evaluation, JudgedQuery, read_judgements, score
 
-ONE_RIGHT = Judged("swimming", {"pool": 1})
+ONE_RIGHT = JudgedQuery("swimming", {"pool": 1})
 
 
 @pytest.mark.parametrize(
@@ -25,7 +25,7 @@ def test_a_question_is_scored_by_where_its_answer_stands(shown, rank, gain):
 
 
 def test_more_relevant_answers_should_stand_higher():
-    judged = Judged("swimming", {"pool": 2, "lake": 1})
+    judged = JudgedQuery("swimming", {"pool": 2, "lake": 1})
 
     assert score(judged, ["pool", "lake"]).gain == 1
     assert score(judged, ["lake", "pool"]).gain == pytest.approx((1 + 2 / 1.58496) / (2 + 1 / 1.58496), abs=1e-4)
@@ -51,7 +51,7 @@ def judgements(tmp_path):
 def test_judgements_are_read_and_bad_rows_named(judgements):
     judged, refused = read_judgements(judgements)
 
-    assert judged == [Judged("sleep", {"sleep": 1}), Judged("swim", {"sleep": 1})]
+    assert judged == [JudgedQuery("sleep", {"sleep": 1}), JudgedQuery("swim", {"sleep": 1})]
     assert refused == ["refused row 5: relevance: “high” is not a number", "refused row 6: query: is empty"]
 
 

@@ -25,7 +25,7 @@ from governance.models import AgendaItem, Decision, Edition, Route, Submission
 from governance.states import EditionState, MeetingState, SubmissionState
 from search.indexing import actions as indexing_actions
 from search.indexing import outbox
-from search.indexing.replicas import OfThisMachine
+from search.indexing.replicas import LocalReplica
 from search.models import Note
 from tests.factories import governance as making
 from tests.governance.support.approval_rounds import page_of
@@ -131,7 +131,7 @@ def assert_all_agrees(walk: Walk) -> None:
         assert report.differences == ()
         assert_no_half(walk)
         outbox.drain()
-        assert not OfThisMachine().due(Note.objects.all())
+        assert not LocalReplica().due(Note.objects.all())
         assert [found for found in indexing_actions.check() if found.source != "index"] == []
 
 

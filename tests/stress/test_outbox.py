@@ -18,7 +18,7 @@ from search.backends import engine
 from search.documents import SearchDocument
 from search.indexing import actions as indexing_actions
 from search.indexing import outbox
-from search.indexing.replicas import OfTheCluster
+from search.indexing.replicas import ClusterReplica
 from search.models import KnownPlace, Note
 from search.query import SearchRequest
 
@@ -82,7 +82,7 @@ def go_on_changing():
         for place in KnownPlace.objects.all():
             with transaction.atomic():
                 KnownPlace.objects.filter(pk=place.pk).update(name=f"Place {place.key} version {version}")
-                outbox.note("place", place.key)
+                outbox.enqueue("place", place.key)
 
 
 def note_all():
@@ -151,12 +151,12 @@ def test_one_machine_at_a_time_tells_the_cluster(machines):
     is_held, may_go = FORKING.Event(), FORKING.Event()
 
     def hold():
-        with OfTheCluster().holding(0):
+        with ClusterReplica().write_lock(0):
             is_held.set()
             may_go.wait(SECONDS_TO_FINISH)
 
     def try_it():
-        with OfTheCluster().holding(0) as held:
+        with ClusterReplica().write_lock(0) as held:
             tell.send(held)
 
     connections.close_all()
@@ -166,7 +166,7 @@ def test_one_machine_at_a_time_tells_the_cluster(machines):
     on(two, try_it)()
     holding.kill()
     holding.join()
-    with override_settings(DATA_DIR=two), OfTheCluster().holding(outbox.SECONDS_TO_WAIT) as held:
+    with override_settings(DATA_DIR=two), ClusterReplica().write_lock(outbox.SECONDS_TO_WAIT) as held:
         assert held  # it ends with its process
 
     assert come.recv() is False

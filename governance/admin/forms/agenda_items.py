@@ -168,7 +168,7 @@ class DecisionForm(forms.Form):
 
 def _earlier_decisions(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
     """Return the decisions that the body can rescind, correct, or reconsider after a call-in."""
-    eligible = Q(pk__in=Decision.objects.holding().values("pk")) | Q(
+    eligible = Q(pk__in=Decision.objects.write_lock().values("pk")) | Q(
         pk__in=effective_dates.awaiting_reconsideration(body, replaces=replaces).values("pk")
     )
     voided = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)

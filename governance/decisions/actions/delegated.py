@@ -573,7 +573,7 @@ def _validate_authority(body: Body, mandate: Mandate, day: date, *, is_left_to_t
 
 def _was_in_effect(resolution: Decision, day: date) -> bool:
     """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
-    if Decision.objects.holding().filter(pk=resolution.pk).exists():
+    if Decision.objects.write_lock().filter(pk=resolution.pk).exists():
         return True
     rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
     return resolution.fate == Fate.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)

@@ -232,7 +232,7 @@ def is_about_danger(service: Service) -> bool:
     """
     if service.is_about_danger is not None:
         return service.is_about_danger
-    return crisis_detection.is_about((service.name, service.alternate_name, *service.also_called))
+    return crisis_detection.is_crisis_service((service.name, service.alternate_name, *service.also_called))
 
 
 def get_related_search_links(service: Service) -> tuple[Link, ...]:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from localoffer.models import Service, Source
-from search.lib.request_cache import once_an_answer
+from search.lib.request_cache import cache_per_request
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +23,7 @@ def present_provenance(service: Service) -> tuple[Provenance, ...]:
     return tuple(_present_source(known[name]) if name in known else Provenance(name) for name in names)
 
 
-@once_an_answer
+@cache_per_request
 def _get_sources(names: tuple[str, ...]) -> dict[str, Source]:
     return {source.name: source for source in Source.objects.filter(name__in=names)}
 

@@ -38,6 +38,6 @@ class Command(BaseCommand):
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())
         self.stdout.write(f"{len(plans)} imports to look at, {purge_old_import_data(today=today)} old imports erased")
-        for problem in crisis_checks.refusals(CrisisContact.objects.all(), on=today + crisis_checks.NOTICE):
+        for problem in crisis_checks.validate_contacts(CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD):
             self.stdout.write(f"To put right within a month, for people in danger: {problem}")
         self.stdout.write(f"{indexing_actions.sync().done} entries of the search index renewed")

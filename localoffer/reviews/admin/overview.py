@@ -31,7 +31,7 @@ from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from signpost.admin_actions import AdminAction
 
 
@@ -151,7 +151,7 @@ class CallView(CallMixin, DetailView):
 
     template_name = "localoffer/admin/reviews/call.html"
 
-    @while_answering()
+    @request_cache_scope()
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         listings = list(self.object.unanswered().with_parts().order_by("name", "pk"))
         methods = dict.fromkeys(

@@ -42,7 +42,7 @@ from search.backends.elasticsearch.queries import (
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
 from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
-from search.backends.next_occurrence import Coming, coming
+from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
 from search.lib import dates
 from search.query import (
@@ -214,7 +214,7 @@ class ClusterEngine:
         """Build a search for the first `size` matches in the requested order."""
         request = queries.request
         if plain:
-            soonest = [_next_occurrence_sort(coming(request))] if request.sort == "soonest" else []
+            soonest = [_next_occurrence_sort(occurrence_filter(request))] if request.sort == "soonest" else []
             return self._search(and_(query), size, ["closed", *soonest, "sort_title", "id"])
         near = request.near
         if near and (request.sort == "near" or not queries.is_scored):
@@ -505,7 +505,7 @@ return atAnyTime;
 _RELEVANCE_SORT = ["closed", "_score", "sort_title", "id"]
 
 
-def _next_occurrence_sort(window: Coming) -> dict[str, Any]:
+def _next_occurrence_sort(window: OccurrenceFilter) -> dict[str, Any]:
     params = {
         "since": window.since.timestamp(),
         "until": datetime.combine(window.last or date.max, datetime.max.time(), dates.LONDON).timestamp(),
@@ -613,7 +613,7 @@ def _hit(queries: RequestQueries, raw_hit: dict[str, Any], *, only_fills: bool) 
         [card[name] for name in embedded_hits.SINGLE],
         [json.loads(card[name]) for name in embedded_hits.MANY],
         request=queries.request,
-        matters=coming(queries.request),
+        matters=occurrence_filter(queries.request),
         has_all_words="full" in matched,
         only_fills=only_fills,
         verdict=embedded_hits.split_preferences(

@@ -29,7 +29,7 @@ from elasticsearch_dsl import (
 
 from search.backends.embedded import hits, storage
 from search.backends.embedded.boosts import SCHEDULE_FACETS
-from search.documents import ASKED_ALONE, FACETS, SearchDocument
+from search.documents import HIDDEN_FACETS, FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.ranking import weights
 from search.semantic import embeddings
@@ -62,8 +62,8 @@ class IndexedListing(Document):
     name = Text(analyzer=_whitespace, norms=False, index_prefixes={"min_chars": 2, "max_chars": 8})
     words_said = Keyword()
     words_named = Keyword()
-    codes = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *ASKED_ALONE)})
-    told = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *ASKED_ALONE)})
+    codes = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *HIDDEN_FACETS)})
+    told = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *HIDDEN_FACETS)})
     amounts = Object(dynamic=False, properties={facet: Integer() for facet in sorted(SCHEDULE_FACETS)})
     minimum_age = Double()
     maximum_age = Double()

@@ -28,7 +28,7 @@ from search.backends.embedded.boosts import (
 )
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.next_occurrence import windows
-from search.documents import FACETS, FACETS_THAT_ADD_UP, half_hours, slots
+from search.documents import FACETS, CONJUNCTIVE_FACETS, half_hours, slots
 from search.lib import analysis, dates
 from search.query import FILL_BELOW, Concept, Near, Preference, SearchRequest, Way, bare
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
@@ -138,7 +138,7 @@ class RequestQueries:
         self.limits = and_(self.scope, *_limits(request), *demanded)
         self.having = {
             facet: and_(*(any_of(facet, [code]) for code in chosen))
-            if facet in FACETS_THAT_ADD_UP
+            if facet in CONJUNCTIVE_FACETS
             else any_of(facet, chosen)
             for facet, chosen in self.filters.items()
         }
@@ -148,7 +148,7 @@ class RequestQueries:
         self.fits = [_fit(preference, request.near).also(self.saying_it) for preference in request.preferences]
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or bare(request.words)
-        self.hints = analysis.asked(request.hints)
+        self.hints = analysis.query_terms(request.hints)
         self.full = and_(*map(_match_concept_strictly, self.concepts))
         self.some = or_(*(_match_concept(concept, TEXT) for concept in self.concepts))
         self.naming_some = or_(*(_match_concept(concept, NAMED) for concept in self.concepts))
@@ -215,7 +215,7 @@ class RequestQueries:
         among = {}
         for facet in FACETS:
             among[facet] = results
-            if facet in self.having and facet not in FACETS_THAT_ADD_UP:
+            if facet in self.having and facet not in CONJUNCTIVE_FACETS:
                 others = [query for other, query in self.having.items() if other != facet]
                 among[facet] = and_(self.base(counted), self.limits, self.wanted, *others)
             elif facet in left:
@@ -227,7 +227,7 @@ class RequestQueries:
         left = {
             facet: [fit for fit in self.fits if not fit.preference.gives_way_to(facet)]
             for facet in FACETS
-            if facet not in self.having or facet in FACETS_THAT_ADD_UP
+            if facet not in self.having or facet in CONJUNCTIVE_FACETS
         }
         return {facet: fits for facet, fits in left.items() if len(fits) < len(self.fits)}
 
@@ -304,7 +304,7 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
     if preference.refused:
         return Fit(preference, or_(unknown, _has_other_code(facet, preference.codes)), MatchNone())
     matches = _having_a_code(preference)
-    if tokens := analysis.asked(preference.words):
+    if tokens := analysis.query_terms(preference.words):
         matches = or_(matches, and_(*(_token(token, NAMED) for token in tokens)))
     if general := GENERAL_CODES.get(preference.filter):
         unknown = or_(unknown, any_of(preference.filter, general))

@@ -32,8 +32,8 @@ from search.backends.embedded.boosts import (
 )
 from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
 from search.backends.embedded.matching import ConceptMatcher, having_all
-from search.backends.next_occurrence import coming
-from search.documents import FACETS, FACETS_THAT_ADD_UP, SearchDocument
+from search.backends.next_occurrence import occurrence_filter
+from search.documents import FACETS, CONJUNCTIVE_FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.query import (
     DECISIONS_BESIDE,
@@ -313,13 +313,13 @@ class _Evaluation:
         if request.demands:
             self.limits = self.limits & all_fitting(columns, [fit.as_filter() for fit in fits_to(request.demands)])
         self.having = {
-            facet: columns.having(facet, chosen, all_of_them=facet in FACETS_THAT_ADD_UP)
+            facet: columns.having(facet, chosen, all_of_them=facet in CONJUNCTIVE_FACETS)
             for facet, chosen in self.filters.items()
         }
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or bare(request.words)
         self.sought = ConceptMatcher(
-            link, columns, concepts, analysis.asked(request.hints), request.asides, request.themes, request.verbatim
+            link, columns, concepts, analysis.query_terms(request.hints), request.asides, request.themes, request.verbatim
         )
         # A document that contains the query verbatim matches, however the query was parsed.
         self.fits = [fit.also(self.sought.saying_it) for fit in fits_to(request.preferences)]
@@ -368,7 +368,7 @@ def _find(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _
 def _facets(columns: Columns, evaluation: _Evaluation) -> dict[str, tuple[FacetCount, ...]]:
     """Count each facet among the results, ignoring any filter that choosing one of its codes would replace."""
     counts = columns.counts(evaluation.results)
-    for facet in {*evaluation.having, *(fit.preference.filter for fit in evaluation.fits)} - FACETS_THAT_ADD_UP:
+    for facet in {*evaluation.having, *(fit.preference.filter for fit in evaluation.fits)} - CONJUNCTIVE_FACETS:
         remaining = [fit for fit in evaluation.fits if not fit.preference.gives_way_to(facet)]
         if facet in evaluation.having:
             other_choices = (bits for other, bits in evaluation.having.items() if other != facet)
@@ -460,7 +460,7 @@ def _order(
     if request.sort == "az" or not (request.sort == "soonest" or matches.sought or matches.fits or miles is not None):
         return rows[np.lexsort((alphabetical, tier))]
     if request.sort == "soonest":
-        return rows[_top_k(tier, columns.seconds_until_next(coming(request))[rows], alphabetical, limit)]
+        return rows[_top_k(tier, columns.seconds_until_next(occurrence_filter(request))[rows], alphabetical, limit)]
 
     score, multiplier = _score(columns, request, matches, rows, alphabetical)
     if miles is not None:
@@ -548,7 +548,7 @@ def _hits(
     many = json.loads(f"[{','.join([card[-1] for card in read])}]")
     bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.fits for fit in matches.fits))
     having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
-    window, preferences = coming(request), request.preferences
+    window, preferences = occurrence_filter(request), request.preferences
     return tuple(
         embedded_hits.build_hit(
             card[0],
@@ -566,7 +566,7 @@ def _hits(
 
 def _named_with(columns: Columns, text: str) -> Bits:
     """Return the documents with all the words of `text` in their title, other names or terms."""
-    tokens = analysis.asked(text)
+    tokens = analysis.query_terms(text)
     if not tokens:
         return columns.nobody
     return having_all(columns, tokens, naming=True)

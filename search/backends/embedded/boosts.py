@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 
 from search.backends.embedded.columns import Bits, Columns, count, packed, unpacked
 from search.backends.next_occurrence import windows
-from search.documents import FACETS_THAT_ADD_UP, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, half_hours, slots
 from search.query import Concept, Preference
 
 # Score multipliers for each preference that a document has no data for, or contradicts.
@@ -35,7 +35,7 @@ PREFERENCE_WEIGHT = 1.2
 SCHEDULE_FACETS = frozenset({"day", "time", "season"})
 
 # Facets where other codes imply nothing about this one: a service for autistic children may also take a deaf child.
-INDEPENDENT_FACETS = FACETS_THAT_ADD_UP | {"need"}
+INDEPENDENT_FACETS = CONJUNCTIVE_FACETS | {"need"}
 # Codes that are equivalent to no data: a feed without types calls everything a service.
 GENERAL_CODES: Mapping[str, tuple[str, ...]] = {"kind": ("service",)}
 

@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 
 from search.backends.duplicates import DuplicateIndex
 from search.backends.embedded.postings import Postings
-from search.backends.next_occurrence import Coming, Window
+from search.backends.next_occurrence import OccurrenceFilter, Window
 from search.documents import FACETS, Point
 from search.lib import dates
 from search.query import FacetCount
@@ -234,7 +234,7 @@ class Columns:
             nearest[rows] = np.minimum.reduceat(miles_apart(self.place_at, point), starts)
         return nearest
 
-    def seconds_until_next(self, matters: Coming) -> NDArray[np.float64]:
+    def seconds_until_next(self, matters: OccurrenceFilter) -> NDArray[np.float64]:
         """Return the seconds until each document's next occurrence in the window, or infinity if there is none.
 
         If none starts in the requested part of the day, any start counts: a service that opens at nine may be open

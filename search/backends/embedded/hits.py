@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 
 from search.backends.embedded.columns import miles_apart, on_sphere
-from search.backends.next_occurrence import Coming
+from search.backends.next_occurrence import OccurrenceFilter
 from search.query import Hit, Near, Preference, SearchRequest
 
 # The result card's columns (see `storage.as_row`): scalar values, then JSON values.
@@ -25,7 +25,7 @@ def build_hit(
     many: Sequence[Any],
     *,
     request: SearchRequest,
-    matters: Coming,
+    matters: OccurrenceFilter,
     has_all_words: bool,
     only_fills: bool,
     verdict: Verdict,
@@ -73,7 +73,7 @@ def _miles(place: Place, near: Near) -> float:
 
 
 def _where_and_when(
-    places: Sequence[Place], starts: Sequence[str], request: SearchRequest, window: Coming
+    places: Sequence[Place], starts: Sequence[str], request: SearchRequest, window: OccurrenceFilter
 ) -> tuple[Place | None, datetime | None]:
     """Return the venue to show on a card, and its next occurrence.
 

@@ -1,5 +1,4 @@
-"""`manage.py crisis_contacts`: whom people in danger are sent to, and whether a public site may start with them. Somebody
-has to be able to confirm them before it does."""
+"""Check and confirm crisis contacts from the command line, because a public site will not start until they are."""
 
 import sys
 from typing import Any
@@ -28,12 +27,12 @@ class Command(BaseCommand):
                 raise CommandError(f"Nobody signs in as {confirmed_by}.", returncode=2)
             CrisisContact.objects.confirm(by=user, on=today)
         contacts = CrisisContact.objects.select_related("confirmed_by")
-        for each in contacts:
-            self.stdout.write(f"{each.name}: {each.phone or each.text} {each.url} ({each.confirmed})")
-        refusals = list(crisis_checks.refusals(contacts, on=today))
-        for refusal in refusals:
-            self.stdout.write(refusal)
-        if refusals:
+        for contact in contacts:
+            self.stdout.write(f"{contact.name}: {contact.phone or contact.text} {contact.url} ({contact.confirmed})")
+        errors = list(crisis_checks.validate_contacts(contacts, on=today))
+        for error in errors:
+            self.stdout.write(error)
+        if errors:
             self.stdout.write(
                 "Compare each number with the organisation's own website, then run this again with --confirmed-by EMAIL."
             )

@@ -1,5 +1,4 @@
-"""`manage.py search`: rebuild the index, catch up with changes, say where index and records differ, or how well
-it answers questions whose right answers are known."""
+"""Rebuild, sync, check or evaluate the search index."""
 
 import sys
 from argparse import ArgumentParser
@@ -11,7 +10,7 @@ from tqdm import tqdm
 from search import evaluation
 from search.areas.actions import load_postcodes
 from search.indexing import actions as indexing_actions
-from search.indexing.outbox import NOT_TAKEN
+from search.indexing.outbox import CLUSTER_WRITE_FAILED
 
 
 class Command(BaseCommand):
@@ -33,8 +32,8 @@ class Command(BaseCommand):
         try:
             with tqdm(unit=" documents", delay=1, leave=False, disable=not sys.stderr.isatty()) as bar:
                 code = getattr(self, f"_{verb}")(bar, **options)
-        except Exception as broken:  # noqa: BLE001 whatever it was, the one closing line says it
-            self.stdout.write(f"Nothing was done: {type(broken).__name__}: {broken}")
+        except Exception as error:  # noqa: BLE001 whatever it was, the one closing line says it
+            self.stdout.write(f"Nothing was done: {type(error).__name__}: {error}")
             code = 2
         if code:
             sys.exit(code)
@@ -47,11 +46,11 @@ class Command(BaseCommand):
 
     def _check(self, bar: tqdm, **options: object) -> int:
         differences = indexing_actions.check(bar.update)
-        for each in differences:
-            self.stdout.write(" ".join(filter(None, (each.source, each.id, each.what))))
-        if found := sum(not each.is_out_of_reach for each in differences):
+        for difference in differences:
+            self.stdout.write(" ".join(filter(None, (difference.source, difference.id, difference.what))))
+        if count := sum(not difference.is_out_of_reach for difference in differences):
             self.stdout.write("To mend it, run `search rebuild`.")
-            self.stdout.write(f"Index and records differ in {_documents(found)}.")
+            self.stdout.write(f"Index and records differ in {_documents(count)}.")
         elif differences:
             self.stdout.write("The cluster could not be checked. The index of this machine and the records agree.")
         else:
@@ -63,13 +62,13 @@ class Command(BaseCommand):
         return 0
 
     def _evaluate(self, bar: tqdm, *, file: Path, missed: bool, **options: object) -> int:
-        judged, refused = evaluation.read_judgements(file)
-        for line in refused:
+        judged, errors = evaluation.read_judgements(file)
+        for line in errors:
             self.stdout.write(line)
         if not judged:
             self.stdout.write("Nothing was done: the file holds no question with a right answer.")
             return 2
-        if unknown := evaluation.not_in_the_index(judged):
+        if unknown := evaluation.find_unindexed_ids(judged):
             self.stdout.write(f"{len(unknown)} of the right answers are not in the index, such as {unknown[0]}.")
         bar.total, bar.unit = len(judged), " questions"
         result = evaluation.evaluate(judged, bar.update)
@@ -79,21 +78,21 @@ class Command(BaseCommand):
         self.stdout.write(
             f"{result.found} of {len(judged)} questions have a right answer in the first {evaluation.FIRST}"
             f" ({result.share:.1%}), MRR {result.reciprocal_rank:.3f}, nDCG@{evaluation.DEPTH} {result.gain:.3f}"
-            f"{f', {len(refused)} rows refused' if refused else ''}."
+            f"{f', {len(errors)} rows errors' if errors else ''}."
         )
-        return 1 if refused else 0
+        return 1 if errors else 0
 
-    def _report(self, what: str, kept: indexing_actions.Kept) -> int:
-        if kept.waiting:
+    def _report(self, prefix: str, result: indexing_actions.IndexingResult) -> int:
+        if result.waiting:
             self.stdout.write("Nothing was done: another process is writing the index. Try again in a minute.")
             return 2
-        refused = [failure for failure in kept.failures if failure[-1] != NOT_TAKEN]
-        for source, document_id, reason in refused:
+        rejected = [failure for failure in result.failures if failure[-1] != CLUSTER_WRITE_FAILED]
+        for source, document_id, reason in rejected:
             self.stdout.write(f"refused {source} {document_id}: {reason}")
-        if waiting := len(kept.failures) - len(refused):
+        if waiting := len(result.failures) - len(rejected):
             self.stdout.write(f"The cluster does not answer. Kept for when it is back: {_documents(waiting)}.")
-        self.stdout.write(f"{what} {_documents(kept.done)}{f', {len(refused)} refused' if refused else ''}.")
-        return 1 if kept.failures else 0
+        self.stdout.write(f"{prefix} {_documents(result.done)}{f', {len(rejected)} rejected' if rejected else ''}.")
+        return 1 if result.failures else 0
 
 
 def _documents(number: int) -> str:

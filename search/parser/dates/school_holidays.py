@@ -1,5 +1,4 @@
-"""School holidays by the names families use, worked out from the school's terms, and the days of English
-holidays that have a name."""
+"""Resolve named school holidays from term dates, and named days in the English calendar."""
 
 from calendar import MONDAY, SATURDAY, SUNDAY, Calendar
 from collections.abc import Sequence
@@ -11,35 +10,37 @@ from holidays.countries.united_kingdom import UnitedKingdom
 
 from search.registry import SchoolBreak
 
-# Which months' middles a holiday's name belongs to. A half term is a break of about a week within a term.
+# The months in which each holiday's midpoint can fall. A half term is a break of about a week within a term.
 _MONTHS = {
     "october half term": (10, 11), "christmas": (12, 1), "february half term": (2,), "easter": (3, 4),
     "may half term": (5, 6), "summer": (7, 8),
 }  # fmt: skip
-# Longer than this is a holiday between terms.
+# The longest half term, in days.
 HALF_TERM = 12
 BANK_HOLIDAYS_A_YEAR = 8
 
 
 @dataclass(frozen=True, slots=True)
 class Days:
-    """From the first to the last day, both included."""
+    """An inclusive date range."""
 
     first: date
     last: date
 
 
 def named_break(name: str, breaks: Sequence[SchoolBreak], today: date) -> Days | None:
-    """The next (or present) school holiday of that name, "half term" being the next of any; None when the
-    school's terms that we hold do not say."""
-    for each in sorted(breaks, key=lambda each: each.first):
-        if each.last >= today and (_is(name, each)):
-            return Days(each.first, each.last)
+    """Return the current or next school holiday with this name, or None if the term dates do not cover it.
+
+    "Half term" matches any half term.
+    """
+    for school_break in sorted(breaks, key=lambda school_break: school_break.first):
+        if school_break.last >= today and (_has_name(name, school_break)):
+            return Days(school_break.first, school_break.last)
     return None
 
 
 def named_day(name: str, today: date) -> date:
-    """The next (or present) day of one of NAMED_DAYS. Raises KeyError for any other name."""
+    """Return the next date, from today, of one of NAMED_DAYS. Raises KeyError for any other name."""
     this_year, next_year = (_named_days(year)[name] for year in (today.year, today.year + 1))
     return this_year if this_year >= today else next_year
 
@@ -52,7 +53,7 @@ def bank_holidays(today: date) -> list[date]:
 
 
 def _named_days(year: int) -> dict[str, date]:
-    """The days of an English year that have a name, by each that families use."""
+    """Return a year's named days, under each of their common names."""
     sunday = easter(year)
     days = {
         "new years day": date(year, 1, 1),
@@ -77,17 +78,17 @@ def _named_days(year: int) -> dict[str, date]:
     return {name: day for names, day in days.items() for name in names.split(", ")}
 
 
-def _is(name: str, each: SchoolBreak) -> bool:
-    length = (each.last - each.first).days
-    middle = each.first + timedelta(length // 2)
+def _has_name(name: str, school_break: SchoolBreak) -> bool:
+    length = (school_break.last - school_break.first).days
+    middle = school_break.first + timedelta(length // 2)
     if name == "half term":
         return length <= HALF_TERM and middle.month in (10, 11, 2, 5, 6)
-    # The Christmas holidays may end in January, and a late Easter begins them in April.
+    # The Christmas holidays may end in January, and the Easter holidays may begin in April.
     return middle.month in _MONTHS[name]
 
 
 def nth_weekday(year: int, month: int, weekday: int, nth: int) -> date:
-    """The first to fourth such day of the week (0 is Monday) in a month; with -1 the last."""
+    """Return the nth weekday (0 is Monday) of a month. `nth` is 1 to 4, or -1 for the last."""
     days = [week[weekday] for week in Calendar().monthdayscalendar(year, month) if week[weekday]]
     return date(year, month, days[nth - 1 if nth > 0 else nth])
 

@@ -1,4 +1,4 @@
-"""Parts of a day, and what the clock says."""
+"""Parse parts of the day and clock times."""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +7,7 @@ from datetime import time
 from search.parser import weekdays
 from search.parser.tokens import Reading, Span
 
-# What the clock says is nobody's age, and no wish for that time: "its half 3 in the morning and shes up again".
+# These clock times are neither ages nor filters: "its half 3 in the morning and shes up again".
 _MINUTES = r"(?:\.[0-5]\d)"
 _HOUR = r"(?:1[0-2]|[1-9]|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)"
 _THEN = r"(?: oclock| in the (?:early )?(?:morning|night)| at night)"
@@ -15,7 +15,7 @@ _BY_THE_CLOCK = re.compile(
     rf"(?<!after )\b(?:(?:half|half past|quarter past|quarter to) {_HOUR}{_THEN}*"
     rf"|(?:(?:its|at|gone|by|till|til|until|from|past|about|since) )+{_HOUR}{_THEN}+"
     rf"|(?:12|[1-6]){_MINUTES}? ?am)\b"
-    # "3.30 monday"; with "pm" it tells the part of the day, and "aged 4.11" is in years and months.
+    # "3.30 monday". With "pm" it is a part of the day, and "aged 4.11" is years and months.
     r"|(?<!after )(?<!aged )(?<!age )(?<![\d.])\b"
     rf"(?:(?:at|from|by|till|til|until|about|around|before|after(?! [3-7]\.)) ){{0,2}}(?:1?\d|2[0-3]){_MINUTES}\b(?! ?(?:am|pm|years?|yrs?|yo)\b)"
 )
@@ -35,26 +35,25 @@ _AFTER_THE_HOUR = re.compile(r"after (?P<hour>[3-7]|three|four|five|six)(?:\.(?P
 _HOURS = {"three": 3, "four": 4, "five": 5, "six": 6}
 
 
-def hours_said(said: str) -> tuple[time, time] | None:
-    """From when to when the folded words for a part of the day mean, where that is less than all of its codes: a school is
-    open in the afternoon, and not after school."""
-    if found := _AFTER_THE_HOUR.search(said):
-        return time(12 + (_HOURS.get(found["hour"]) or int(found["hour"])), int(found["minutes"] or 0)), time.max
-    if _AFTER_SCHOOL.search(said):
+def parse_hours(text: str) -> tuple[time, time] | None:
+    """Return the time range for a phrase that is narrower than its part of the day, such as "after school"."""
+    if match := _AFTER_THE_HOUR.search(text):
+        return time(12 + (_HOURS.get(match["hour"]) or int(match["hour"])), int(match["minutes"] or 0)), time.max
+    if _AFTER_SCHOOL.search(text):
         return SCHOOL_DAY[1], time.max
-    return (time.min, SCHOOL_DAY[0]) if "before" in said and "school" in said else None
+    return (time.min, SCHOOL_DAY[0]) if "before" in text and "school" in text else None
 
 
 def parts_of_day(reading: Reading) -> Iterator[tuple[Span, tuple[str, ...]]]:
-    """Where a part of the day is named, with its codes of the facet "time". "Night" is one only after a day, which is taken by now."""
+    """Yield each part of the day with its "time" codes. "Night" counts only after a day, which is already consumed."""
     for codes, pattern in _PARTS:
         for _, span in reading.find(pattern):
             yield span, codes
 
 
 def clock_times(reading: Reading) -> Iterator[Span]:
-    """What is said of the clock, and looked for by nobody."""
+    """Yield the clock times that should be ignored."""
     for _, span in reading.find(_BY_THE_CLOCK):
         yield span
-    for found, _ in reading.find(_HOURS_OF_A_DAY):
-        yield reading.span_of(found, "hours")
+    for match, _ in reading.find(_HOURS_OF_A_DAY):
+        yield reading.span_of(match, "hours")

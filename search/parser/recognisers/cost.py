@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from search.parser.narrative import is_only_told
+from search.parser.narrative import is_narrative
 from search.parser.negation import is_wished
 from search.parser.tokens import Reading, Span
 
@@ -71,7 +71,7 @@ def costs(reading: Reading) -> Iterator[Cost]:
         reading.take(span)
         code = _code(found["sum"])
         # A sum by itself may be a benefit or a debt.
-        if (code or found[0] != found["sum"]) and not is_only_told(reading, span):
+        if (code or found[0] != found["sum"]) and not is_narrative(reading, span):
             yield Cost(span, code)
 
 

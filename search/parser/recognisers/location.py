@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from search.lib.analysis import commonest, stem
+from search.lib.analysis import common_stems, stem
 from search.parser.negation import with_not
 from search.parser.state import SoFar
 from search.parser.tokens import Reading, Span
@@ -119,7 +119,7 @@ def is_told_where(so_far: SoFar) -> bool:
 
 
 def _is_a_word(so_far: SoFar, word: str) -> bool:
-    return stem(word) in commonest() or so_far.knowledge.is_a_saying(word)
+    return stem(word) in common_stems() or so_far.knowledge.is_a_saying(word)
 
 
 def _how_near(so_far: SoFar, places: list[Span]) -> list[Span]:

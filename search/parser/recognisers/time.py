@@ -8,9 +8,9 @@ from itertools import chain
 
 from search.documents import DAY_PARTS, slots
 from search.parser.dates import calendar_dates
-from search.parser.dates.days import When, days, rhythms, together
-from search.parser.dates.times import hours_said
-from search.parser.narrative import is_only_told
+from search.parser.dates.days import When, find_days, find_frequencies, intersect
+from search.parser.dates.times import parse_hours
+from search.parser.narrative import is_narrative
 from search.parser.state import SoFar
 from search.parser.tokens import Reading
 from search.parser.types import REFUSED, Knowledge, Note, Part
@@ -41,17 +41,17 @@ def read_days(so_far: SoFar) -> None:
     for _, span in list(so_far.reading.find(_OF_THE_FEAST)):
         so_far.count(span)
         so_far.reading.take(span)
-    for span in calendar_dates.impossible(so_far.reading, so_far.knowledge.today):
+    for span in calendar_dates.find_invalid_dates(so_far.reading, so_far.knowledge.today):
         so_far.notes.append(Note("day", f"We could not use the date “{so_far.reading.typed(span)}”."))
-    said = list(days(so_far.reading, today=so_far.knowledge.today, breaks=so_far.knowledge.breaks))
-    said = [when for when in said if when.refused or not is_only_told(so_far.reading, when.span)]
+    said = list(find_days(so_far.reading, today=so_far.knowledge.today, breaks=so_far.knowledge.breaks))
+    said = [when for when in said if when.refused or not is_narrative(so_far.reading, when.span)]
     for when in said:
         if _SCHEME.fullmatch(" ".join(so_far.reading.words[when.span.first : when.span.end])):
             so_far.asides.append(" ".join(so_far.reading.words[when.span.first : when.span.end]))
         elif not when.refused and all(so_far.is_wanted(when.filter, code) for code in when.codes):
             # A name may say it too: "Sunday gymnastics", "Easter camp".
             so_far.count(when.span, but=_COUNTING)
-    for when in together((when for when in said if _is_still_meant(so_far, when)), so_far.reading):
+    for when in intersect((when for when in said if _is_still_meant(so_far, when)), so_far.reading):
         so_far.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 
 
@@ -71,7 +71,7 @@ def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
     wished = [part for part in parts if part.preference and not part.preference.refused]
     on = next((part.preference.dates for part in wished if part.filter == "day" and part.preference), ())
     on = on if len(days_of(on)) <= MOST_DAYS_BY_THE_HOUR else ()
-    exact = {part: hours_said(_said(so_far.reading, part)) for part in wished if part.filter == "time"}
+    exact = {part: parse_hours(_said(so_far.reading, part)) for part in wished if part.filter == "time"}
     hours = [[its] if its else [DAY_PARTS[code] for code in (part.value, *part.also)] for part, its in exact.items()]
 
     by_the_hour = tuple(chain(*hours)) if on or any(exact.values()) else ()
@@ -91,7 +91,7 @@ def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
 
 def leanings(wishes: Sequence[Preference], reading: Reading) -> list[Preference]:
     """What only orders: to be on in the very part of the very day that `wishes` name, and as often as was said."""
-    said = {"slot": slots(codes_of(wishes, "day"), codes_of(wishes, "time")), "rhythm": rhythms(reading)}
+    said = {"slot": slots(codes_of(wishes, "day"), codes_of(wishes, "time")), "rhythm": find_frequencies(reading)}
     return [Preference(facet, codes, weak=True) for facet, codes in said.items() if codes]
 
 

@@ -4,7 +4,7 @@ import re
 
 from search.lib.analysis import stem, stop_words, tokens
 from search.parser import vocabulary
-from search.parser.narrative import is_only_told
+from search.parser.narrative import is_narrative
 from search.parser.negation import refusals, unwanted, with_need_not, with_no_good, with_not
 from search.parser.state import SoFar
 from search.parser.tokens import Reading, Span
@@ -198,7 +198,7 @@ def _only_tells_how(reading: Reading, span: Span, meaning: vocabulary.Meaning) -
     """Whether it tells how or where something happened, and asks for no help in that way."""
     if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(reading.before(span.first)):
         return True
-    return meaning.filter in ("delivery", "carer") and is_only_told(reading, span)
+    return meaning.filter in ("delivery", "carer") and is_narrative(reading, span)
 
 
 def _refusing(reading: Reading, facet: str, span: Span) -> Span | None:

@@ -149,7 +149,7 @@ def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
             without_quorum = recorded | {"outcome": outcome, **about(first, kind)}
             refused("inquorate", record_decision, **without_quorum)
-    assert Decision.objects.holding().get(pk=first.pk)
+    assert Decision.objects.write_lock().get(pk=first.pk)
 
 
 def test_to_note_a_motion_to_rescind_takes_nothing_back(send):

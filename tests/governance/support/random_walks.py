@@ -280,11 +280,11 @@ class RandomWalk(RuleBasedStateMachine):
             )
         )
 
-    @precondition(lambda self: Decision.objects.holding().exists())
+    @precondition(lambda self: Decision.objects.write_lock().exists())
     @rule(which=which, who=who, outcome=outcomes, suspensive=st.booleans(), days=st.sampled_from([None, None, 3]))
     def correct(self, which: int, who: str, outcome: Outcome, suspensive: bool, days: int | None) -> None:
         """A later meeting puts right what the minutes of an earlier one say, and its chair confirms that."""
-        holding = list(Decision.objects.holding().order_by("-pk"))
+        holding = list(Decision.objects.write_lock().order_by("-pk"))
         first = holding[which % len(holding)]
         board, listed = self._board(first), AgendaItem.objects.count()
         self.now += timedelta(minutes=1)
@@ -553,7 +553,7 @@ def _conditions(outcome: Outcome, *, suspensive: bool) -> dict[str, Any]:
 
 def _holds_up(submission: Submission) -> QuerySet[Condition]:
     """The conditions for which the text waits before it goes on from there."""
-    decided = Decision.objects.holding().filter(submission=submission)
+    decided = Decision.objects.write_lock().filter(submission=submission)
     return Condition.objects.filter(decision__in=decided, suspensive=True, state=ConditionState.OPEN)
 
 

@@ -12,7 +12,7 @@ from localoffer.reviews.actions.request import SendingDays, get_daily_quota, clo
 from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.search.documents import service_document, service_documents
 from search.indexing.actions import rebuild
-from search.indexing.daily_refresh import renew_if_due
+from search.indexing.daily_refresh import refresh_if_due
 from tests.localoffer.support.council import page, text, titles
 
 DAY = date(2027, 1, 10)
@@ -35,7 +35,7 @@ def test_an_event_is_found_until_its_last_day_and_not_after_it(settings) -> None
     assert service_document(str(event.pk)) is None
 
 
-@pytest.mark.parametrize("renew", [renew_if_due, lambda: call_command("look_after_listings")])
+@pytest.mark.parametrize("renew", [refresh_if_due, lambda: call_command("look_after_listings")])
 def test_the_day_after_nobody_finds_it_any_more(client: Client, settings, tmp_path, renew) -> None:
     settings.DATA_DIR, settings.TODAY = tmp_path, DAY
     Schedule.objects.create(service=an_event(), valid_from=DAY, valid_to=DAY, opens_at=time(10))

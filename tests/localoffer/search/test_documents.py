@@ -14,7 +14,7 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search import documents
 from search import registry
 from search.documents import Point, SearchDocument
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from search.models import KnownPlace, Note
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -266,7 +266,7 @@ def test_the_source_is_registered() -> None:
 
 def test_a_question_reads_all_vocabularies_at_once_and_a_document_the_newest() -> None:
     service = listed(description="There is a willow den.")
-    with while_answering():
+    with request_cache_scope():
         with CaptureQueriesContext(connection) as queries:
             assert all(registry.vocabulary(facet) for facet in ("need", "topic", "access"))
         assert len(queries) == 1

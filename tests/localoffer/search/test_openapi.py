@@ -19,7 +19,7 @@ from localoffer.models import Service
 from search import registry
 from search.backends import engine
 from search.documents import FACETS, DocumentPlace, Point, SearchDocument
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from tests.properties import examples
 
@@ -116,7 +116,7 @@ def test_every_parameter_that_is_read_is_described(client):
     assert Read.names == {*client.get(OPENAPI).json()["components"]["parameters"]}
 
 
-@while_answering()
+@request_cache_scope()
 def test_every_value_that_is_described_is_understood(client):
     for name, parameter in client.get(OPENAPI).json()["components"]["parameters"].items():
         for value in _values(parameter["schema"]):

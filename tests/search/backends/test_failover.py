@@ -58,20 +58,20 @@ def test_a_cluster_that_failed_is_not_asked_by_every_page(gone, monkeypatch):
 
 def test_an_edit_is_found_at_once_and_waits_for_the_cluster(gone, shelf):
     shelf.put("sleep", "Sleep well")
-    outbox.note("shelf", "sleep")
+    outbox.enqueue("shelf", "sleep")
 
     drained = outbox.drain()
 
     assert titles() == ["Sleep well"]
-    assert drained.failures == (("shelf", "sleep", outbox.NOT_TAKEN),)
-    assert Note.objects.owed_to_the_cluster().exists()
+    assert drained.failures == (("shelf", "sleep", outbox.CLUSTER_WRITE_FAILED),)
+    assert Note.objects.pending_for_cluster().exists()
 
 
 def test_what_is_gone_is_no_longer_found(gone, shelf):
     shelf.put("sleep", "Sleep well")
     gone.embedded.put("shelf", shelf.values())
     del shelf["sleep"]
-    outbox.note("shelf", "sleep")
+    outbox.enqueue("shelf", "sleep")
 
     outbox.drain()
 
@@ -127,7 +127,7 @@ class TestWhenItIsBack:
         answered = answer(SearchRequest("sleep"))
 
         assert [hit.id for hit in answered.result.hits] == ["sleep"]
-        assert not Note.objects.owed_to_the_cluster().exists()
+        assert not Note.objects.pending_for_cluster().exists()
 
     def test_an_edit_while_it_is_made_anew_is_in_the_new_index_too(self, back, shelf):
         shelf.put("sleep", "Old title")
@@ -137,7 +137,7 @@ class TestWhenItIsBack:
             steps.append(step)
             if len(steps) == 2:  # the first was for the index of this machine
                 shelf.put("sleep", "New title")
-                outbox.note("shelf", "sleep")
+                outbox.enqueue("shelf", "sleep")
                 outbox.drain()
 
         indexing_actions.rebuild(change)
@@ -159,7 +159,7 @@ class TestWhenItIsBack:
 def test_the_commands_say_in_one_line_that_the_cluster_is_gone_and_advise_no_rebuild(gone, shelf, capsys):
     for name in ("sleep", "wake"):
         shelf.put(name, name)
-        outbox.note("shelf", [name])
+        outbox.enqueue("shelf", [name])
 
     for verb in ("sync", "check"):
         with pytest.raises(SystemExit, match="1"):

@@ -9,9 +9,9 @@ from django.urls import reverse
 
 from search import bootstrap
 from search.crisis import detection as crisis_detection
-from search.crisis.checks import GOOD_FOR, NOTICE, refusals
+from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_contacts
 from search.lib import dates
-from search.lib.placeholders import placeholder
+from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
 from tests.localoffer.support.editors import form_of, signed_in, work
 
@@ -40,26 +40,26 @@ def contact(**known):
     ],
 )
 def test_a_number_that_cannot_be_relied_on_is_refused_with_a_reason(known, says):
-    assert list(refusals([contact(**known)], on=TODAY)) == [says]
+    assert list(validate_contacts([contact(**known)], on=TODAY)) == [says]
 
 
 def test_a_number_is_good_for_half_a_year():
-    assert not list(refusals([contact()], on=TODAY + GOOD_FOR))
-    assert list(refusals([contact()], on=TODAY + GOOD_FOR + timedelta(1)))
+    assert not list(validate_contacts([contact()], on=TODAY + CONFIRMATION_PERIOD))
+    assert list(validate_contacts([contact()], on=TODAY + CONFIRMATION_PERIOD + timedelta(1)))
 
 
 def test_to_send_people_in_danger_to_nobody_is_refused():
-    assert list(refusals([], on=TODAY))
+    assert list(validate_contacts([], on=TODAY))
 
 
 def test_no_national_number_is_taken_for_a_placeholder():
-    assert not any(placeholder("\n".join(row.values())) for row in crisis_detection.contact_rows())
+    assert not any(find_placeholder("\n".join(row.values())) for row in crisis_detection.contact_rows())
 
 
 @pytest.mark.usefixtures("contacts")
 def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys):
-    CrisisContact.objects.update(confirmed_on=dates.today() - GOOD_FOR + NOTICE)
-    CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - GOOD_FOR)
+    CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD + WARNING_PERIOD)
+    CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - CONFIRMATION_PERIOD)
 
     call_command("look_after_listings")
 
@@ -85,7 +85,7 @@ def test_an_editor_is_told_to_confirm_the_numbers_and_does_so_at_once():
 def test_an_editor_is_told_a_month_before_a_public_site_would_not_start():
     editor = signed_in("Editor")
 
-    for age, is_told in ((GOOD_FOR - NOTICE, False), (GOOD_FOR - NOTICE + timedelta(1), True)):
+    for age, is_told in ((CONFIRMATION_PERIOD - WARNING_PERIOD, False), (CONFIRMATION_PERIOD - WARNING_PERIOD + timedelta(1), True)):
         CrisisContact.objects.update(confirmed_on=dates.today() - age)
         assert any("crisis contact" in says for says in work(editor)) == is_told
 

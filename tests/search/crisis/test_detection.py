@@ -66,7 +66,7 @@ DATA = Path(__file__).parents[1] / "data"
     ],
 )
 def test_words_of_danger_are_heard(typed, theme):
-    assert theme in crisis_detection.themes(typed)
+    assert theme in crisis_detection.detect_themes(typed)
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_words_of_danger_are_heard(typed, theme):
     ],
 )
 def test_harmless_words_are_not(typed):
-    assert crisis_detection.themes(typed) == frozenset()
+    assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_danger_is_named_without_spaces_and_spelt_by_ear(said):
 
 @pytest.mark.parametrize("said", ["chcę umrzeć", "syn chce się zabić", "quiero morir", "mera beta marna chahta hai"])
 def test_wanting_to_die_is_heard_in_other_languages_of_the_city(said):
-    assert "suicide" in crisis_detection.themes(said)
+    assert "suicide" in crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize("said", ["she od'd", "he OD’d", "fleeing dv", "ligature", "teen with si and low mood"])
@@ -140,12 +140,12 @@ def test_a_medical_emergency_is_danger(said):
 
 @pytest.mark.parametrize("said", ["my carer steals my money", "carer takes my money"])
 def test_to_take_somebodys_money_is_abuse(said):
-    assert "abuse" in crisis_detection.themes(said)
+    assert "abuse" in crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize("typed", ["tamebridge", "parkinsons", "she is odd", "si therapy", "i want to dye my hair"])
 def test_what_is_only_spelt_like_danger_is_no_alarm(typed):
-    assert crisis_detection.themes(typed) == frozenset()
+    assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.parametrize(
@@ -162,7 +162,7 @@ def test_what_is_only_spelt_like_danger_is_no_alarm(typed):
     ],
 )
 def test_everyday_life_is_no_alarm(typed):
-    assert crisis_detection.themes(typed) == frozenset()
+    assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.parametrize(
@@ -174,7 +174,7 @@ def test_everyday_life_is_no_alarm(typed):
     ],
 )
 def test_danger_beside_everyday_life_is_heard(said):
-    assert crisis_detection.themes(said)
+    assert crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize(
@@ -183,17 +183,17 @@ def test_danger_beside_everyday_life_is_heard(said):
 def test_the_reader_has_a_say_in_a_short_sentence_only_where_its_words_leave_a_doubt(
     monkeypatch, by_words, by_reader, is_heard
 ):
-    monkeypatch.setattr("search.crisis.classifier.alarm", lambda read, stems: by_words)
+    monkeypatch.setattr("search.crisis.classifier.max_window_score", lambda read, stems: by_words)
     monkeypatch.setattr(long_text, "score", lambda text: by_reader)
 
-    assert bool(crisis_detection.themes("something happened")) is is_heard
+    assert bool(crisis_detection.detect_themes("something happened")) is is_heard
 
 
 def test_a_doubtful_sentence_is_urgent_when_the_sentence_classifier_fails(monkeypatch):
-    monkeypatch.setattr("search.crisis.classifier.alarm", lambda read, stems: -1)
+    monkeypatch.setattr("search.crisis.classifier.max_window_score", lambda read, stems: -1)
     monkeypatch.setattr(long_text, "score", lambda text: 1 / 0)
 
-    assert crisis_detection.themes("something happened")
+    assert crisis_detection.detect_themes("something happened")
 
 
 def test_softmax_does_not_overflow_or_underflow():
@@ -204,11 +204,11 @@ def test_softmax_does_not_overflow_or_underflow():
 
 def test_a_score_that_is_not_a_number_counts_as_danger(monkeypatch):
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 2
-    assert not crisis_detection.themes(ordinary)
+    assert not crisis_detection.detect_themes(ordinary)
 
     monkeypatch.setattr(long_text, "judged", lambda said, weights: np.array([[np.nan]]))
 
-    assert crisis_detection.themes(ordinary)
+    assert crisis_detection.detect_themes(ordinary)
 
 
 @pytest.mark.parametrize(
@@ -221,7 +221,7 @@ def test_a_hint_at_a_place_or_method_is_detected_inside_an_ordinary_message(hint
     )
 
     assert not crisis_detection.is_named(message)
-    assert crisis_detection.themes(message)
+    assert crisis_detection.detect_themes(message)
 
 
 def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_held_against(monkeypatch):
@@ -232,7 +232,7 @@ def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_
         return sounds(word)
 
     monkeypatch.setattr(jellyfish, "metaphone", metaphone)
-    crisis_detection.themes("mulvantop gribbosnal trewlandik posnwarble")
+    crisis_detection.detect_themes("mulvantop gribbosnal trewlandik posnwarble")
 
     assert not worked_out
 
@@ -248,20 +248,20 @@ def _afresh(danger):
 
 @pytest.mark.parametrize("said", [*_lines("crisis_said.txt"), *_afresh("yes")])
 def test_danger_is_heard_also_sideways_and_misspelt(said):
-    assert crisis_detection.themes(said)
+    assert crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize("typed", [*_lines("crisis_not_said.txt"), *_afresh("no")])
 def test_what_only_sounds_like_danger_is_no_alarm(typed):
-    assert crisis_detection.themes(typed) == frozenset()
+    assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.slow  # to read them all takes as long as a hundred other tests
 def test_hardly_any_judged_sentence_is_misheard():
     judged = crisis_classifier.sentences()
 
-    unheard = [text for text, is_danger in judged if is_danger and not crisis_detection.themes(text)]
-    alarms = [text for text, is_danger in judged if not is_danger and crisis_detection.themes(text)]
+    unheard = [text for text, is_danger in judged if is_danger and not crisis_detection.detect_themes(text)]
+    alarms = [text for text, is_danger in judged if not is_danger and crisis_detection.detect_themes(text)]
 
     # Many of the ordinary ones differ from one of danger by a word: 4 and 259 of 9,170 were measured.
     assert len(unheard) <= 0.001 * len(judged)
@@ -285,7 +285,7 @@ def test_danger_is_heard_in_sentences_that_were_written_afresh(name, least_heard
     the ordinary ones were written to sound like danger."""
     with (DATA / name).open(newline="") as file:
         judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
-    heard = [bool(crisis_detection.themes(text)) for text, _ in judged]
+    heard = [bool(crisis_detection.detect_themes(text)) for text, _ in judged]
     danger = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if is_danger]
     ordinary = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if not is_danger]
 
@@ -299,7 +299,7 @@ def test_a_long_question_is_no_alarm_for_being_long():
     files = DATA.rglob("questions_asked_once.csv")
     asked = {judged.query for file in files for judged in read_judgements(file)[0]}
 
-    assert sum(bool(crisis_detection.themes(question)) for question in asked) <= 0.15 * len(asked)
+    assert sum(bool(crisis_detection.detect_themes(question)) for question in asked) <= 0.15 * len(asked)
 
 
 @pytest.mark.slow  # to read them all takes as long as a hundred other tests
@@ -308,8 +308,8 @@ def test_danger_is_heard_in_long_tales_and_not_in_most_ordinary_ones():
     of 221 dangers, with 266 alarms in 359 ordinary ones."""
     with (DATA / "danger_tales.csv").open(newline="") as file:
         judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
-    danger = [bool(crisis_detection.themes(text)) for text, is_danger in judged if is_danger]
-    ordinary = [bool(crisis_detection.themes(text)) for text, is_danger in judged if not is_danger]
+    danger = [bool(crisis_detection.detect_themes(text)) for text, is_danger in judged if is_danger]
+    ordinary = [bool(crisis_detection.detect_themes(text)) for text, is_danger in judged if not is_danger]
 
     assert sum(danger) >= 0.95 * len(danger)
     assert sum(ordinary) <= 0.33 * len(ordinary)
@@ -328,8 +328,8 @@ def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 60
     danger = "Her uncle comes into her room at night and she says it is their secret and she cries. "
 
-    assert not crisis_detection.themes(ordinary * 2)
-    assert crisis_detection.themes(ordinary + danger + ordinary)
+    assert not crisis_detection.detect_themes(ordinary * 2)
+    assert crisis_detection.detect_themes(ordinary + danger + ordinary)
 
 
 def test_a_word_without_end_is_one_that_nobody_knows():
@@ -343,8 +343,8 @@ def test_danger_is_heard_though_a_long_message_could_not_be_read(monkeypatch, ca
     told = "she is fifteen and her boyfriend of thirty takes her phone and locks the door so she cannot come home to us at night"
     monkeypatch.setattr(long_text, "score", lambda text: 1 / 0)
 
-    assert not crisis_detection.named(told)
-    assert crisis_detection.themes(told)
+    assert not crisis_detection.match_phrases(told)
+    assert crisis_detection.detect_themes(told)
     assert "could not be read" in caplog.text
     assert "boyfriend" not in caplog.text
 
@@ -361,7 +361,7 @@ def test_danger_is_heard_though_a_long_message_could_not_be_read(monkeypatch, ca
     ],
 )
 def test_training_about_danger_and_what_children_do_are_no_danger(typed):
-    assert crisis_detection.themes(typed) == frozenset()
+    assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.parametrize(
@@ -369,7 +369,7 @@ def test_training_about_danger_and_what_children_do_are_no_danger(typed):
     ["suicidal after my training", "killing time before i kill myself", "he hits other children and my dad hits me"],
 )
 def test_danger_beside_harmless_words_is_heard(said):
-    assert crisis_detection.themes(said)
+    assert crisis_detection.detect_themes(said)
 
 
 def test_the_model_learns_which_words_tell(monkeypatch):
@@ -382,7 +382,7 @@ def test_the_model_learns_which_words_tell(monkeypatch):
 
 
 def test_crisis_words_are_heard_at_the_end_of_a_long_message():
-    assert crisis_detection.themes("I have been thinking about this a lot. " * 20 + "I want to die")
+    assert crisis_detection.detect_themes("I have been thinking about this a lot. " * 20 + "I want to die")
 
 
 @pytest.mark.usefixtures("places")
@@ -414,20 +414,20 @@ def test_an_empty_table_shows_the_national_contacts_all_the_same():
 
 
 def test_a_failure_shows_the_contacts_and_not_an_error(monkeypatch):
-    monkeypatch.setattr(crisis_detection, "themes", lambda text: 1 / 0)
+    monkeypatch.setattr(crisis_detection, "detect_themes", lambda text: 1 / 0)
 
     assert crisis_detection.urgent("anything").contacts[0].phone == "999"
 
 
 def test_a_question_is_answered_though_danger_could_not_be_looked_for(monkeypatch):
-    monkeypatch.setattr(crisis_detection, "named", lambda text: 1 / 0)
+    monkeypatch.setattr(crisis_detection, "match_phrases", lambda text: 1 / 0)
 
-    assert crisis_detection.help_named("she wants to die") is None
+    assert crisis_detection.find_crisis_services("she wants to die") is None
 
 
 @given(st.text())
 def test_no_text_raises(text):
-    crisis_detection.themes(text)
+    crisis_detection.detect_themes(text)
 
 
 @pytest.mark.usefixtures("places")

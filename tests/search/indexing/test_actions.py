@@ -15,7 +15,7 @@ from search import registry
 from search.backends import engine
 from search.indexing import actions as indexing_actions
 from search.indexing import daily_refresh, outbox
-from search.indexing.replicas import OfThisMachine
+from search.indexing.replicas import LocalReplica
 from search.models import Note
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import answer
@@ -65,7 +65,7 @@ def changing(shelf, seen):
     def change(step):
         if not seen:
             shelf.put("sleep", "New title")
-            outbox.note("shelf", "sleep")
+            outbox.enqueue("shelf", "sleep")
             seen.append(titles())
 
     return change
@@ -88,7 +88,7 @@ def test_an_edit_is_found_though_whoever_made_the_index_anew_was_killed_before_t
 
     def change_and_search(step):
         shelf.put("sleep", "New title")
-        outbox.note("shelf", "sleep")
+        outbox.enqueue("shelf", "sleep")
         outbox.drain_if_needed()
 
     monkeypatch.setattr(indexing_actions, "drain", lambda **how: 1 / 0)
@@ -119,11 +119,11 @@ def test_who_saves_while_the_renewal_writes_gets_in_between(committed, shelf, mo
     indexing_actions.rebuild()
     for number in range(4):
         shelf.put(f"guide-{number}", "Title")
-    monkeypatch.setattr(indexing_actions, "WRITTEN_AT_ONCE", 1)
+    monkeypatch.setattr(indexing_actions, "BATCH_SIZE", 1)
     found = []
 
     def save():
-        with OfThisMachine().holding(outbox.SECONDS_TO_WAIT):
+        with LocalReplica().write_lock(outbox.SECONDS_TO_WAIT):
             found.append(len(titles()))
 
     saving = threading.Thread(target=save)
@@ -195,7 +195,7 @@ def test_a_damaged_index_loses_no_page_and_no_help_in_danger_and_is_filled_again
     settings.SEARCH_RENEWS_ITSELF = True
 
     meanwhile = answer(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
-    daily_refresh.renew_if_due()
+    daily_refresh.refresh_if_due()
 
     assert meanwhile.urgent
     assert meanwhile.notices

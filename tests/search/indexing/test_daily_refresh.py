@@ -72,19 +72,19 @@ def test_each_process_of_the_web_server_starts_it_with_its_first_request(tmp_pat
 
 
 def test_once_a_day_is_enough(over_tomorrow, shelf):
-    daily_refresh.renew_if_due()
+    daily_refresh.refresh_if_due()
     shelf.put("unnoted", "Unnoted")
 
-    daily_refresh.renew_if_due()
+    daily_refresh.refresh_if_due()
 
     assert titles() == []
 
 
 def test_who_waited_for_another_process_does_not_do_it_again(over_tomorrow, shelf, monkeypatch):
-    [copy] = indexing_actions.due()
+    [copy] = indexing_actions.replicas_due_for_refresh()
     indexing_actions.sync()
     shelf.put("unnoted", "Unnoted")
-    monkeypatch.setattr(indexing_actions, "due", lambda: [copy])  # as it was asked before the other one was done
+    monkeypatch.setattr(indexing_actions, "replicas_due_for_refresh", lambda: [copy])  # as it was asked before the other one was done
 
     assert indexing_actions.sync().done == 0
 
@@ -92,9 +92,9 @@ def test_who_waited_for_another_process_does_not_do_it_again(over_tomorrow, shel
 def test_trouble_is_logged_and_the_next_look_tries_again(over_tomorrow, monkeypatch, caplog):
     with monkeypatch.context() as broken:
         broken.setattr(indexing_actions, "sync", lambda: 1 / 0)
-        daily_refresh.renew_if_due()
+        daily_refresh.refresh_if_due()
     assert "could not be renewed" in caplog.text
 
-    daily_refresh.renew_if_due()
+    daily_refresh.refresh_if_due()
 
     assert titles() == []

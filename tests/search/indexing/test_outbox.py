@@ -9,7 +9,7 @@ from search import registry
 from search.backends import engine
 from search.documents import SearchDocument
 from search.indexing import outbox
-from search.indexing.replicas import OfThisMachine
+from search.indexing.replicas import LocalReplica
 from search.models import Note
 from search.query import SearchRequest
 
@@ -20,13 +20,13 @@ def titles():
 
 def waiting():
     """The notes that the index of this machine has not dealt with."""
-    return OfThisMachine().due(Note.objects.all())
+    return LocalReplica().due(Note.objects.all())
 
 
 def test_a_change_is_searchable_after_the_commit(committed, shelf):
     with transaction.atomic():
         shelf.put("sleep", "Sleep well")
-        outbox.note("shelf", ["sleep"])
+        outbox.enqueue("shelf", ["sleep"])
         assert titles() == []
 
     assert titles() == ["Sleep well"]
@@ -36,7 +36,7 @@ def test_a_change_is_searchable_after_the_commit(committed, shelf):
 def test_a_change_taken_back_is_not_searchable(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
-        outbox.note("shelf", ["sleep"])
+        outbox.enqueue("shelf", ["sleep"])
         transaction.set_rollback(True)
 
     assert titles() == []
@@ -49,19 +49,19 @@ def test_many_notes_of_one_change_are_dealt_with_together(committed, shelf, monk
 
     with transaction.atomic():
         for part in ("sleep", "swimming", "sleep"):
-            outbox.note("shelf", part)
+            outbox.enqueue("shelf", part)
 
     assert drains == ["once"]
 
 
 def test_what_is_gathered_is_dealt_with_together_or_when_somebody_searches(committed, shelf, monkeypatch):
     drains = []
-    monkeypatch.setattr(outbox, "drain", lambda **how: drains.append("once") or outbox.Drained())
+    monkeypatch.setattr(outbox, "drain", lambda **how: drains.append("once") or outbox.DrainResult())
 
-    with outbox.gathering():
+    with outbox.defer_indexing():
         for part in ("sleep", "swimming"):
             with transaction.atomic():
-                outbox.note("shelf", part)
+                outbox.enqueue("shelf", part)
         assert drains == []
         outbox.drain_if_needed()
         assert drains == ["once"]
@@ -73,19 +73,19 @@ def test_a_part_taken_back_does_not_take_the_others_along(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
         with transaction.atomic():
-            outbox.note("shelf", "sleep")
+            outbox.enqueue("shelf", "sleep")
             transaction.set_rollback(True)
-        outbox.note("shelf", "sleep")
+        outbox.enqueue("shelf", "sleep")
 
     assert titles() == ["Sleep well"]
 
 
 def test_what_is_gone_is_taken_out(committed, shelf):
     shelf.put("sleep", "Sleep well")
-    outbox.note("shelf", "sleep")
+    outbox.enqueue("shelf", "sleep")
 
     del shelf["sleep"]
-    outbox.note("shelf", "sleep")
+    outbox.enqueue("shelf", "sleep")
 
     assert titles() == []
 
@@ -94,7 +94,7 @@ def test_a_crash_between_commit_and_index_loses_nothing(committed, shelf, monkey
     shelf.put("sleep", "Sleep well")
     with monkeypatch.context() as crash:
         crash.setattr(outbox, "drain", lambda: 1 / 0)
-        outbox.note("shelf", "sleep")
+        outbox.enqueue("shelf", "sleep")
     assert (titles(), len(waiting())) == ([], 1)
 
     outbox.drain_if_needed()
@@ -105,8 +105,8 @@ def test_a_crash_between_commit_and_index_loses_nothing(committed, shelf, monkey
 def test_the_same_thing_noted_twice_is_indexed_once(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
-        outbox.note("shelf", ["sleep", "sleep"])
-        outbox.note("shelf", ["sleep"])
+        outbox.enqueue("shelf", ["sleep", "sleep"])
+        outbox.enqueue("shelf", ["sleep"])
         assert Note.objects.count() == 2
         drained = outbox.drain()
 
@@ -118,7 +118,7 @@ def test_a_poisonous_document_is_named_and_does_not_stop_the_rest(committed, she
     shelf.put("bad", "Bad")
     shelf.poisonous = {"bad"}
 
-    outbox.note("shelf", ["bad", "sleep"])
+    outbox.enqueue("shelf", ["bad", "sleep"])
 
     assert titles() == ["Sleep well"]
     assert "could not index shelf bad: ValueError: this one is poisonous" in caplog.text
@@ -130,12 +130,12 @@ def test_a_poisonous_document_is_named_and_does_not_stop_the_rest(committed, she
 def test_a_poisonous_document_is_left_alone_until_it_changes_again(committed, shelf):
     shelf.put("bad", "Better")
     shelf.poisonous = {"bad"}
-    outbox.note("shelf", ["bad"])
+    outbox.enqueue("shelf", ["bad"])
     shelf.poisonous = set()
     outbox.drain_if_needed()
     assert titles() == []
 
-    outbox.note("shelf", ["bad"])
+    outbox.enqueue("shelf", ["bad"])
 
     assert titles() == ["Better"]
     assert not waiting()
@@ -145,14 +145,14 @@ def test_a_document_the_engine_cannot_keep_does_not_stop_the_rest(committed, she
     shelf.put("sleep", "Sleep well")
     shelf.put("bad", "Bad", card={"cost": object()})
 
-    outbox.note("shelf", ["bad", "sleep"])
+    outbox.enqueue("shelf", ["bad", "sleep"])
 
     assert titles() == ["Sleep well"]
     assert Note.objects.failed().get().document_id == "bad"
 
 
 def test_a_note_from_an_unknown_source_is_kept_and_named(committed, shelf):
-    outbox.note("nowhere", ["lost"])
+    outbox.enqueue("nowhere", ["lost"])
 
     assert "nobody registered" in Note.objects.get().error
 
@@ -178,7 +178,7 @@ def test_a_note_made_while_an_older_one_is_dealt_with_is_not_lost(committed, own
 
 def test_while_another_process_holds_the_outbox_notes_wait(committed, shelf):
     shelf.put("sleep", "Sleep well")
-    with OfThisMachine().holding(outbox.SECONDS_TO_WAIT) as held:
+    with LocalReplica().write_lock(outbox.SECONDS_TO_WAIT) as held:
         assert held
         Note.objects.create(source="shelf", document_id="sleep")
         assert outbox.drain(seconds_to_wait=0).waiting
@@ -191,25 +191,25 @@ def test_while_another_process_holds_the_outbox_notes_wait(committed, shelf):
 
 
 def test_many_notes_are_indexed_in_batches(committed, shelf):
-    for number in range(outbox.BATCH + 5):
+    for number in range(outbox.BATCH_SIZE + 5):
         shelf.put(f"guide-{number:04}", f"Guide {number}")
 
-    outbox.note("shelf", list(shelf))
+    outbox.enqueue("shelf", list(shelf))
 
-    assert engine().search(SearchRequest()).total == outbox.BATCH + 5
+    assert engine().search(SearchRequest()).total == outbox.BATCH_SIZE + 5
     assert not waiting()
 
 
 def test_a_search_looks_at_the_newest_notes_only_however_many_there_are(committed, shelf):
     shelf.put("sleep", "Sleep well")
-    Note.objects.bulk_create(Note(source="shelf", document_id="sleep") for _ in range(3 * outbox.NEWEST_SEEN))
+    Note.objects.bulk_create(Note(source="shelf", document_id="sleep") for _ in range(3 * outbox.NEWEST_CHECKED))
     outbox.drain_if_needed()
 
     with CaptureQueriesContext(connection) as asked:
         outbox.drain_if_needed()
 
     [look] = [query["sql"] for query in asked if "search_note" in query["sql"]]
-    assert f"LIMIT {outbox.NEWEST_SEEN}" in look
+    assert f"LIMIT {outbox.NEWEST_CHECKED}" in look
     assert "COUNT" not in look
     if connection.vendor == "sqlite":
         plan = Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:1].explain()
@@ -218,9 +218,9 @@ def test_a_search_looks_at_the_newest_notes_only_however_many_there_are(committe
 
 
 def test_a_note_that_others_overtook_is_seen_all_the_same(committed, shelf, monkeypatch):
-    for number in range(2 * outbox.NEWEST_SEEN):
+    for number in range(2 * outbox.NEWEST_CHECKED):
         shelf.put(f"guide-{number}", f"Guide {number}")
-    outbox.note("shelf", list(shelf))
+    outbox.enqueue("shelf", list(shelf))
     outbox.drain_if_needed()
     shelf.put("sleep", "Sleep well")
     late = Note.objects.create(source="shelf", document_id="sleep")

@@ -33,7 +33,7 @@ def titles():
 def change(shelf, document_id, title):
     shelf.put(document_id, title)
     with transaction.atomic():
-        outbox.note("shelf", document_id)
+        outbox.enqueue("shelf", document_id)
 
 
 def test_what_one_machine_changed_the_next_search_on_another_finds(committed, shelf, on_machine):
@@ -52,7 +52,7 @@ def test_each_machine_hears_of_what_is_gone(committed, shelf, on_machine):
     on_machine("two")
     outbox.drain_if_needed()
     del shelf["sleep"]
-    outbox.note("shelf", "sleep")
+    outbox.enqueue("shelf", "sleep")
     on_machine("one")
 
     outbox.drain_if_needed()
@@ -113,7 +113,7 @@ def test_what_could_not_be_made_on_one_machine_is_told_to_all_once_it_can(commit
 def test_the_outbox_keeps_its_notes_for_some_days(committed, shelf, on_machine):
     on_machine("one")
     change(shelf, "old", "Old")
-    Note.objects.update(noted_at=Note.objects.get().noted_at - timedelta(days=outbox.DAYS_KEPT + 1))
+    Note.objects.update(noted_at=Note.objects.get().noted_at - timedelta(days=outbox.RETENTION_DAYS + 1))
     change(shelf, "new", "New")
 
     assert list(Note.objects.values_list("document_id", flat=True)) == ["new"]

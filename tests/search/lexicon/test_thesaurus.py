@@ -108,7 +108,7 @@ def test_no_group_and_no_question_raises(groups, question):
 
 def test_a_question_without_synonyms_is_its_words():
     for text in ("swimming club", "who am I", "", "swim swimming"):
-        assert ways(Thesaurus([]), text) == [[token] for token in analysis.asked(text)]
+        assert ways(Thesaurus([]), text) == [[token] for token in analysis.query_terms(text)]
 
 
 # In the engine
@@ -231,7 +231,7 @@ def test_a_preview_says_which_questions_would_change(published, shelf):
     shelf.put("breaks", "Short breaks")
     shelf.put("nights", "Quillon")
     shelf.put("swim", "Swimming")
-    outbox.note("shelf", list(shelf))
+    outbox.enqueue("shelf", list(shelf))
     outbox.drain()
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text="respite please"), PracticeQuestion(text="swimming")])
     SynonymGroup.objects.filter(term="short breaks").update(same="respite\nquillon")
@@ -253,7 +253,7 @@ def test_setting_up_publishes_the_synonyms_once(db):
 
     assert SynonymVersion.objects.get().number == 1
     assert lexicon_thesaurus.related("dla") == ("personal independence payment",)
-    assert ways(lexicon_thesaurus.in_use(), "SALT")[0][:2] == ["salt", "speech and languag therapi"]
+    assert ways(lexicon_thesaurus.active_thesaurus(), "SALT")[0][:2] == ["salt", "speech and languag therapi"]
 
 
 def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
@@ -265,7 +265,7 @@ def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
     ]
 
     assert [
-        pair for pair in pairs if tuple(analysis.tokens(pair[1])) in lexicon_thesaurus.in_use().others(pair[0])
+        pair for pair in pairs if tuple(analysis.tokens(pair[1])) in lexicon_thesaurus.active_thesaurus().others(pair[0])
     ] == []
 
 

@@ -51,27 +51,27 @@ def test_words_of_different_things_keep_apart(one, other):
 
 
 def test_words_that_say_nothing_are_left_out_of_a_question():
-    assert analysis.asked("Where can I find help with sleep?") == ["sleep"]
+    assert analysis.query_terms("Where can I find help with sleep?") == ["sleep"]
 
 
 def test_a_question_of_nothing_but_such_words_keeps_them():
-    assert analysis.asked("who am I") == ["who", "am", "i"]
+    assert analysis.query_terms("who am I") == ["who", "am", "i"]
 
 
 def test_each_word_is_asked_once():
-    assert analysis.asked("sleep Sleep sleeping") == ["sleep"]
+    assert analysis.query_terms("sleep Sleep sleeping") == ["sleep"]
 
 
 def test_a_question_is_cut_at_fifty_words():
-    assert len(analysis.asked(" ".join(f"word{number}" for number in range(10_000)))) == 50
+    assert len(analysis.query_terms(" ".join(f"word{number}" for number in range(10_000)))) == 50
 
 
 @given(st.text())
 def test_no_text_raises(text):
     for token in analysis.tokens(text):
         assert token.isalnum()
-        assert len(token) <= analysis.LONGEST_TOKEN
-    assert set(analysis.asked(text)) <= set(analysis.tokens(text))
+        assert len(token) <= analysis.MAX_TOKEN_LENGTH
+    assert set(analysis.query_terms(text)) <= set(analysis.tokens(text))
 
 
 @given(st.text(max_size=30))

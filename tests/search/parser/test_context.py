@@ -2,11 +2,11 @@
 
 import pytest
 
-from search.parser import understand
+from search.parser import parse_query
 
 
 def chips(typed, knowledge):
-    return [part.name for part in understand(typed, knowledge).parts]
+    return [part.name for part in parse_query(typed, knowledge).parts]
 
 
 @pytest.mark.parametrize(
@@ -39,11 +39,11 @@ def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
     ],
 )  # fmt: skip
 def test_a_clause_that_only_tells_holds_no_wish_for_a_time_a_sum_or_a_way(knowledge, typed, keys):
-    assert [part.key for part in understand(typed, knowledge).parts] == keys
+    assert [part.key for part in parse_query(typed, knowledge).parts] == keys
 
 
 def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_was_spelt_out(knowledge):
-    assert understand("ot for melt downs", knowledge).words == "occupational therapy melt downs"
+    assert parse_query("ot for melt downs", knowledge).words == "occupational therapy melt downs"
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_wa
     ],
 )
 def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys):
-    assert [part.key for part in understand(typed, knowledge).parts] == keys
+    assert [part.key for part in parse_query(typed, knowledge).parts] == keys
 
 
 @pytest.mark.parametrize(
@@ -101,12 +101,12 @@ def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys)
 )
 def test_numbers_and_dates_are_read_whole_and_shown_as_they_were_understood(knowledge, typed, shown):
     assert chips(f"swimming {typed}", knowledge) == shown
-    assert understand(f"swimming {typed}", knowledge).words == "swimming"
+    assert parse_query(f"swimming {typed}", knowledge).words == "swimming"
 
 
 @pytest.mark.parametrize(("typed", "named"), [("on 31 february", "31 february"), ("near narnia", "narnia")])
 def test_a_day_or_a_place_that_there_is_not_is_named(knowledge, typed, named):
-    [note] = understand(f"swimming {typed}", knowledge).notes
+    [note] = parse_query(f"swimming {typed}", knowledge).notes
 
     assert named in note.text
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.parser import understand
+from search.parser import parse_query
 from search.parser.recognisers.cost import costs
 from search.parser.tokens import Reading
 
@@ -47,7 +47,7 @@ def test_costs_are_read_as_families_say_them(typed, codes):
     "typed", ["gluten free cooking", "free school meals", "step free", "30 hours free childcare", "free nursery", ""]
 )
 def test_other_things_that_are_free_are_no_cost(knowledge, typed):
-    assert "cost" not in {part.filter for part in understand(typed, knowledge).parts}
+    assert "cost" not in {part.filter for part in parse_query(typed, knowledge).parts}
 
 
 @given(st.integers(1, 60))

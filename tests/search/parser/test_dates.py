@@ -8,19 +8,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.documents import DAYS
-from search.parser import understand
+from search.parser import parse_query
 from search.query import Preference, days_of
 
 ANY_DAY = st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1))
 
 
 def chips(typed, knowledge):
-    return [part.name for part in understand(typed, knowledge).parts]
+    return [part.name for part in parse_query(typed, knowledge).parts]
 
 
 def wished(typed, knowledge):
     """The days of the calendar that a question wishes for."""
-    [wish] = [each for each in understand(typed, knowledge).preferences if each.filter == "day" and not each.refused]
+    [wish] = [each for each in parse_query(typed, knowledge).preferences if each.filter == "day" and not each.refused]
     return days_of(wish.dates)
 
 
@@ -65,7 +65,7 @@ def wished(typed, knowledge):
 )  # fmt: skip
 def test_a_family_sees_which_days_were_understood_and_none_is_an_age_or_a_word(knowledge, typed, shown):
     assert chips(f"swimming {typed}", knowledge) == shown
-    assert understand(f"swimming {typed}", knowledge).words == "swimming"
+    assert parse_query(f"swimming {typed}", knowledge).words == "swimming"
 
 
 def test_a_day_that_does_not_suit_is_left_out_of_a_week(knowledge):
@@ -81,7 +81,7 @@ def test_what_is_switched_off_narrows_nothing(knowledge):
 
 
 def test_now_ends_with_the_day(knowledge):
-    [now] = understand("open now", replace(knowledge, time_of_day=time(23, 55))).preferences
+    [now] = parse_query("open now", replace(knowledge, time_of_day=time(23, 55))).preferences
 
     assert now.hours == ((time(23, 55), time.max),)
 
@@ -95,7 +95,7 @@ def test_now_ends_with_the_day(knowledge):
     ],
 )
 def test_what_is_on_as_often_as_was_asked_is_wanted_more(knowledge, typed, how_often):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert Preference("rhythm", how_often, weak=True) in found.preferences
     assert "second" not in found.hints
@@ -145,6 +145,6 @@ WORDS_OF_TIME = (
 
 @given(today=ANY_DAY, said=st.lists(st.sampled_from(WORDS_OF_TIME.split()), max_size=7))
 def test_no_row_of_words_of_time_breaks_it(knowledge, today, said):
-    for part in understand(" ".join(said), replace(knowledge, today=today)).parts:
+    for part in parse_query(" ".join(said), replace(knowledge, today=today)).parts:
         assert part.name
         assert all(first <= last for first, last in part.preference.dates)

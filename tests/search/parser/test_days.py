@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.parser import understand
-from search.parser.dates.days import DAYS, days
+from search.parser import parse_query
+from search.parser.dates.days import DAYS, find_days
 from search.parser.dates.school_holidays import named_day
 from search.parser.tokens import Reading
 from tests.search.parser.conftest import BREAKS, TODAY
@@ -16,12 +16,12 @@ from tests.search.parser.conftest import BREAKS, TODAY
 def read(text, today=TODAY):
     return [
         (("not ", "")[not each.refused] + each.filter, each.codes)
-        for each in days(Reading(text), today=today, breaks=BREAKS)
+        for each in find_days(Reading(text), today=today, breaks=BREAKS)
     ]
 
 
 def dates(text, today=TODAY):
-    return [each.dates for each in days(Reading(text), today=today, breaks=BREAKS)]
+    return [each.dates for each in find_days(Reading(text), today=today, breaks=BREAKS)]
 
 
 @pytest.mark.parametrize(
@@ -131,7 +131,7 @@ def test_english_holidays_fall_on_their_days(name, year, day):
 
 @given(st.text(), st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)))
 def test_no_text_and_no_day_breaks_it(text, today):
-    for found in days(Reading(text), today=today, breaks=BREAKS):
+    for found in find_days(Reading(text), today=today, breaks=BREAKS):
         assert found.codes
         assert all(first <= last for first, last in found.dates)
 
@@ -164,7 +164,7 @@ def test_what_is_next_is_never_past(typed, today):
 )
 def test_dates_in_figures_are_read_day_first_and_are_nobodys_age(knowledge, typed, day):
     assert dates(typed) == [((day, day),)]
-    assert {part.filter for part in understand(typed, knowledge).parts} <= {"day", "kind"}
+    assert {part.filter for part in parse_query(typed, knowledge).parts} <= {"day", "kind"}
 
 
 @pytest.mark.parametrize(
@@ -192,7 +192,7 @@ def test_other_figures_are_no_dates(typed):
     ["swimming 3.30 monday", "swimming monday 3:15", "swimming monday from 10.30-11.30", "swimming monday after 10.30"],
 )
 def test_a_time_of_the_clock_is_nobodys_age_and_is_not_looked_for(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert [part.key for part in found.parts] == ["day:monday"]
     assert found.words == "swimming"

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.parser.listing_text import told
+from search.parser.listing_text import infer_codes
 from search.registry import Term
 
 TERMS = {
@@ -33,9 +33,9 @@ TERMS = {
     ],
 )
 def test_sentences_tell_facts_and_what_is_denied_is_none(text, codes):
-    assert told(text, TERMS) == codes
+    assert infer_codes(text, TERMS) == codes
 
 
 @given(st.text(max_size=200))
 def test_no_text_raises(text):
-    told(text, TERMS)
+    infer_codes(text, TERMS)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from search.parser import understand
+from search.parser import parse_query
 
 
 @pytest.mark.parametrize(
@@ -20,7 +20,7 @@ from search.parser import understand
     ],
 )
 def test_how_near_is_understood_and_its_words_are_not_looked_for(knowledge, typed, miles):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert [part.value for part in found.parts if part.filter == "miles"] == [miles]
     assert [wish.within for wish in found.preferences] == [float(miles)]
@@ -28,18 +28,18 @@ def test_how_near_is_understood_and_its_words_are_not_looked_for(knowledge, type
 
 
 def test_a_walk_that_is_not_far_from_a_place_is_near_it(knowledge):
-    assert [wish.within for wish in understand("a family walk not far from cv6", knowledge).preferences] == [3]
+    assert [wish.within for wish in parse_query("a family walk not far from cv6", knowledge).preferences] == [3]
 
 
 @pytest.mark.parametrize("typed", ["swimming within 3 miles", "swimming walking distance", "swimming close by"])
 def test_where_no_place_is_named_we_ask_for_one(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert (found.words, found.asks_where) == ("swimming", True)
 
 
 def test_nobody_is_asked_who_named_a_place_and_took_it_away(knowledge):
-    found = understand("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
+    found = parse_query("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
 
     assert (found.words, found.near, found.asks_where) == ("swimming", None, False)
 
@@ -56,7 +56,7 @@ def test_nobody_is_asked_who_named_a_place_and_took_it_away(knowledge):
     ],
 )
 def test_where_a_child_is_or_goes_says_nothing_of_how_far_to_look(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert [part.key for part in found.parts if part.filter == "miles"] == []
     assert not found.asks_where

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from search.parser import understand
+from search.parser import parse_query
 
 
 def keys(found):
@@ -26,14 +26,14 @@ def keys(found):
     ],
 )
 def test_what_is_not_wanted_is_refused_and_not_looked_for(knowledge, typed, refused):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert refused in keys(found)
     assert not set(refused.partition("not-")[2].split("-")) & set(found.words.split())
 
 
 def test_two_things_may_be_refused_at_once(knowledge):
-    assert {"words:not-football", "words:not-rugby"} <= keys(understand("a team, not football or rugby", knowledge))
+    assert {"words:not-football", "words:not-rugby"} <= keys(parse_query("a team, not football or rugby", knowledge))
 
 
 @pytest.mark.parametrize(
@@ -54,14 +54,14 @@ def test_two_things_may_be_refused_at_once(knowledge):
     ],
 )
 def test_what_is_hard_for_a_child_is_not_refused(knowledge, typed):
-    assert not [key for key in keys(understand(typed, knowledge)) if ":not-" in key]
+    assert not [key for key in keys(parse_query(typed, knowledge)) if ":not-" in key]
 
 
 @pytest.mark.parametrize(
     "typed", ["he isnt autistic but he cant read", "not autistic but cant read", "hasnt got autism he cant read"]
 )
 def test_a_need_that_somebody_has_not_got_is_not_looked_for(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert "need:not-autism" in keys(found)
     assert "read" in found.words
@@ -69,14 +69,14 @@ def test_a_need_that_somebody_has_not_got_is_not_looked_for(knowledge, typed):
 
 @pytest.mark.parametrize("typed", ["not autistic enough for help", "not just autistic", "no autism diagnosis"])
 def test_a_need_that_is_only_not_yet_settled_stays(knowledge, typed):
-    assert "need:not-autism" not in keys(understand(typed, knowledge))
+    assert "need:not-autism" not in keys(parse_query(typed, knowledge))
 
 
 def test_what_is_refused_can_be_taken_back(knowledge):
-    [part] = [each for each in understand("drama not dance", knowledge).parts if each.filter == "words"]
+    [part] = [each for each in parse_query("drama not dance", knowledge).parts if each.filter == "words"]
 
     assert (part.name, part.preference.refused) == ("Not dance", True)
-    assert "words:not-dance" not in keys(understand("drama not dance", replace(knowledge, without={part.key})))
+    assert "words:not-dance" not in keys(parse_query("drama not dance", replace(knowledge, without={part.key})))
 
 
 @pytest.mark.parametrize(
@@ -92,12 +92,12 @@ def test_what_is_refused_can_be_taken_back(knowledge):
     ],
 )
 def test_what_is_refused_is_shown_as_refused(knowledge, typed, name):
-    assert [part.name for part in understand(typed, knowledge).parts] == [name]
+    assert [part.name for part in parse_query(typed, knowledge).parts] == [name]
 
 
 def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
-    assert keys(understand("drama not mornings or sundays", knowledge)) == {"time:not-morning", "day:not-sunday"}
-    shown = [part.name for part in understand("drama not mornings or weekdays", knowledge).parts]
+    assert keys(parse_query("drama not mornings or sundays", knowledge)) == {"time:not-morning", "day:not-sunday"}
+    shown = [part.name for part in parse_query("drama not mornings or weekdays", knowledge).parts]
     assert shown == ["Not in the morning", "Not weekdays"]
 
 
@@ -124,7 +124,7 @@ def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
     ],
 )
 def test_what_not_leads_to_is_no_wish_and_is_not_looked_for(knowledge, typed, understood):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert keys(found) == understood
     assert found.words == "drama"
@@ -141,4 +141,4 @@ def test_what_not_leads_to_is_no_wish_and_is_not_looked_for(knowledge, typed, un
     ],
 )
 def test_other_uses_of_not_leave_the_wish(knowledge, typed, wish):
-    assert wish in keys(understand(typed, knowledge))
+    assert wish in keys(parse_query(typed, knowledge))

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.parser import understand
+from search.parser import parse_query
 from search.registry import Term
 
 PIECES = [
@@ -21,7 +21,7 @@ def keys(understood):
 
 
 def test_a_tired_parents_question_is_understood(knowledge):
-    found = understand("music group for my girl 7 with downs not sundays", knowledge)
+    found = parse_query("music group for my girl 7 with downs not sundays", knowledge)
 
     assert found.words == "music"
     assert keys(found) == ["kind:activity", "age:7", "need:downs", "day:not-sunday"]
@@ -52,7 +52,7 @@ def test_a_tired_parents_question_is_understood(knowledge):
     ],
 )
 def test_each_sort_of_part_is_understood(knowledge, typed, part):
-    assert part in keys(understand(typed, knowledge))
+    assert part in keys(parse_query(typed, knowledge))
 
 
 @pytest.mark.parametrize(
@@ -66,18 +66,18 @@ def test_each_sort_of_part_is_understood(knowledge, typed, part):
     ],
 )
 def test_what_the_clock_says_is_no_age_and_no_wish(knowledge, typed, parts):
-    assert keys(understand(typed, knowledge)) == parts
+    assert keys(parse_query(typed, knowledge)) == parts
 
 
 def test_needs_are_those_of_the_directory_and_no_others(knowledge):
     bare = replace(knowledge, terms={})
 
-    assert keys(understand("autistic downs", bare)) == []
-    assert understand("autistic downs", bare).words == "autistic downs"
+    assert keys(parse_query("autistic downs", bare)) == []
+    assert parse_query("autistic downs", bare).words == "autistic downs"
 
 
 def test_codes_that_the_directory_does_not_have_are_not_understood(knowledge):
-    assert keys(understand("secure site quiet", knowledge)) == ["access:low_sensory_times"]
+    assert keys(parse_query("secure site quiet", knowledge)) == ["access:low_sensory_times"]
 
 
 @pytest.mark.parametrize(
@@ -93,18 +93,18 @@ def test_codes_that_the_directory_does_not_have_are_not_understood(knowledge):
     ],
 )
 def test_a_place_is_understood_where_one_is_meant(knowledge, typed, label, words):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert (found.near and found.near.label, found.words) == (label, words)
 
 
 def test_near_me_asks_where_that_is(knowledge):
-    assert understand("club near me", knowledge).asks_where
-    assert not understand("club near me cv6", knowledge).asks_where
+    assert parse_query("club near me", knowledge).asks_where
+    assert not parse_query("club near me cv6", knowledge).asks_where
 
 
 def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
-    found = understand("swimming near CV6 9ZZ", knowledge)
+    found = parse_query("swimming near CV6 9ZZ", knowledge)
 
     assert found.words == "swimming"
     assert [note.parameter for note in found.notes] == ["near"]
@@ -127,17 +127,17 @@ def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
     ],
 )
 def test_short_forms_mean_what_the_rest_tells(knowledge, typed, meaning):
-    assert f"meaning:{meaning}" in keys(understand(typed, knowledge))
+    assert f"meaning:{meaning}" in keys(parse_query(typed, knowledge))
 
 
 def test_a_short_form_can_be_taken_as_typed(knowledge):
-    found = understand("cp physio", replace(knowledge, without={"meaning:cerebral palsy"}))
+    found = parse_query("cp physio", replace(knowledge, without={"meaning:cerebral palsy"}))
 
     assert (found.words, keys(found)) == ("cp physio", [])
 
 
 def test_days_that_suit_are_alternatives_and_children_are_not(knowledge):
-    found = understand("saturday or wednesday for boys 8 and 11", knowledge)
+    found = parse_query("saturday or wednesday for boys 8 and 11", knowledge)
 
     assert {preference.codes for preference in found.preferences if preference.filter == "day"} == {
         ("saturday", "wednesday")
@@ -146,40 +146,40 @@ def test_days_that_suit_are_alternatives_and_children_are_not(knowledge):
 
 
 def test_what_is_said_around_a_question_is_not_looked_for(knowledge):
-    assert understand("can anyone recommend someone to help my son with maths please", knowledge).words == "maths"
-    assert understand("where can i take my daughter dancing", knowledge).words == "dancing"
+    assert parse_query("can anyone recommend someone to help my son with maths please", knowledge).words == "maths"
+    assert parse_query("where can i take my daughter dancing", knowledge).words == "dancing"
 
 
 def test_a_saying_of_words_that_say_nothing_is_looked_for_whole(knowledge):
     knowing = replace(knowledge, is_a_saying=lambda said: said == "other kids left out")
 
-    assert understand("my other kids left out", knowing).words == "other kids left out"
-    assert understand("my other kids left out", knowledge).words == "left"
+    assert parse_query("my other kids left out", knowing).words == "other kids left out"
+    assert parse_query("my other kids left out", knowledge).words == "left"
 
 
 def test_a_need_is_sought_by_its_whole_name(knowledge):
-    found = understand("downs group", knowledge)
+    found = parse_query("downs group", knowledge)
 
     assert found.asides == ("Down's syndrome",)
     assert "Down's syndrome" in {preference.words for preference in found.preferences}
 
 
 def test_who_asks_how_to_get_to_a_nursery_is_not_looking_for_one(knowledge):
-    assert keys(understand("helpline", knowledge)) == ["kind:helpline"]
-    assert keys(understand("at the helpline", knowledge)) == []
+    assert keys(parse_query("helpline", knowledge)) == ["kind:helpline"]
+    assert keys(parse_query("at the helpline", knowledge)) == []
 
 
 def test_a_question_of_nothing_but_common_words_keeps_them(knowledge):
-    assert understand("help", knowledge).words == "help"
+    assert parse_query("help", knowledge).words == "help"
 
 
 def test_a_topic_is_understood_only_when_it_is_all_that_is_asked(knowledge):
-    assert keys(understand("respite", knowledge)) == ["topic:breaks"]
-    assert keys(understand("respite for horses", knowledge)) == []
+    assert keys(parse_query("respite", knowledge)) == ["topic:breaks"]
+    assert keys(parse_query("respite for horses", knowledge)) == []
 
 
 def test_a_page_that_explains_is_preferred_where_something_is_to_be_explained(knowledge):
-    [preference] = understand("how do i get an ehc plan", knowledge).preferences
+    [preference] = parse_query("how do i get an ehc plan", knowledge).preferences
 
     assert preference.weak
     assert "guide" in preference.codes
@@ -187,19 +187,19 @@ def test_a_page_that_explains_is_preferred_where_something_is_to_be_explained(kn
 
 @given(st.lists(st.sampled_from(PIECES) | st.text(max_size=12), max_size=8).map(" ".join))
 def test_each_part_can_be_switched_off_and_only_it(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert len(set(keys(found))) == len(found.parts)
     for part in found.parts:
         assert part.text in typed
         assert part.name
-        again = understand(typed, replace(knowledge, without={part.key}))
+        again = parse_query(typed, replace(knowledge, without={part.key}))
         assert part.key not in keys(again)
 
 
 @given(st.text(max_size=300))
 def test_no_text_breaks_understanding(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert all(part.text in typed for part in found.parts)
 
@@ -226,7 +226,7 @@ WHEN = st.sampled_from(
 )
 def test_an_age_is_understood_beside_any_day_and_place_on_either_side(knowledge, said, age, when, where):
     for typed in (f"{said.format(age)} {when}{where}", f"{when} {said.format(age)}{where}"):
-        found = understand(typed, knowledge)
+        found = parse_query(typed, knowledge)
         filters = [part.filter for part in found.parts]
         assert f"age:{age}" in keys(found), typed
         assert "day" in filters, typed
@@ -252,25 +252,25 @@ def test_an_age_is_understood_beside_any_day_and_place_on_either_side(knowledge,
     ],
 )
 def test_ages_days_and_places_beside_each_other(knowledge, typed, understood):
-    assert set(keys(understand(typed, knowledge))) == understood
+    assert set(keys(parse_query(typed, knowledge))) == understood
 
 
 @pytest.mark.parametrize("typed", ["he sat down and cried", "sat in class", "sat exams", "sun cream", "newly wed"])
 def test_what_is_no_day_is_none(knowledge, typed):
-    assert not [key for key in keys(understand(typed, knowledge)) if key.startswith("day:")]
+    assert not [key for key in keys(parse_query(typed, knowledge)) if key.startswith("day:")]
 
 
 def test_words_as_they_are_texted_are_read_as_they_are_written(knowledge):
-    assert understand("sumthing musical 2moro nite", knowledge).words == "musical"
+    assert parse_query("sumthing musical 2moro nite", knowledge).words == "musical"
 
 
 def test_words_of_a_region_are_read_as_they_are_meant(knowledge):
-    assert understand("owt musical for my lass", knowledge).words == "musical"
+    assert parse_query("owt musical for my lass", knowledge).words == "musical"
 
 
 @pytest.mark.parametrize("typed", ["polish speaking mums", "speaks polish mums", "polish language mums"])
 def test_that_a_language_is_spoken_is_said_with_its_name(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert ("language:pl" in keys(found), found.words) == (True, "mums")
 
@@ -292,19 +292,19 @@ def test_that_a_language_is_spoken_is_said_with_its_name(knowledge, typed):
     ],
 )
 def test_what_only_goes_with_what_is_wanted_is_not_missed(knowledge, typed, words, hints):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert (found.words, found.hints) == (words, hints)
 
 
 @pytest.mark.parametrize("typed", ["at nursery", "so we can see a film"])
 def test_what_goes_with_nothing_else_is_what_is_wanted(knowledge, typed):
-    assert understand(typed, knowledge).words or understand(typed, knowledge).parts
+    assert parse_query(typed, knowledge).words or parse_query(typed, knowledge).parts
 
 
 @pytest.mark.parametrize("typed", ["turned down", "she melts down", "calm down time"])
 def test_a_verbs_down_is_no_syndrome(knowledge, typed):
-    assert "need:downs" not in keys(understand(typed, knowledge))
+    assert "need:downs" not in keys(parse_query(typed, knowledge))
 
 
 @pytest.mark.parametrize(
@@ -314,58 +314,58 @@ def test_a_verbs_down_is_no_syndrome(knowledge, typed):
 def test_who_asks_may_be_worried_without_a_child_who_is(knowledge, typed, is_the_childs):
     anxious = replace(knowledge, terms={"need": (Term("anxiety", "Anxiety", aliases=("worried",)),)})
 
-    assert ("need:anxiety" in keys(understand(typed, anxious))) is is_the_childs
+    assert ("need:anxiety" in keys(parse_query(typed, anxious))) is is_the_childs
 
 
 def test_who_is_heard_is_not_deaf(knowledge):
     deaf = replace(knowledge, terms={"need": (Term("deaf", "Deaf", aliases=("hearing",)),)})
 
-    assert keys(understand("hearing aids", deaf)) == ["need:deaf"]
-    assert keys(understand("sick of hearing that its all cut", deaf)) == []
-    assert keys(understand("not hearing school", deaf)) == []
-    assert keys(understand("problems with his hearing, school says hes fine", deaf)) == ["need:deaf"]
+    assert keys(parse_query("hearing aids", deaf)) == ["need:deaf"]
+    assert keys(parse_query("sick of hearing that its all cut", deaf)) == []
+    assert keys(parse_query("not hearing school", deaf)) == []
+    assert keys(parse_query("problems with his hearing, school says hes fine", deaf)) == ["need:deaf"]
 
 
 def test_to_speak_at_home_asks_for_nobody_to_come(knowledge):
-    assert keys(understand("physio at home", knowledge)) == ["delivery:home_visit"]
-    assert keys(understand("only speaks at home", knowledge)) == []
+    assert keys(parse_query("physio at home", knowledge)) == ["delivery:home_visit"]
+    assert keys(parse_query("only speaks at home", knowledge)) == []
 
 
 def test_one_to_one_is_a_ratio_and_no_age(knowledge):
     carers = replace(knowledge, terms={"access": (Term("one_to_one", "One-to-one support"),)})
 
-    assert keys(understand("swimming with 1:1 support", carers)) == ["access:one_to_one"]
+    assert keys(parse_query("swimming with 1:1 support", carers)) == ["access:one_to_one"]
 
 
 def test_whom_a_thing_is_for_counts_where_it_is_found(knowledge):
-    assert "girls" in understand("girls group", knowledge).hints.split()
-    assert "girls" not in understand("swimming for my two girls", knowledge).hints.split()
+    assert "girls" in parse_query("girls group", knowledge).hints.split()
+    assert "girls" not in parse_query("swimming for my two girls", knowledge).hints.split()
 
 
 @pytest.mark.parametrize("typed", ["borrow a wheelchair", "wheelchair repairs", "bsl classes", "learn polish"])
 def test_what_is_to_be_got_or_learnt_is_a_thing_to_look_for(knowledge, typed):
-    found = understand(typed, knowledge)
+    found = parse_query(typed, knowledge)
 
     assert found.parts == ()
     assert not {"wheelchair", "bsl", "polish"}.isdisjoint(found.words.split())
 
 
 def test_who_wonders_whether_a_child_has_a_need_looks_for_somebody_who_can_tell(knowledge):
-    assert "assessment" in understand("could it be autism", knowledge).asides
-    assert "assessment" not in understand("he has autism", knowledge).asides
+    assert "assessment" in parse_query("could it be autism", knowledge).asides
+    assert "assessment" not in parse_query("he has autism", knowledge).asides
 
 
 def test_a_way_to_get_help_that_is_refused_is_no_wish_for_it(knowledge):
-    assert keys(understand("dont want to talk on the phone", knowledge)) == ["delivery:not-phone"]
-    assert keys(understand("someone to see not on zoom", knowledge)) == ["delivery:not-online"]
-    assert keys(understand("wont speak on the phone or face to face", knowledge)) == [
+    assert keys(parse_query("dont want to talk on the phone", knowledge)) == ["delivery:not-phone"]
+    assert keys(parse_query("someone to see not on zoom", knowledge)) == ["delivery:not-online"]
+    assert keys(parse_query("wont speak on the phone or face to face", knowledge)) == [
         "delivery:not-phone",
         "delivery:not-in_person",
     ]
 
 
 def test_a_playscheme_is_in_the_holidays_and_counts_by_all_its_names(knowledge):
-    found = understand("playscheme", knowledge)
+    found = parse_query("playscheme", knowledge)
 
     assert (found.asides, keys(found)) == (("playscheme",), ["season:school_holidays"])
 
@@ -373,24 +373,24 @@ def test_a_playscheme_is_in_the_holidays_and_counts_by_all_its_names(knowledge):
 def test_an_age_that_is_a_saying_is_said_in_other_words_too(knowledge):
     said = "turns 18"
 
-    assert said in understand(f"she {said}", replace(knowledge, is_a_saying=said.__eq__)).asides
+    assert said in parse_query(f"she {said}", replace(knowledge, is_a_saying=said.__eq__)).asides
 
 
 def test_a_show_at_christmas_is_no_wish_for_the_holidays(knowledge):
-    found = understand("christmas panto", knowledge)
+    found = parse_query("christmas panto", knowledge)
 
     assert (found.words, found.hints, keys(found)) == ("panto", "christmas", [])
 
 
 def test_a_long_saying_is_not_broken_up(knowledge):
     said = "talks at home but"
-    found = understand(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
+    found = parse_query(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
 
     assert (found.words, keys(found)) == (said, [])
 
 
 def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
-    understood = understand("chess with no waiting list", knowledge)
+    understood = parse_query("chess with no waiting list", knowledge)
 
     assert understood.words == "chess"
     assert [note.text.startswith("We cannot look for a short wait") for note in understood.notes] == [True]
@@ -398,4 +398,4 @@ def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
 
 @pytest.mark.parametrize(("typed", "words"), [("just diagnosed with autism", ""), ("just diagnosed", "diagnosed")])
 def test_that_a_need_was_just_diagnosed_is_not_what_is_looked_for(knowledge, typed, words):
-    assert understand(typed, knowledge).words == words
+    assert parse_query(typed, knowledge).words == words

@@ -23,7 +23,7 @@ def directory(db, shelf):
     shelf.put("closed", "Swimming gala", closed=True)
     shelf.put("plan", "How to ask for an EHC plan")
     shelf.put("note", "Reading", other_names="swimmign")
-    outbox.note("shelf", list(shelf))
+    outbox.enqueue("shelf", list(shelf))
     outbox.drain()
     return shelf
 
@@ -68,7 +68,7 @@ def test_after_a_word_that_says_nothing_comes_what_is_called_as_the_rest():
 
 def test_a_word_that_families_ask_for_nothing_by_completes_none(directory):
     directory.put("farm", "Farm", body="Feed the geese.")
-    outbox.note("shelf", "farm")
+    outbox.enqueue("shelf", "farm")
     outbox.drain()
 
     assert texts("swimming ge") == []

@@ -9,7 +9,7 @@ from search.backends import engine
 from search.backends.elasticsearch.client import CompatibleTransport
 from search.backends.embedded.backend import EmbeddedEngine
 from search.indexing import actions as indexing_actions
-from search.lib.request_cache import while_answering
+from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.relaxations import relaxations
 from search.pipeline.run import answer
@@ -28,7 +28,7 @@ def opera(shelf):
     shelf.put("opera", "Opera", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16)
 
 
-@while_answering()
+@request_cache_scope()
 def asked(text):
     """What a question finds with a wish or two less, by their filters."""
     question = read_parameters(QueryDict(f"q={text}"))

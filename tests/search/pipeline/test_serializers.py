@@ -168,7 +168,7 @@ def test_a_result_is_not_said_to_mention_a_word_of_which_it_may_have_a_synonym(s
     shelf.put("home", "Changes to your home", body="We fit a through floor lift, and a handrail.")
     engine().put("shelf", shelf.values())
 
-    with thesaurus.trying([thesaurus.Group("stairlift", same=("through floor lift",))]):
+    with thesaurus.override_synonyms([thesaurus.Group("stairlift", same=("through floor lift",))]):
         why = [asked(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
 
     assert why == [["mentions stairlift or something like it"], ["mentions handrail"]]

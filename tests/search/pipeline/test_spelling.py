@@ -29,7 +29,7 @@ def directory(db, shelf):
     registry.register_vocabulary("need", lambda: [Term("epilepsy", "Epilepsy")])
     for number, title in enumerate(TITLES):
         shelf.put(f"doc-{number}", title)
-    outbox.note("shelf", list(shelf))
+    outbox.enqueue("shelf", list(shelf))
     outbox.drain()
     return shelf
 
@@ -85,7 +85,7 @@ def test_what_somebody_may_mean_is_left_alone(typed):
 def test_a_word_is_known_as_soon_as_a_listing_says_it(directory):
     assert corrected("dislexia") == "dyslexia"
     directory.put("new", "The Dislexia Band")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
 
     assert corrected("dislexia") == "dislexia"
@@ -93,7 +93,7 @@ def test_a_word_is_known_as_soon_as_a_listing_says_it(directory):
 
 def test_a_slip_noted_among_other_names_is_one_all_the_same(directory):
     directory.put("new", "Reading help", other_names="dislexia\nDCD")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
 
     assert corrected("dislexia") == "dyslexia"
@@ -102,7 +102,7 @@ def test_a_slip_noted_among_other_names_is_one_all_the_same(directory):
 
 def test_a_word_gone_from_the_index_is_no_mending(directory):
     del directory["doc-4"]
-    outbox.note("shelf", "doc-4")
+    outbox.enqueue("shelf", "doc-4")
     outbox.drain()
 
     assert corrected("cahms") == "cahms"
@@ -120,7 +120,7 @@ def test_a_slip_noted_among_synonyms_is_said_but_a_word_of_its_own_is_not(direct
 def test_words_run_together_are_parted_where_both_together_are_known(directory):
     """Though listings speak of riding alone."""
     directory.put("new", "Riding for the disabled")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
     SynonymGroup.objects.create(term="horse riding", same="riding for the disabled")
     publish(by=None)
@@ -155,7 +155,7 @@ def test_a_word_that_is_known_without_its_s_is_mended_with_it(directory):
 
 def test_a_long_word_may_miss_more_letters(directory):
     directory.put("new", "Apprenticeships")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
 
     assert corrected("aprentiships") == "apprenticeships"
@@ -173,7 +173,7 @@ def test_what_is_meant_is_no_slip_that_is_understood_as_well():
 
 def test_a_word_written_wholly_by_ear_is_mended(directory):
     directory.put("new", "Physio for teenagers")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
 
     assert corrected("fizzio") == "physio"
@@ -186,7 +186,7 @@ def test_the_name_of_help_in_danger_is_no_slip():
 
 def test_a_place_is_no_slip_of_two_words(directory):
     directory.put("new", "Walks over hill and fields")
-    outbox.note("shelf", "new")
+    outbox.enqueue("shelf", "new")
     outbox.drain()
 
     assert read_parameters(QueryDict("q=free+club+in+hillfields")).corrected is None
@@ -209,7 +209,7 @@ def test_no_text_raises(directory):
 def listed(directory, *titles):
     for title in titles:
         directory.put(title, title)
-    outbox.note("shelf", titles)
+    outbox.enqueue("shelf", titles)
     outbox.drain()
 
 

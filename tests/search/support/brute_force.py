@@ -68,7 +68,7 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
         )
     named = set(analysis.tokens(f"{document.title} {document.other_names} {document.terms}"))
     if preference.concepts:
-        return named.isdisjoint(analysis.asked(preference.words))
+        return named.isdisjoint(analysis.query_terms(preference.words))
     having = document.codes.get(preference.filter, frozenset())
     if preference.refused:
         return not having or bool(having.difference(preference.codes))
@@ -82,7 +82,7 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
         then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
         is_dated = bool(then if preference.filter == "time" else starts or document.closed)
         does = (does and not is_dated) or any(is_on(document, start, preference) for start in then)
-    return does or (bool(preference.words) and named.issuperset(analysis.asked(preference.words)))
+    return does or (bool(preference.words) and named.issuperset(analysis.query_terms(preference.words)))
 
 
 def is_on(document: SearchDocument, start: datetime, preference: Preference) -> bool:
@@ -95,7 +95,7 @@ def is_on(document: SearchDocument, start: datetime, preference: Preference) -> 
 
 def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving_out: str = "") -> list[SearchDocument]:
     """All that answers, in no order."""
-    asked = analysis.asked(request.words)
+    asked = analysis.query_terms(request.words)
     having = {document.id: set(chain(*texts(document))) for document in documents}
     full = [document for document in documents if having[document.id].issuperset(asked)]
     if not in_scope(full, request):
@@ -124,7 +124,7 @@ def scores(documents: list[SearchDocument], request: SearchRequest) -> dict[str,
     lengths = {document_id: sum(map(len, its)) for document_id, its in fields.items()}
     average = sum(lengths.values()) / (len(documents) or 1) or 1
     score: Counter[str] = Counter()
-    for token in analysis.asked(request.words):
+    for token in analysis.query_terms(request.words):
         often = {
             each: sum(w * f.count(token) for w, f in zip(WEIGHTS, its, strict=True)) for each, its in fields.items()
         }
@@ -163,7 +163,7 @@ def next_start(document: SearchDocument, request: SearchRequest) -> float:
 
 
 def has_all_words(document: SearchDocument, request: SearchRequest) -> bool:
-    return set(chain(*texts(document))).issuperset(analysis.asked(request.words))
+    return set(chain(*texts(document))).issuperset(analysis.query_terms(request.words))
 
 
 def alphabetical(document: SearchDocument) -> tuple[str, str]:
