@@ -1,4 +1,4 @@
-"""Whatever a file holds, an import ends with its closing line: each row is in or named, none is half in."""
+"""Malformed input: every row is either imported whole or reported, and the counts are always printed."""
 
 import json
 from pathlib import Path
@@ -23,7 +23,7 @@ JSON = st.recursive(
     lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text(max_size=8), inner, max_size=3),
     max_leaves=8,
 )
-A_FULL_ROW = a_service(
+FULL_ROW = a_service(
     description="Music",
     organization={"id": "d9d5e0f5-d3ce-4f73-9a2f-4dd0ecc6c610", "name": "The club", "organization_identifiers": [{"identifier": "7"}]},
     schedules=[{"byday": "SA", "opens_at": "10:00", "interval": 1, "send": {"season": "term_time", "except": ["2026-11-28"]}}],
@@ -42,10 +42,10 @@ A_FULL_ROW = a_service(
 )  # fmt: skip
 
 
-def places_in(value: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
-    """Every place in a JSON value, as the keys that lead there."""
+def json_paths(value: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
+    """Return the key path of every node in a JSON value."""
     inner = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
-    return [path, *(place for key, each in inner for place in places_in(each, (*path, key)))]
+    return [path, *(child_path for key, child in inner for child_path in json_paths(child, (*path, key)))]
 
 
 def with_value(value: Any, path: tuple[Any, ...], new: Any) -> Any:
@@ -57,22 +57,22 @@ def with_value(value: Any, path: tuple[Any, ...], new: Any) -> Any:
 
 
 @settings(max_examples=examples(150), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(place=st.sampled_from(places_in(A_FULL_ROW)), new=JSON)
-def test_anything_anywhere_in_a_row_is_taken_in_or_refused(db: None, place: tuple[Any, ...], new: Any) -> None:
-    said: list[str] = []
-    held = Service.objects.count(), Organization.objects.count()
+@given(place=st.sampled_from(json_paths(FULL_ROW)), new=JSON)
+def test_any_value_in_any_field_is_imported_or_rejected(db: None, place: tuple[Any, ...], new: Any) -> None:
+    output: list[str] = []
+    counts = Service.objects.count(), Organization.objects.count()
 
     outcome = import_services(
-        [with_value(A_FULL_ROW, place, new)], source="feed", terms=Terms(), say=said.append, dry_run=True
+        [with_value(FULL_ROW, place, new)], source="feed", terms=Terms(), say=output.append, dry_run=True
     )
 
     assert outcome.added + outcome.refused == 1
-    assert len(said) == outcome.refused
-    assert (Service.objects.count(), Organization.objects.count()) == held
+    assert len(output) == outcome.refused
+    assert (Service.objects.count(), Organization.objects.count()) == counts
 
 
 @settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(rows=st.lists(JSON | st.just(A_FULL_ROW), max_size=4))
+@given(rows=st.lists(JSON | st.just(FULL_ROW), max_size=4))
 def test_every_row_is_counted(db: None, rows: list[Any]) -> None:
     outcome = import_services(rows, source="feed", terms=Terms(), dry_run=True)
 
@@ -81,18 +81,18 @@ def test_every_row_is_counted(db: None, rows: list[Any]) -> None:
 
 @settings(max_examples=examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(cut=st.integers(min_value=0, max_value=2000), junk=st.binary(max_size=4))
-def test_a_file_that_breaks_off_gives_nothing_and_says_why(db: None, tmp_path: Path, cut: int, junk: bytes) -> None:
-    whole = json.dumps([A_FULL_ROW]).encode()
+def test_truncated_file_imports_nothing(db: None, tmp_path: Path, cut: int, junk: bytes) -> None:
+    whole = json.dumps([FULL_ROW]).encode()
     broken = whole[: min(cut, len(whole) - 1)] + junk
     file = tmp_path / "feed.json"
     file.write_bytes(broken)
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
-    if code != 2:  # the junk happened to make it whole
-        assert said[-1].endswith("refused")
+    if code != 2:  # the junk happened to complete the JSON
+        assert output[-1].endswith("refused")
     else:
-        assert said[-1].startswith(str(file))
+        assert output[-1].startswith(str(file))
         assert not Service.objects.exists()
 
 
@@ -111,24 +111,24 @@ def test_a_file_that_breaks_off_gives_nothing_and_says_why(db: None, tmp_path: P
         pytest.param(b"[" * 200_000, "nested more than 1,000 levels", id="deep"),
     ],
 )
-def test_a_bad_file_is_named_with_the_reason(tmp_path: Path, content: bytes, why: str) -> None:
+def test_unreadable_file_is_reported(tmp_path: Path, content: bytes, why: str) -> None:
     file = tmp_path / "feed.json"
     file.write_bytes(content)
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
     assert code == 2
-    assert why in said[-1]
+    assert why in output[-1]
 
 
-def test_a_file_that_is_not_there_is_named() -> None:
-    said, code = run("import_services", "/nowhere/feed.json")
+def test_missing_file_is_reported() -> None:
+    output, code = run("import_services", "/nowhere/feed.json")
 
     assert code == 2
-    assert "/nowhere/feed.json" in said[-1]
+    assert "/nowhere/feed.json" in output[-1]
 
 
-def test_a_byte_order_mark_is_passed_over(tmp_path: Path) -> None:
+def test_byte_order_mark_is_skipped(tmp_path: Path) -> None:
     for name, content in (("feed.json", json.dumps([a_service("One")])), ("feed.ndjson", json.dumps(a_service("Two")))):
         (tmp_path / name).write_bytes(b"\xef\xbb\xbf" + content.encode())
 
@@ -149,22 +149,22 @@ def test_two_records_on_one_ndjson_line_are_rejected(tmp_path):
     file = tmp_path / "feed.ndjson"
     file.write_text(f"{json.dumps(a_service('One'))} {json.dumps(a_service('Two'))}")
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
-    assert (code, said[0].split(":")[0]) == (1, "refused row 1")
+    assert (code, output[0].split(":")[0]) == (1, "refused row 1")
 
 
-def test_one_bad_line_of_many_is_refused_by_its_row(tmp_path: Path) -> None:
+def test_invalid_ndjson_lines_are_reported_by_row(tmp_path: Path) -> None:
     file = tmp_path / "feed.ndjson"
     file.write_text(
         "\n".join([json.dumps(a_service("One")), '{"id": ', "", json.dumps(a_service("Two")), '{"age": NaN}'])
     )
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
     assert code == 1
-    assert [line.split(":")[0] for line in said[:-1]] == ["refused row 2", "refused row 4"]
-    assert said[-1] == "2 added, 0 changed, 0 unchanged, 0 gone, 2 refused"
+    assert [line.split(":")[0] for line in output[:-1]] == ["refused row 2", "refused row 4"]
+    assert output[-1] == "2 added, 0 changed, 0 unchanged, 0 gone, 2 refused"
 
 
 def nested(depth: int) -> Any:
@@ -184,11 +184,11 @@ def nested(depth: int) -> Any:
         ("notes", float("nan")),
     ],
 )
-def test_what_is_larger_than_anything_real_is_refused_by_its_field(field: str, value: Any) -> None:
-    with pytest.raises(InvalidRowError) as refused:
+def test_oversized_value_is_rejected_by_field(field: str, value: Any) -> None:
+    with pytest.raises(InvalidRowError) as raised:
         sanitize_json({"name": "Club", field: value})
 
-    assert refused.value.field == field
+    assert raised.value.field == field
 
 
 def test_control_characters_and_lone_surrogates_never_reach_the_database(tmp_path: Path) -> None:
@@ -201,31 +201,33 @@ def test_control_characters_and_lone_surrogates_never_reach_the_database(tmp_pat
 
 
 @pytest.mark.parametrize("shape", ["envelope", "list", "one", "lines"])
-def test_every_wrapping_is_read(tmp_path: Path, shape: str) -> None:
+def test_every_envelope_is_read(tmp_path: Path, shape: str) -> None:
     row = a_service()
     contents = {"envelope": {"total_items": 99, "contents": [row]}, "list": [row], "one": row, "lines": [row]}[shape]
 
-    said, _ = run("import_services", in_file(tmp_path / ("feed.ndjson" if shape == "lines" else "feed.json"), contents))
+    output, _ = run(
+        "import_services", in_file(tmp_path / ("feed.ndjson" if shape == "lines" else "feed.json"), contents)
+    )
 
-    assert said == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
+    assert output == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
 
 
-def test_an_endless_line_is_one_broken_row(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_overlong_line_is_one_invalid_row(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("signpost.inputs.limits.MAX_JSON_RECORD_BYTES", 1000)
     file = in_file(
         tmp_path / "feed.ndjson", [a_service("One"), a_service("Long", description="x" * 5000), a_service("Two")]
     )
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
-    assert said == [
+    assert output == [
         "refused row 2: row: is longer than 1,000 bytes",
         "2 added, 0 changed, 0 unchanged, 0 gone, 1 refused",
     ]
     assert code == 1
 
 
-def test_nothing_done_is_said_in_the_closing_line_too(capsys: pytest.CaptureFixture[str]) -> None:
+def test_counts_are_printed_on_failure(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
         call_command("import_services", "/nowhere/feed.json")
 

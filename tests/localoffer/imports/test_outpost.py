@@ -1,4 +1,4 @@
-"""Buckinghamshire's real directory, as Outpost serves it."""
+"""Importing Outpost JSON, using a sample of Buckinghamshire's directory."""
 
 from typing import Any
 
@@ -22,10 +22,10 @@ def needs_and_topics(service: Service) -> set[str]:
     return {link.term.code for link in service.terms.all()}
 
 
-def test_all_twenty_come_in_with_ids_of_our_own() -> None:
-    said, code = run("import_services", DATA / "outpost/services.json")
+def test_sample_is_imported_with_derived_ids() -> None:
+    output, code = run("import_services", DATA / "outpost/services.json")
 
-    assert (said, code) == (["20 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    assert (output, code) == (["20 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
     brownies = Service.objects.get(name="12th Aylesbury Brownies")
     assert brownies.pk == derive_uuid(SOURCE, "service", 1)
     assert (brownies.source, brownies.source_id) == (SOURCE, "1")
@@ -40,7 +40,7 @@ def test_all_twenty_come_in_with_ids_of_our_own() -> None:
     }
 
 
-def test_access_is_mapped_by_name_and_never_the_wrong_way_round() -> None:
+def test_accessibility_is_mapped_by_name() -> None:
     facts = [
         {"name": "Wheelchair accessible entrance"},
         {"name": "Partial wheelchair access"},
@@ -48,11 +48,11 @@ def test_access_is_mapped_by_name_and_never_the_wrong_way_round() -> None:
     ]
     import_services([an_outpost_service(locations=[{"id": 1, "accessibilities": facts}])], source="bucks")
 
-    held = Location.objects.get().accessibility.values_list("point__code", "answer", "description")
-    assert list(held) == [
+    stored = Location.objects.get().accessibility.values_list("point__code", "answer", "description")
+    assert list(stored) == [
         ("step_free", "yes", "Wheelchair accessible entrance"),
         ("step_free", "partly", "Partial wheelchair access"),
-        (None, "not_asked", "Baby changing facilities"),  # kept in its words; none of our points
+        (None, "not_asked", "Baby changing facilities"),  # matches no access point, so only the text is stored
     ]
 
 
@@ -70,7 +70,7 @@ def test_access_is_mapped_by_name_and_never_the_wrong_way_round() -> None:
         ("Changing facilities", None),
     ],
 )
-def test_each_accessibility_of_outposts_list(theirs: str, ours: str | None) -> None:
+def test_outpost_accessibility_labels(theirs: str, ours: str | None) -> None:
     import_services([an_outpost_service(locations=[{"id": 1, "accessibilities": [{"name": theirs}]}])], source="bucks")
 
     assert Location.objects.get().accessibility.values_list("point__code", flat=True).get() == ours
@@ -94,14 +94,14 @@ def test_needs_and_suitabilities_are_mapped_and_the_rest_is_kept() -> None:
     assert [term["name"] for term in service.unmapped_terms] == ["Marlow Family Centre", "Older people"]
 
 
-def test_a_place_nobody_looked_up_has_no_point() -> None:
+def test_zero_coordinates_are_ignored() -> None:
     place = {"id": 1, "postal_code": "HP21 7JF", "geometry": {"type": "Point", "coordinates": [0, 0]}}
     import_services([an_outpost_service(locations=[place])], source="bucks")
 
     assert Location.objects.get().public_point is None
 
 
-def test_masked_and_hidden_places_and_hidden_contacts_stay_secret() -> None:
+def test_hidden_locations_and_contacts_stay_private() -> None:
     row = an_outpost_service(
         locations=[{"id": 1, "mask_exact_address": True, "address_1": "1 Quiet Road"}, {"id": 2, "visible": False}],
         contacts=[{"id": 1, "name": "Sam", "visible": False}, {"id": 2, "name": "Office", "phone": "01632 960000"}],
@@ -112,7 +112,7 @@ def test_masked_and_hidden_places_and_hidden_contacts_stay_secret() -> None:
     assert [contact.name for contact in Service.objects.get().contacts.all()] == ["Office"]
 
 
-def test_the_local_offer_answers_come_with_it() -> None:
+def test_local_offer_answers_are_imported() -> None:
     offer = {
         "description": "We welcome all.",
         "survey_answers": [{"question": "How do I start?", "answer": "Ring us."}, {"question": "Plans?", "answer": ""}],
@@ -133,11 +133,11 @@ def test_the_local_offer_answers_come_with_it() -> None:
         ("id", {"id": None}),
     ],
 )
-def test_a_wrong_type_is_refused_by_the_name_of_its_field(field: str, values: dict[str, Any]) -> None:
-    said: list[str] = []
+def test_wrong_type_is_reported_by_field(field: str, values: dict[str, Any]) -> None:
+    output: list[str] = []
 
-    outcome = import_services([an_outpost_service(**values)], source="bucks", say=said.append)
+    outcome = import_services([an_outpost_service(**values)], source="bucks", say=output.append)
 
     assert outcome.refused == 1
-    assert said[0].split(": ")[1] == field
+    assert output[0].split(": ")[1] == field
     assert not Service.objects.exists()

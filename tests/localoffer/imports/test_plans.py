@@ -1,4 +1,4 @@
-"""Imports as a plan: shown before it is done, done as it was chosen, and taken back unless somebody changed it since."""
+"""Previewing, applying and undoing import plans."""
 
 from collections.abc import Iterator
 from datetime import time
@@ -11,7 +11,7 @@ from django.test.utils import CaptureQueriesContext
 
 from cms.models import User
 from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
-from localoffer.imports.actions.plan import create_plan, is_empty, has_many_missing, populate_plan
+from localoffer.imports.actions.plan import create_plan, has_many_missing, is_empty, populate_plan
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import CHUNK, reoffer_skipped_rows, undo
 from localoffer.imports.reader import BATCH_SIZE
@@ -43,7 +43,7 @@ from localoffer.models import (
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_access, confirm_place
 from localoffer.taxonomy.actions import merge
 from search.models import Note
-from tests.localoffer.imports.test_run import rows_of_every_table
+from tests.localoffer.imports.test_run import count_rows_by_model
 from tests.localoffer.support.feeds import a_service, at_a_place
 
 pytestmark = pytest.mark.django_db
@@ -55,45 +55,45 @@ def editor(db: None) -> User:
     return User.objects.create_user(email="editor@example.org")
 
 
-def by_phone(officer: User) -> Confirmer:
+def phone_confirmer(officer: User) -> Confirmer:
     return Confirmer(CheckedBy.PROVIDER, "Manager", Way.PHONE, officer)
 
 
-def plan_of(rows: list[dict[str, Any]], source: str = "feed") -> ImportPlan:
-    held, _ = Source.objects.get_or_create(name=source)
-    return populate_plan(create_plan(source=held, place="feed.json"), rows)
+def make_plan(rows: list[dict[str, Any]], source: str = "feed") -> ImportPlan:
+    source_row, _ = Source.objects.get_or_create(name=source)
+    return populate_plan(create_plan(source=source_row, place="feed.json"), rows)
 
 
-def applied(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
-    return apply(plan=plan_of(rows, source), by=by)
+def apply_rows(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
+    return apply(plan=make_plan(rows, source), by=by)
 
 
-def by_hand(service: Service, by: User, **values: Any) -> None:
-    """Correct a listing, as the form of the admin does."""
+def edit_listing(service: Service, by: User, **values: Any) -> None:
+    """Edit a listing as the admin form does."""
     for name, value in values.items():
         setattr(service, name, value)
     service._history_user = by
     service.save()
 
 
-def content() -> dict[str, list[Any]]:
-    """What stands in the directory, without its histories and what sources said."""
+def directory_snapshot() -> dict[str, list[Any]]:
+    """Return the directory's rows, without history or source records."""
     models = (Service, Organization, Location, ServiceAtLocation, Schedule)
-    leave = {"slug", "source_modified_at"}
+    ignored = {"slug", "source_modified_at"}
     return {
         model.__name__: sorted(
-            repr(sorted((name, value) for name, value in row.items() if name not in leave))
+            repr(sorted((name, value) for name, value in row.items() if name not in ignored))
             for row in model.objects.values()
         )
         for model in models
     }
 
 
-def test_a_plan_changes_nothing_and_says_what_would_change(editor: User) -> None:
+def test_plan_previews_changes_without_writing(editor: User) -> None:
     import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
-    held, notes = content(), Note.objects.count()
+    before, notes = directory_snapshot(), Note.objects.count()
 
-    plan = plan_of(
+    plan = make_plan(
         [a_service(fees="£4"), a_service("Comes", organization=CLUB), a_service("Broken", minimum_age="five")]
     )
 
@@ -105,13 +105,13 @@ def test_a_plan_changes_nothing_and_says_what_would_change(editor: User) -> None
     ]
     assert plan.rows.get(kind=RowKind.GONE).name == "Goes"
     assert plan.rows.get(kind=RowKind.REFUSED).reason.startswith("minimum_age: ")
-    assert (content(), Note.objects.count()) == (held, notes)
+    assert (directory_snapshot(), Note.objects.count()) == (before, notes)
 
 
-def test_an_accepted_plan_is_done_and_tells_search(editor: User) -> None:
+def test_applying_writes_and_queues_reindexing(editor: User) -> None:
     import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
 
-    plan = applied([a_service(fees="£4"), a_service("Comes", service_at_locations=at_a_place())], editor)
+    plan = apply_rows([a_service(fees="£4"), a_service("Comes", service_at_locations=at_a_place())], editor)
 
     assert plan.state == PlanState.APPLIED
     assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
@@ -124,12 +124,12 @@ def test_an_accepted_plan_is_done_and_tells_search(editor: User) -> None:
     assert set(plan.rows.values_list("row", flat=True)) == {None}
 
 
-def test_of_a_change_only_the_fields_that_are_taken_are_written_and_the_others_are_not_asked_again(
+def test_only_accepted_fields_are_written_and_skipped_ones_are_not_reoffered(
     editor: User,
 ) -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
     new = [a_service(fees="£4", description="Music and play")]
-    plan = plan_of(new)
+    plan = make_plan(new)
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
@@ -138,44 +138,47 @@ def test_of_a_change_only_the_fields_that_are_taken_are_written_and_the_others_a
 
     service = Service.objects.get()
     assert (service.fees, service.description) == ("£4", "Music")
-    assert is_empty(plan_of(new))
+    assert is_empty(make_plan(new))
 
 
-def test_what_is_left_is_left_and_not_asked_again_until_the_source_says_something_new(editor: User) -> None:
-    plan = plan_of([a_service()])
+def test_skipped_addition_is_reoffered_only_when_it_changes(editor: User) -> None:
+    plan = make_plan([a_service()])
     PlanRow.objects.update(choice=Choice.LEAVE)
 
     apply(plan=plan, by=editor)
 
     assert not Service.objects.exists()
-    assert is_empty(plan_of([a_service()]))
-    assert plan_of([a_service(fees="Free")]).added == 1
+    assert is_empty(make_plan([a_service()]))
+    assert make_plan([a_service(fees="Free")]).added == 1
 
 
-def test_what_was_left_is_offered_again_once_an_editor_says_so(editor: User) -> None:
+def test_skipped_rows_can_be_reoffered(editor: User) -> None:
     import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
     now = [a_service(fees="£4"), a_service("Comes")]
-    plan = plan_of(now)
+    plan = make_plan(now)
     plan.rows.update(choice=Choice.LEAVE)
     apply(plan=plan, by=editor)
-    assert is_empty(plan_of(now))
+    assert is_empty(make_plan(now))
 
     reoffer_skipped_rows(plan=plan, by=editor)
 
-    again = plan_of(now)
+    again = make_plan(now)
     assert (again.added, again.changed, again.gone) == (1, 1, 1)
 
 
-def test_what_a_person_confirmed_is_shown_and_not_overwritten(editor: User) -> None:
+def test_confirmed_values_are_guarded(editor: User) -> None:
     import_services([a_service(fees="£3", schedules=[{"byday": "SA"}])], source="feed")
-    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
+    confirm(service=Service.objects.get(), confirmer=phone_confirmer(editor))
     new = [a_service(fees="£4", schedules=[{"byday": "SU"}])]
 
-    plan = plan_of(new)
+    plan = make_plan(new)
     row = plan.rows.get()
 
     assert row.is_guarded
-    assert [(each["key"], each["taken"]) for each in sorted(row.differences, key=lambda each: each["key"])] == [
+    assert [
+        (difference["key"], difference["taken"])
+        for difference in sorted(row.differences, key=lambda difference: difference["key"])
+    ] == [
         ("fees", False),
         ("parts.schedules", False),
     ]
@@ -185,10 +188,10 @@ def test_what_a_person_confirmed_is_shown_and_not_overwritten(editor: User) -> N
     assert Schedule.objects.get().byday == "SA"
 
 
-def test_what_a_person_confirmed_is_overwritten_by_choice(editor: User) -> None:
+def test_editor_can_overwrite_confirmed_values(editor: User) -> None:
     import_services([a_service(fees="£3")], source="feed")
-    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
-    plan = plan_of([a_service(fees="£4")])
+    confirm(service=Service.objects.get(), confirmer=phone_confirmer(editor))
+    plan = make_plan([a_service(fees="£4")])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
@@ -198,20 +201,20 @@ def test_what_a_person_confirmed_is_overwritten_by_choice(editor: User) -> None:
     assert Service.objects.get().fees == "£4"
 
 
-def test_the_command_does_not_overwrite_what_a_person_confirmed_and_asks_again(editor: User) -> None:
+def test_unreviewed_import_keeps_confirmed_values_and_reoffers_them(editor: User) -> None:
     import_services([a_service(fees="£3")], source="feed")
-    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
+    confirm(service=Service.objects.get(), confirmer=phone_confirmer(editor))
 
     outcome = import_services([a_service(fees="£4")], source="feed")
 
     assert str(outcome) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
     assert Service.objects.get().fees == "£3"
-    assert plan_of([a_service(fees="£4")]).rows.get().is_guarded
+    assert make_plan([a_service(fees="£4")]).rows.get().is_guarded
 
 
-def test_only_the_fields_that_a_person_wrote_are_theirs(editor: User) -> None:
+def test_only_locally_edited_fields_are_guarded(editor: User) -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
-    by_hand(Service.objects.get(), editor, fees="£3.50")
+    edit_listing(Service.objects.get(), editor, fees="£3.50")
 
     import_services([a_service(fees="£4", description="Music and play")], source="feed")
 
@@ -219,7 +222,7 @@ def test_only_the_fields_that_a_person_wrote_are_theirs(editor: User) -> None:
     assert (service.fees, service.description) == ("£3.50", "Music and play")
 
 
-def test_times_that_a_person_wrote_are_theirs_as_a_whole(editor: User) -> None:
+def test_locally_edited_schedules_are_guarded(editor: User) -> None:
     import_services([a_service(schedules=[{"byday": "SA"}])], source="feed")
     times = Schedule.objects.get()
     times.byday, times._history_user = "FR", editor
@@ -230,17 +233,17 @@ def test_times_that_a_person_wrote_are_theirs_as_a_whole(editor: User) -> None:
     assert Schedule.objects.get().byday == "FR"
 
 
-def test_what_a_person_cancelled_stays_cancelled_when_a_source_says_another_time(editor: User) -> None:
+def test_local_cancellations_survive_schedule_changes(editor: User) -> None:
     def at(opens: str, *cancelled: str) -> list[dict[str, Any]]:
         day = {"id": str(uuid5(NAMESPACE_URL, "time")), "byday": "SA", "opens_at": opens}
         return [a_service(schedules=[day | {"send": {"except": list(cancelled)}}])]
 
     import_services(at("10:00", "2026-11-28"), source="feed")
-    held = Schedule.objects.get()
-    held.except_dates = [*held.except_dates, "2026-12-05"]
-    held._history_user = editor
-    held.save()
-    plan = plan_of(at("11:00"))
+    schedule = Schedule.objects.get()
+    schedule.except_dates = [*schedule.except_dates, "2026-12-05"]
+    schedule._history_user = editor
+    schedule.save()
+    plan = make_plan(at("11:00"))
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.TAKE, taken={"parts.schedules"})
     row.save()
@@ -248,11 +251,11 @@ def test_what_a_person_cancelled_stays_cancelled_when_a_source_says_another_time
     apply(plan=plan, by=editor)
     import_services(at("12:00"), source="feed")
 
-    held.refresh_from_db()
-    assert (held.opens_at, held.except_dates) == (time(12), ["2026-12-05"])
+    schedule.refresh_from_db()
+    assert (schedule.opens_at, schedule.except_dates) == (time(12), ["2026-12-05"])
 
 
-def test_the_place_that_a_person_chose_is_theirs_and_shown_by_its_name(editor: User) -> None:
+def test_locally_chosen_venue_is_guarded_and_shown_by_name(editor: User) -> None:
     place = at_a_place()
     import_services([a_service(service_at_locations=place)], source="feed")
     at = ServiceAtLocation.objects.get()
@@ -261,24 +264,24 @@ def test_the_place_that_a_person_chose_is_theirs_and_shown_by_its_name(editor: U
     place[0]["description"] = "Upstairs"
 
     [moved] = [
-        each
-        for each in plan_of([a_service(service_at_locations=place)]).rows.get().differences
-        if each["key"].endswith(".location_id")
+        difference
+        for difference in make_plan([a_service(service_at_locations=place)]).rows.get().differences
+        if difference["key"].endswith(".location_id")
     ]
 
     assert (moved["old"], moved["new"], moved["taken"]) == ("Our hall", "Hall", False)
 
 
-def test_an_import_that_was_accepted_makes_no_field_a_persons(editor: User) -> None:
-    applied([a_service(fees="£3")], editor)
+def test_applying_a_plan_is_not_a_local_edit(editor: User) -> None:
+    apply_rows([a_service(fees="£3")], editor)
 
     assert import_services([a_service(fees="£4")], source="feed").changed == 1
 
 
-def test_what_was_changed_between_plan_and_acceptance_is_left(editor: User) -> None:
+def test_field_edited_after_preview_is_skipped(editor: User) -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
-    plan = plan_of([a_service(fees="£4", description="Music and play")])
-    by_hand(Service.objects.get(), editor, fees="£3.50")
+    plan = make_plan([a_service(fees="£4", description="Music and play")])
+    edit_listing(Service.objects.get(), editor, fees="£3.50")
 
     apply(plan=plan, by=editor)
 
@@ -287,9 +290,9 @@ def test_what_was_changed_between_plan_and_acceptance_is_left(editor: User) -> N
     assert plan.rows.get().reason == "Skipped because these were edited after the preview: Cost details."
 
 
-def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User) -> None:
+def test_listing_deleted_after_preview_is_not_recreated(editor: User) -> None:
     import_services([a_service(fees="£3")], source="feed")
-    plan = plan_of([a_service(fees="£4")])
+    plan = make_plan([a_service(fees="£4")])
     Service.objects.all().delete()
 
     apply(plan=plan, by=editor)
@@ -299,13 +302,13 @@ def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User
 
 
 def test_a_plan_is_applied_once(editor: User) -> None:
-    plan = applied([a_service()], editor)
+    plan = apply_rows([a_service()], editor)
 
     with pytest.raises(PlanStateError, match="no longer awaiting review"):
         apply(plan=plan, by=editor)
 
 
-def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
+def test_concurrent_planning_leaves_one_complete_plan() -> None:
     source = Source.objects.create(name="feed")
     first = create_plan(source=source, place="feed.json")
 
@@ -316,16 +319,16 @@ def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
 
     first = populate_plan(first, rows_with_a_second_reading())
 
-    waits = source.plans.get(state=PlanState.WAITING)
-    assert (waits.added, waits.rows.count()) == (2, 2)
+    waiting_plan = source.plans.get(state=PlanState.WAITING)
+    assert (waiting_plan.added, waiting_plan.rows.count()) == (2, 2)
     assert (first.state, first.rows.count()) == (PlanState.UNREADABLE, 0)
     assert "newer import" in first.trouble
 
 
-def test_a_new_reading_takes_the_place_of_a_plan_that_waits(editor: User) -> None:
-    first = plan_of([a_service()])
+def test_new_plan_replaces_waiting_plan(editor: User) -> None:
+    first = make_plan([a_service()])
 
-    second = plan_of([a_service(), a_service("Another")])
+    second = make_plan([a_service(), a_service("Another")])
 
     assert list(ImportPlan.objects.all()) == [second]
     assert first.pk != second.pk
@@ -354,12 +357,12 @@ def sunbeams(**values: Any) -> dict[str, Any]:
         (a_service("The Sunbeams", service_at_locations=at_a_place(addresses=[{"postal_code": "cv11aa"}])), ["similar name", "postcode"]),
     ],
 )  # fmt: skip
-def test_a_probable_duplicate_is_named_with_what_both_share(theirs: dict, signs: list[str]) -> None:
+def test_duplicate_lists_shared_match_keys(theirs: dict, signs: list[str]) -> None:
     import_services([sunbeams(contacts=[{"name": "Ann", "phones": [{"number": "01632 960999"}]}])], source="ours")
 
-    row = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
+    row = make_plan([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
 
-    assert [(each["name"], each["signs"]) for each in row.duplicates] == [("Saturday Sunbeams", signs)]
+    assert [(duplicate["name"], duplicate["signs"]) for duplicate in row.duplicates] == [("Saturday Sunbeams", signs)]
     assert row.choice == Choice.LEAVE
 
 
@@ -371,18 +374,18 @@ def test_a_probable_duplicate_is_named_with_what_both_share(theirs: dict, signs:
         a_service("Sunday Swimmers"),
     ],
 )
-def test_another_club_is_no_duplicate(theirs: dict) -> None:
+def test_different_club_is_not_a_duplicate(theirs: dict) -> None:
     import_services([sunbeams()], source="ours")
 
-    row = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
+    row = make_plan([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
 
     assert row.duplicates == []
 
 
-def test_a_duplicate_is_joined_and_later_changes_of_its_source_are_proposed_for_it(editor: User) -> None:
+def test_linked_duplicate_gets_later_source_changes(editor: User) -> None:
     import_services([sunbeams(fees="£3")], source="ours")
     theirs = a_service("Saturday Sunbeams", fees="£5") | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}
-    plan = plan_of([theirs])
+    plan = make_plan([theirs])
     row = plan.rows.get()
     ours = Service.objects.get()
     set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=ours.pk)
@@ -392,21 +395,21 @@ def test_a_duplicate_is_joined_and_later_changes_of_its_source_are_proposed_for_
 
     assert Service.objects.get().fees == "£3"
     assert {record.source for record in ours.sources.all()} == {"ours", "feed"}
-    later = plan_of([theirs | {"fees": "£6"}]).rows.get()
+    later = make_plan([theirs | {"fees": "£6"}]).rows.get()
     assert (later.kind, later.service_id) == (RowKind.CHANGE, ours.pk)
     undo(plan=plan, by=editor)
     assert ours.sources.get().source == "ours"
 
 
 @pytest.mark.parametrize("told", ["CV61AA", "CV6"])
-def test_an_address_is_secret_once_it_is_joined_with_a_source_that_keeps_it_so(editor: User, told: str) -> None:
+def test_linking_to_a_confidential_source_hides_the_address(editor: User, told: str) -> None:
     def at(postcode: str, **place: Any) -> list[dict[str, Any]]:
         return at_a_place(addresses=[{"address_1": "1 Quiet Road", "postal_code": postcode}], **place)
 
     website = {"url": "https://sunbeams.example.org/"}
     import_services([a_service(service_at_locations=at("CV6 1AA") + at("CV1 1AA"), **website)], source="ours")
     theirs = a_service(service_at_locations=at(told, mask_exact_address=True), **website)
-    plan = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}])
+    plan = make_plan([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=Service.objects.get().pk)
     row.save()
@@ -420,59 +423,58 @@ def test_an_address_is_secret_once_it_is_joined_with_a_source_that_keeps_it_so(e
 
 
 def home(street: str = "1 Quiet Road", **place: Any) -> list[dict[str, Any]]:
-    """One place in CV6 1AA, as a source tells it."""
+    """Return one venue in CV6 1AA."""
     return at_a_place(addresses=[{"address_1": street, "postal_code": "CV6 1AA"}], **place)
 
 
-def hides(at: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The same place, kept secret."""
+def confidential(at: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the same venue, marked as confidential."""
     return [at[0] | {"location": at[0]["location"] | {"mask_exact_address": True}}]
 
 
-def left(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
-    """An import of which an editor took nothing."""
-    plan = plan_of(rows, source)
+def apply_skipping_all(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
+    plan = make_plan(rows, source)
     for row in plan.rows.all():
         set_row_choice(row, choice=Choice.LEAVE, taken=set())
         row.save()
     return apply(plan=plan, by=by)
 
 
-def joined(theirs: dict[str, Any], service: Service, by: User) -> ImportPlan:
-    """An import of which an editor said that the one listing is `service`."""
-    plan = plan_of([theirs])
+def apply_as_duplicate(theirs: dict[str, Any], service: Service, by: User) -> ImportPlan:
+    """Import one row, linking it to `service`."""
+    plan = make_plan([theirs])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=service.pk)
     row.save()
     return apply(plan=plan, by=by)
 
 
-def test_an_address_is_secret_though_an_editor_leaves_all_that_its_source_says(editor: User) -> None:
+def test_address_is_hidden_even_if_all_changes_are_skipped(editor: User) -> None:
     import_services([a_service(fees="£3", service_at_locations=home())], source="feed")
     service = Service.objects.get()
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
 
-    plan = left([a_service(fees="£4", service_at_locations=hides(home()))], editor)
+    plan = apply_skipping_all([a_service(fees="£4", service_at_locations=confidential(home()))], editor)
 
     assert service.places.get().location.mask_exact_address
     assert Service.objects.get().fees == "£3"
     assert plan.rows.get().reason == "The address is now confidential, as it is in the source."
 
 
-def test_an_address_is_secret_once_a_source_says_so_whose_listing_was_joined_before(editor: User) -> None:
+def test_address_is_hidden_when_a_linked_source_marks_it_confidential(editor: User) -> None:
     website = {"url": "https://sunbeams.example.org/"}
     import_services([a_service(service_at_locations=home(), **website)], source="ours")
     service = Service.objects.get()
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
     theirs = a_service(service_at_locations=home("1, Quiet Rd"), **website) | {"id": str(uuid4())}
-    joined(theirs, service, editor)
+    apply_as_duplicate(theirs, service, editor)
 
-    left([theirs | {"service_at_locations": hides(home("1, Quiet Rd"))}], editor)
+    apply_skipping_all([theirs | {"service_at_locations": confidential(home("1, Quiet Rd"))}], editor)
 
     assert service.places.get().location.mask_exact_address
 
 
-def test_the_address_that_a_person_corrected_is_secret_once_its_source_says_so(editor: User) -> None:
+def test_locally_corrected_address_is_hidden(editor: User) -> None:
     rows = [a_service(name, service_at_locations=home("1 Quite Road")) for name in ("Swim", "Dance")]
     import_services(rows, source="feed")
     swim = Service.objects.get(name="Swim")
@@ -481,7 +483,7 @@ def test_the_address_that_a_person_corrected_is_secret_once_its_source_says_so(e
     at._history_user = editor
     at.save()
 
-    applied([row | {"service_at_locations": hides(home("1 Quite Road"))} for row in rows], editor)
+    apply_rows([row | {"service_at_locations": confidential(home("1 Quite Road"))} for row in rows], editor)
 
     corrected = swim.places.get().location
     assert (corrected.address_1, corrected.mask_exact_address) == ("1 Quiet Road", True)
@@ -489,84 +491,80 @@ def test_the_address_that_a_person_corrected_is_secret_once_its_source_says_so(e
 
 @pytest.mark.slow
 @pytest.mark.parametrize("ours", [{"location_type": "postal"}, {"postal_code": "CV6 1AB"}])
-def test_a_home_is_secret_though_it_is_only_written_to_or_its_postcode_was_corrected(
-    editor: User, ours: dict[str, str]
-) -> None:
+def test_postal_or_corrected_home_address_is_hidden(editor: User, ours: dict[str, str]) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
     service = Service.objects.get()
     at = service.places.get()
     at.location = Location.objects.create(**{"address_1": "1 Quiet Road", "postal_code": "CV6 1AA"} | ours)
     at.save()
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
 
-    left([a_service(service_at_locations=hides(home()))], editor)
+    apply_skipping_all([a_service(service_at_locations=confidential(home()))], editor)
 
     assert service.places.get().location.mask_exact_address
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("other", [{"location_type": "virtual"}, {"name": "Fern Hall", "postal_code": "CV2 1AB"}])
-def test_a_home_whose_postcode_was_corrected_is_secret_also_beside_another_place(
-    editor: User, other: dict[str, str]
-) -> None:
+def test_corrected_home_is_hidden_but_other_venue_is_not(editor: User, other: dict[str, str]) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
     service = Service.objects.get()
     service.places.update(location=Location.objects.create(address_1="1 Quiet Road", postal_code="CV6 1AB"))
     ServiceAtLocation.objects.create(service=service, location=Location.objects.create(**other))
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
 
-    left([a_service(service_at_locations=hides(home()))], editor)
+    apply_skipping_all([a_service(service_at_locations=confidential(home()))], editor)
 
     secret = service.places.filter(location__mask_exact_address=True)
     assert [at.location.postal_code for at in secret] == ["CV6 1AB"]
 
 
 @pytest.mark.slow
-def test_a_home_that_moved_to_another_district_is_secret_once_its_source_hides_the_one_before(editor: User) -> None:
+def test_new_home_is_hidden_when_source_hides_the_old_one(editor: User) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
     service = Service.objects.get()
     at = service.places.get()
     at.location = Location.objects.create(address_1="9 Elm Way", postal_code="CV2 1AB")
     at.save()
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
 
-    left([a_service(service_at_locations=hides(home()))], editor)
+    apply_skipping_all([a_service(service_at_locations=confidential(home()))], editor)
 
     assert service.places.get().location.mask_exact_address
 
 
 @pytest.mark.slow
-def test_a_hall_stays_open_whose_source_keeps_a_home_in_another_district_secret(editor: User) -> None:
+def test_hall_in_another_district_stays_public(editor: User) -> None:
     website = {"url": "https://sunbeams.example.org/"}
     hall = at_a_place(name="Fern Hall", addresses=[{"address_1": "2 Fern Street", "postal_code": "CV2 1AB"}])
     import_services([a_service(service_at_locations=hall, **website)], source="ours")
-    theirs = a_service(service_at_locations=hides(home()), **website) | {"id": str(uuid4())}
+    theirs = a_service(service_at_locations=confidential(home()), **website) | {"id": str(uuid4())}
 
-    joined(theirs, Service.objects.get(), editor)
+    apply_as_duplicate(theirs, Service.objects.get(), editor)
 
     assert not Location.objects.secret().filter(name="Fern Hall").exists()
 
 
 @pytest.mark.slow
-def test_an_address_that_a_person_opened_stays_open_until_its_source_keeps_another_one_secret(editor: User) -> None:
-    hidden = hides(home())
+def test_address_made_public_locally_stays_public_until_source_changes(editor: User) -> None:
+    hidden = confidential(home())
     import_services([a_service(fees="£3", service_at_locations=hidden)], source="feed")
     service = Service.objects.get()
-    confirm(service=service, confirmer=by_phone(editor))
+    confirm(service=service, confirmer=phone_confirmer(editor))
     opened = service.places.get().location
     opened.mask_exact_address = False
     opened._history_user = editor
     opened.save()
 
-    left([a_service(fees="£4", service_at_locations=[hidden[0] | {"description": "Ring first"}])], editor)
+    apply_skipping_all([a_service(fees="£4", service_at_locations=[hidden[0] | {"description": "Ring first"}])], editor)
     assert not service.places.get().location.mask_exact_address
 
-    left([a_service(fees="£4", service_at_locations=hides(home("2 Quiet Road")))], editor)
+    apply_skipping_all([a_service(fees="£4", service_at_locations=confidential(home("2 Quiet Road")))], editor)
     assert service.places.get().location.mask_exact_address
 
 
 @pytest.mark.slow
-def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_of_its_listing_secret(
+def test_shared_hall_stays_public_for_other_organisations(
     editor: User,
 ) -> None:
     rows = [
@@ -575,9 +573,9 @@ def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_o
     ]
     import_services(rows, source="ours")
     refuge, chess = (Service.objects.get(name=name) for name in ("Refuge", "Chess"))
-    theirs = a_service("Refuge", service_at_locations=hides(home("Quiet Road"))) | {"id": str(uuid4())}
+    theirs = a_service("Refuge", service_at_locations=confidential(home("Quiet Road"))) | {"id": str(uuid4())}
 
-    joined(theirs, refuge, editor)
+    apply_as_duplicate(theirs, refuge, editor)
 
     assert refuge.places.get().location.mask_exact_address
     assert not chess.places.get().location.mask_exact_address
@@ -585,32 +583,32 @@ def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_o
 
 @pytest.mark.slow
 @pytest.mark.parametrize("told", ["CV6", ""])
-def test_a_hall_stays_open_that_the_source_of_a_secret_place_tells_openly(editor: User, told: str) -> None:
+def test_hall_that_source_lists_publicly_stays_public(editor: User, told: str) -> None:
     import_services([a_service(service_at_locations=home("Hall"))], source="feed")
     service = Service.objects.get()
-    confirm(service=service, confirmer=by_phone(editor))
-    refuge = hides(at_a_place(name="Refuge", addresses=[{"address_1": "", "postal_code": told}]))
+    confirm(service=service, confirmer=phone_confirmer(editor))
+    refuge = confidential(at_a_place(name="Refuge", addresses=[{"address_1": "", "postal_code": told}]))
 
-    left([a_service(service_at_locations=home("Hall") + refuge)], editor)
+    apply_skipping_all([a_service(service_at_locations=home("Hall") + refuge)], editor)
 
     assert not service.places.get().location.mask_exact_address
 
 
-def test_a_secret_place_without_a_postcode_is_none_of_several(editor: User) -> None:
+def test_confidential_venue_without_postcode_matches_none_of_several(editor: User) -> None:
     import_services([a_service(service_at_locations=home() + at_a_place(name="Pool"))], source="ours")
-    theirs = a_service(service_at_locations=hides(at_a_place(name="Coventry"))) | {"id": str(uuid4())}
+    theirs = a_service(service_at_locations=confidential(at_a_place(name="Coventry"))) | {"id": str(uuid4())}
 
-    joined(theirs, Service.objects.get(), editor)
+    apply_as_duplicate(theirs, Service.objects.get(), editor)
 
     assert not Location.objects.secret().exists()
 
 
-# Disappearances
+# Removed listings
 
 
-def test_what_is_gone_can_be_hidden_by_choice_and_undone(editor: User) -> None:
+def test_removed_listing_can_be_hidden_and_restored(editor: User) -> None:
     import_services([a_service(), a_service("Goes")], source="feed")
-    plan = plan_of([a_service()])
+    plan = make_plan([a_service()])
     plan.rows.update(choice=Choice.HIDE)
 
     apply(plan=plan, by=editor)
@@ -621,30 +619,30 @@ def test_what_is_gone_can_be_hidden_by_choice_and_undone(editor: User) -> None:
     assert not SourceRecord.objects.gone().exists()
 
 
-def test_what_is_gone_and_left_is_not_asked_again_until_it_was_listed_once_more(editor: User) -> None:
+def test_skipped_removal_is_not_reoffered(editor: User) -> None:
     import_services([a_service(), a_service("Goes")], source="feed")
     SourceRecord.objects.update(last_seen="2026-01-01")
-    plan = plan_of([a_service()])
+    plan = make_plan([a_service()])
     plan.rows.update(choice=Choice.LEAVE)
 
     apply(plan=plan, by=editor)
 
     assert not SourceRecord.objects.gone().exists()
-    assert is_empty(plan_of([a_service()]))
+    assert is_empty(make_plan([a_service()]))
 
 
-def test_a_feed_that_misses_much_is_asked_about(editor: User) -> None:
+def test_many_missing_listings_trigger_warning(editor: User) -> None:
     import_services([a_service("One"), a_service("Two"), a_service("Three")], source="feed")
 
-    assert has_many_missing(plan_of([a_service("One")]))
-    assert not has_many_missing(plan_of([a_service("One"), a_service("Two"), a_service("Three")]))
+    assert has_many_missing(make_plan([a_service("One")]))
+    assert not has_many_missing(make_plan([a_service("One"), a_service("Two"), a_service("Three")]))
 
 
-def test_what_is_listed_again_is_said(editor: User) -> None:
+def test_relisted_listing_is_reported(editor: User) -> None:
     import_services([a_service(), a_service("Goes")], source="feed")
     import_services([a_service()], source="feed")
 
-    plan = plan_of([a_service(), a_service("Goes")])
+    plan = make_plan([a_service(), a_service("Goes")])
 
     assert plan.rows.get().differences[0]["new"] == "Listed again"
     apply(plan=plan, by=editor)
@@ -652,16 +650,16 @@ def test_what_is_listed_again_is_said(editor: User) -> None:
 
 
 @pytest.mark.parametrize("hidden_by", ["an import", "an editor"])
-def test_what_an_import_hid_is_shown_again_once_its_source_lists_it_again(editor: User, hidden_by: str) -> None:
+def test_relisting_republishes_only_what_an_import_hid(editor: User, hidden_by: str) -> None:
     both = [a_service(), a_service("Goes")]
     import_services(both, source="feed")
-    plan = plan_of([a_service()])
+    plan = make_plan([a_service()])
     plan.rows.update(choice=Choice.HIDE if hidden_by == "an import" else Choice.TAKE)
     apply(plan=plan, by=editor)
     if hidden_by == "an editor":
-        by_hand(Service.objects.get(name="Goes"), editor, status=Status.INACTIVE)
+        edit_listing(Service.objects.get(name="Goes"), editor, status=Status.INACTIVE)
 
-    back = applied(both, editor)
+    back = apply_rows(both, editor)
 
     goes = Service.objects.get(name="Goes")
     assert goes.status == (Status.ACTIVE if hidden_by == "an import" else Status.INACTIVE)
@@ -671,34 +669,32 @@ def test_what_an_import_hid_is_shown_again_once_its_source_lists_it_again(editor
         assert SourceRecord.objects.gone().get().service == goes
 
 
-def test_what_was_closed_for_now_is_so_still_once_its_source_lists_it_again(editor: User) -> None:
+def test_relisting_restores_temporarily_closed_status(editor: User) -> None:
     both = [a_service(), a_service("Goes")]
     import_services(both, source="feed")
-    by_hand(Service.objects.get(name="Goes"), editor, status=Status.TEMPORARILY_CLOSED)
-    plan = plan_of([a_service()])
+    edit_listing(Service.objects.get(name="Goes"), editor, status=Status.TEMPORARILY_CLOSED)
+    plan = make_plan([a_service()])
     plan.rows.update(choice=Choice.HIDE)
     apply(plan=plan, by=editor)
 
-    applied(both, editor)
+    apply_rows(both, editor)
 
     assert Service.objects.get(name="Goes").status == Status.TEMPORARILY_CLOSED
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("said_so_before", [False, True])
-def test_what_closed_while_its_source_had_lost_it_is_closed_once_that_lists_it_again(
-    editor: User, said_so_before: bool
-) -> None:
+def test_relisting_applies_a_new_closure(editor: User, said_so_before: bool) -> None:
     open_now, closed = a_service("Goes"), a_service("Goes", status="temporarily closed")
     import_services([a_service(), closed if said_so_before else open_now], source="feed")
     goes = Service.objects.get(name="Goes")
-    by_hand(goes, editor, status=Status.ACTIVE)
-    confirm(service=goes, confirmer=by_phone(editor))
-    plan = plan_of([a_service()])
+    edit_listing(goes, editor, status=Status.ACTIVE)
+    confirm(service=goes, confirmer=phone_confirmer(editor))
+    plan = make_plan([a_service()])
     plan.rows.update(choice=Choice.HIDE)
     apply(plan=plan, by=editor)
 
-    applied([a_service(), closed], editor)
+    apply_rows([a_service(), closed], editor)
 
     goes.refresh_from_db()
     assert goes.status == (Status.ACTIVE if said_so_before else Status.TEMPORARILY_CLOSED)
@@ -707,7 +703,7 @@ def test_what_closed_while_its_source_had_lost_it_is_closed_once_that_lists_it_a
 # Undoing
 
 
-def test_undoing_brings_back_what_was(editor: User) -> None:
+def test_undo_restores_previous_state(editor: User) -> None:
     before = a_service(
         fees="£3",
         organization=CLUB,
@@ -716,45 +712,45 @@ def test_undoing_brings_back_what_was(editor: User) -> None:
     )
     before["service_at_locations"][0]["schedules"] = [{"byday": "MO", "opens_at": "10:00"}]
     import_services([before], source="feed")
-    held, said = content(), SourceRecord.objects.get().said
+    snapshot, digests = directory_snapshot(), SourceRecord.objects.get().said
     after = a_service(
         fees="£4",
         organization=CLUB | {"website": "https://new.example.org"},
         schedules=[{"byday": "FR"}],
         service_at_locations=at_a_place(name="New hall"),
     )
-    plan = applied(
+    plan = apply_rows(
         [after, a_service("Added", organization=CLUB | {"id": str(uuid5(NAMESPACE_URL, "new")), "name": "New"})], editor
     )
-    assert content() != held
+    assert directory_snapshot() != snapshot
 
     undo(plan=plan, by=editor)
 
     assert plan.state == PlanState.UNDONE
     assert set(plan.rows.values_list("outcome", flat=True)) == {Outcome.UNDONE}
-    assert content() == held
-    assert SourceRecord.objects.get().said == said
-    again = plan_of([after, a_service("Added")])
+    assert directory_snapshot() == snapshot
+    assert SourceRecord.objects.get().said == digests
+    again = make_plan([after, a_service("Added")])
     assert (again.added, again.changed) == (1, 1)
 
 
-def test_an_import_by_the_command_is_undone_as_well(editor: User) -> None:
+def test_command_import_can_be_undone(editor: User) -> None:
     import_services([a_service(organization=CLUB, service_at_locations=at_a_place())], source="feed")
 
     undo(plan=ImportPlan.objects.get(), by=editor)
 
-    assert {name: rows for name, rows in content().items() if rows} == {}
+    assert {name: rows for name, rows in directory_snapshot().items() if rows} == {}
     assert not SourceRecord.objects.exists()
 
 
 @pytest.mark.parametrize("what", ["listing", "times", "place"])
-def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: str) -> None:
+def test_undo_skips_listings_edited_since(editor: User, what: str) -> None:
     place = at_a_place()
     import_services(
         [a_service(fees="£3", schedules=[{"byday": "SA"}], service_at_locations=place), a_service("Two", fees="£3")],
         source="feed",
     )
-    plan = applied(
+    plan = apply_rows(
         [
             a_service(
                 fees="£4",
@@ -766,7 +762,7 @@ def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: 
         editor,
     )
     if what == "listing":
-        by_hand(Service.objects.get(name="Saturday Sunbeams"), editor, description="Music")
+        edit_listing(Service.objects.get(name="Saturday Sunbeams"), editor, description="Music")
     elif what == "times":
         Schedule.objects.get().save()
     else:
@@ -776,20 +772,20 @@ def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: 
 
     assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
     assert Service.objects.get(name="Two").fees == "£3"
-    left = plan.rows.get(outcome=Outcome.NOT_UNDONE)
-    assert (left.name, left.reason) == ("Saturday Sunbeams", "It has been edited since the import.")
+    skipped = plan.rows.get(outcome=Outcome.NOT_UNDONE)
+    assert (skipped.name, skipped.reason) == ("Saturday Sunbeams", "It has been edited since the import.")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("since", ["corrected", "confirmed", "answered anew"])
-def test_what_somebody_said_since_of_getting_in_is_not_undone(editor: User, since: str) -> None:
+def test_undo_skips_access_facts_changed_since(editor: User, since: str) -> None:
     at = at_a_place(accessibility=[{"id": str(uuid5(NAMESPACE_URL, "hoist")), "description": "A hoist"}])
     import_services([a_service(service_at_locations=at)], source="feed")
-    said = at[0]["location"]["accessibility"][0]
-    said["description"] = "Two hoists"
+    incoming = at[0]["location"]["accessibility"][0]
+    incoming["description"] = "Two hoists"
     if since == "answered anew":
-        said["id"] = str(uuid5(NAMESPACE_URL, "another"))
-    plan = applied([a_service(service_at_locations=at)], editor)
+        incoming["id"] = str(uuid5(NAMESPACE_URL, "another"))
+    plan = apply_rows([a_service(service_at_locations=at)], editor)
     place = Location.objects.get()
     if since == "answered anew":
         AccessFact.objects.create(location=place, description="Broken until May")
@@ -798,24 +794,24 @@ def test_what_somebody_said_since_of_getting_in_is_not_undone(editor: User, sinc
         fact.description = "Broken until May"
         fact.save()
     else:
-        confirm_access(location=place, confirmer=by_phone(editor))
+        confirm_access(location=place, confirmer=phone_confirmer(editor))
 
     undo(plan=plan, by=editor)
 
     assert plan.rows.get().reason == "It has been edited since the import."
-    words = "Two hoists" if since == "confirmed" else "Broken until May"
-    assert place.accessibility.latest("pk").description == words
+    expected = "Two hoists" if since == "confirmed" else "Broken until May"
+    assert place.accessibility.latest("pk").description == expected
     assert not place.accessibility.filter(description="A hoist").exists()
 
 
 @pytest.mark.parametrize("is_another_place", [False, True])
-def test_undoing_tells_no_address_that_the_import_made_secret(editor: User, is_another_place: bool) -> None:
+def test_undo_keeps_address_confidential(editor: User, is_another_place: bool) -> None:
     home = at_a_place(name="Home", mask_exact_address=False)
     import_services([a_service(fees="£3", service_at_locations=home)], source="feed")
     hidden = home[0]["location"] | {"mask_exact_address": True}
-    if is_another_place:  # as another Signpost's feed says it
+    if is_another_place:  # another Signpost feed changes the ID of a confidential location
         hidden["id"] = str(uuid5(NAMESPACE_URL, "a secret place"))
-    plan = applied([a_service(fees="£4", service_at_locations=[home[0] | {"location": hidden}])], editor)
+    plan = apply_rows([a_service(fees="£4", service_at_locations=[home[0] | {"location": hidden}])], editor)
 
     undo(plan=plan, by=editor)
 
@@ -828,8 +824,8 @@ def test_undoing_tells_no_address_that_the_import_made_secret(editor: User, is_a
         assert service.fees == "£3"
 
 
-def test_an_added_listing_on_which_a_family_commented_is_not_taken_away(editor: User) -> None:
-    plan = applied([a_service()], editor)
+def test_undo_keeps_listing_with_comments(editor: User) -> None:
+    plan = apply_rows([a_service()], editor)
     Comment.objects.create(
         service=Service.objects.get(), words="Is it on?", theme="content", due_on="2026-12-24", received_on="2026-11-26"
     )
@@ -840,8 +836,8 @@ def test_an_added_listing_on_which_a_family_commented_is_not_taken_away(editor: 
     assert Service.objects.exists()
 
 
-def test_an_added_listing_that_somebody_runs_by_now_is_not_taken_away(editor: User) -> None:
-    plan = applied([a_service("Claimed"), a_service("Looked after"), a_service("Nobody's")], editor)
+def test_undo_keeps_claimed_and_managed_listings(editor: User) -> None:
+    plan = apply_rows([a_service("Claimed"), a_service("Looked after"), a_service("Nobody's")], editor)
     claimed, looked_after = (Service.objects.get(name=name) for name in ("Claimed", "Looked after"))
     Claim.objects.create(service=claimed, name="Claimed", email="sam@example.org", received_on="2026-12-24")
     provider = Provider.objects.create(email="jo@example.org", joined_on="2026-12-24")
@@ -853,9 +849,9 @@ def test_an_added_listing_that_somebody_runs_by_now_is_not_taken_away(editor: Us
     assert {"A provider has claimed it.", "A provider manages it."} <= {row.reason for row in plan.rows.all()}
 
 
-def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(editor: User) -> None:
-    plan = applied([a_service(service_at_locations=at_a_place())], editor)
-    confirm_place(place=ServiceAtLocation.objects.get(), confirmer=by_phone(editor))
+def test_undo_keeps_listing_with_confirmed_venue(editor: User) -> None:
+    plan = apply_rows([a_service(service_at_locations=at_a_place())], editor)
+    confirm_place(place=ServiceAtLocation.objects.get(), confirmer=phone_confirmer(editor))
 
     undo(plan=plan, by=editor)
 
@@ -864,11 +860,11 @@ def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(
 
 
 @pytest.mark.slow
-def test_undoing_brings_back_a_need_that_was_merged_since_as_the_one_it_means_now(editor: User) -> None:
+def test_undo_resolves_terms_merged_since(editor: User) -> None:
     old, other, now = Term.objects.of("need")[:3]
     about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in (old, other)]
-    applied([a_service(attributes=about[:1])], editor)
-    plan = applied([a_service(attributes=about[1:])], editor)
+    apply_rows([a_service(attributes=about[:1])], editor)
+    plan = apply_rows([a_service(attributes=about[1:])], editor)
     merge(term=old, into=now, by=editor)
 
     undo(plan=plan, by=editor)
@@ -878,11 +874,11 @@ def test_undoing_brings_back_a_need_that_was_merged_since_as_the_one_it_means_no
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("merged", "into"), [(0, 3), (1, 3), (0, 1), (1, 0), (1, 2)])
-def test_a_merge_of_terms_since_keeps_no_import_from_being_undone(editor: User, merged: int, into: int) -> None:
+def test_term_merge_does_not_block_undo(editor: User, merged: int, into: int) -> None:
     terms = Term.objects.of("need")[:4]
     about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in terms]
-    applied([a_service(fees="£3", attributes=about[:1])], editor)
-    plan = applied([a_service(fees="£4", attributes=about[:3])], editor)
+    apply_rows([a_service(fees="£3", attributes=about[:1])], editor)
+    plan = apply_rows([a_service(fees="£4", attributes=about[:3])], editor)
     merge(term=terms[merged], into=terms[into], by=editor)
 
     undo(plan=plan, by=editor)
@@ -894,9 +890,9 @@ def test_a_merge_of_terms_since_keeps_no_import_from_being_undone(editor: User, 
 
 
 @pytest.mark.slow
-def test_what_a_later_import_changed_is_undone_once_that_is_undone(editor: User) -> None:
-    first = applied([a_service(fees="£3")], editor)
-    second = applied([a_service(fees="£4")], editor)
+def test_undo_can_be_retried_after_later_import_is_undone(editor: User) -> None:
+    first = apply_rows([a_service(fees="£3")], editor)
+    second = apply_rows([a_service(fees="£4")], editor)
 
     undo(plan=first, by=editor)
     assert Service.objects.get().fees == "£4"
@@ -906,9 +902,9 @@ def test_what_a_later_import_changed_is_undone_once_that_is_undone(editor: User)
     assert not Service.objects.exists()
 
 
-def test_a_place_that_somebody_else_uses_by_now_stays(editor: User) -> None:
+def test_undo_keeps_location_used_by_another_listing(editor: User) -> None:
     place = at_a_place()
-    plan = applied([a_service(service_at_locations=place)], editor)
+    plan = apply_rows([a_service(service_at_locations=place)], editor)
     import_services([a_service("Other", service_at_locations=place)], source="other")
 
     undo(plan=plan, by=editor)
@@ -919,13 +915,13 @@ def test_a_place_that_somebody_else_uses_by_now_stays(editor: User) -> None:
 
 def test_an_import_that_was_not_applied_cannot_be_undone(editor: User) -> None:
     with pytest.raises(PlanStateError, match="applied"):
-        undo(plan=plan_of([a_service()]), by=editor)
+        undo(plan=make_plan([a_service()]), by=editor)
 
 
-def test_after_undoing_what_a_person_wrote_is_theirs_again(editor: User) -> None:
+def test_undo_restores_local_edit_guard(editor: User) -> None:
     import_services([a_service(fees="£3")], source="feed")
-    by_hand(Service.objects.get(), editor, fees="£3.50")
-    plan = plan_of([a_service(fees="£4")])
+    edit_listing(Service.objects.get(), editor, fees="£3.50")
+    plan = make_plan([a_service(fees="£4")])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
@@ -934,13 +930,13 @@ def test_after_undoing_what_a_person_wrote_is_theirs_again(editor: User) -> None
     undo(plan=plan, by=editor)
 
     assert Service.objects.get().fees == "£3.50"
-    assert plan_of([a_service(fees="£5")]).rows.get().is_guarded
+    assert make_plan([a_service(fees="£5")]).rows.get().is_guarded
 
 
-# Words
+# Term mappings
 
 
-def test_what_editors_say_of_a_word_is_heard_by_the_next_import(directory: None) -> None:
+def test_new_mapping_applies_to_next_import(directory: None) -> None:
     term = {"attributes": [{"taxonomy_term": {"name": "Older people"}}]}
     import_services([a_service(**term)], source="feed")
     assert Service.objects.get().unmapped_terms
@@ -952,7 +948,7 @@ def test_what_editors_say_of_a_word_is_heard_by_the_next_import(directory: None)
     assert Service.objects.get().terms.get().term.code == "autism"
 
 
-def test_what_is_said_of_one_source_goes_before_what_is_said_of_all(directory: None) -> None:
+def test_source_mapping_overrides_global_mapping(directory: None) -> None:
     feed = Source.objects.create(name="feed")
     TermMapping.objects.create(theirs="ASC", term=Term.objects.get(code="autism"))
     TermMapping.objects.create(theirs="ASC", source=feed)
@@ -967,17 +963,17 @@ def test_what_is_said_of_one_source_goes_before_what_is_said_of_all(directory: N
 
 
 def test_a_dry_run_leaves_no_plan() -> None:
-    held = rows_of_every_table()
+    before = count_rows_by_model()
 
     import_services([a_service()], source="feed", dry_run=True)
 
-    assert rows_of_every_table() == held
+    assert count_rows_by_model() == before
 
 
-def test_how_one_gets_in_is_not_overwritten_once_a_person_confirmed_it(editor: User) -> None:
+def test_confirmed_access_facts_are_guarded(editor: User) -> None:
     place = at_a_place(accessibility=[{"send": {"point": "hoist", "answer": "yes"}}])
     import_services([a_service(service_at_locations=place)], source="feed")
-    confirm_access(location=Location.objects.get(), confirmer=by_phone(editor))
+    confirm_access(location=Location.objects.get(), confirmer=phone_confirmer(editor))
     place[0]["location"]["accessibility"][0]["send"]["answer"] = "no"
 
     import_services([a_service(service_at_locations=place)], source="feed")
@@ -986,16 +982,16 @@ def test_how_one_gets_in_is_not_overwritten_once_a_person_confirmed_it(editor: U
 
 
 @pytest.mark.slow
-def test_undoing_reads_once_what_the_words_around_many_people_say(editor: User) -> None:
+def test_undo_loads_text_to_redact_once_per_transaction(editor: User) -> None:
     """Once for each transaction, not for each listing: the text may change between two transactions."""
 
     def reads_to_undo(number: int) -> int:
-        rows = [a_service(f"Club {each}", organization=CLUB, contacts=[a_person(each)]) for each in range(number)]
+        rows = [a_service(f"Club {item}", organization=CLUB, contacts=[a_person(item)]) for item in range(number)]
         import_services(rows, source="feed")
-        with CaptureQueriesContext(connection) as asked:
+        with CaptureQueriesContext(connection) as queries:
             undo(plan=ImportPlan.objects.latest("pk"), by=editor)
         assert not Service.objects.exists()
-        return sum('FROM "localoffer_serviceanswer"' in each["sql"] for each in asked)
+        return sum('FROM "localoffer_serviceanswer"' in item["sql"] for item in queries)
 
     per_transaction = reads_to_undo(2)
 

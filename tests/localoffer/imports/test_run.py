@@ -1,4 +1,4 @@
-"""Interchange 1.1: twice is once, doubles and wrong types are named, provenance shows every source."""
+"""Unreviewed imports: idempotence, validation, provenance and privacy."""
 
 import json
 import tracemalloc
@@ -40,20 +40,22 @@ from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_p
 pytestmark = pytest.mark.django_db
 
 
-def rows_of_every_table() -> dict[str, int]:
+def count_rows_by_model() -> dict[str, int]:
     return {model.__name__: model._default_manager.count() for model in apps.get_app_config("localoffer").get_models()}
 
 
-def test_open_referrals_own_example_comes_in_whole() -> None:
-    said, code = run("import_services", DATA / "oruk/service_full.json")
+def test_open_referral_example_is_imported() -> None:
+    output, code = run("import_services", DATA / "oruk/service_full.json")
 
     service = Service.objects.get(pk=ORUK_EXAMPLE)
-    assert (said, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    assert (output, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
     assert service.name == "Community Counselling"
     assert (service.minimum_age, service.maximum_age) == (12, 100)
     assert service.organization.name == "Example Organization Inc."
     assert service.organization.identifiers.get().identifier == "1234567"
-    assert str(service.organization.parent_organization_id) == "cd09a387-91f4-4555-94ec-e799c35344cd"  # dangling, kept
+    assert (
+        str(service.organization.parent_organization_id) == "cd09a387-91f4-4555-94ec-e799c35344cd"
+    )  # kept although the parent is unknown
     assert service.schedules.get().byday == "TH,FR"
     assert service.cost_options.get().amount == 35
     assert service.contacts.get().title == "Reception Manager"
@@ -64,7 +66,7 @@ def test_open_referrals_own_example_comes_in_whole() -> None:
     assert "funding" in service.extra
 
 
-def test_a_latitude_of_100_is_kept_out_of_sight_and_gives_no_point() -> None:
+def test_out_of_range_latitude_goes_to_extra() -> None:
     run("import_services", DATA / "oruk/service_full.json")
 
     location = Location.objects.get()
@@ -72,12 +74,12 @@ def test_a_latitude_of_100_is_kept_out_of_sight_and_gives_no_point() -> None:
     assert location.extra["latitude"] == 100
 
 
-def test_of_the_validators_128_rows_the_first_stands_and_127_are_refused_by_row() -> None:
-    said, code = run("import_services", DATA / "oruk/validator-test-service-list.json")
+def test_repeated_ids_are_rejected_after_the_first() -> None:
+    output, code = run("import_services", DATA / "oruk/validator-test-service-list.json")
 
     assert code == 1
-    assert said[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 127 refused"
-    assert [line.split(":")[0] for line in said[:-1]] == [f"refused row {row}" for row in range(2, 129)]
+    assert output[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 127 refused"
+    assert [line.split(":")[0] for line in output[:-1]] == [f"refused row {row}" for row in range(2, 129)]
     assert Service.objects.count() == 1
 
 
@@ -85,38 +87,38 @@ def test_of_the_validators_128_rows_the_first_stands_and_127_are_refused_by_row(
     "name",
     ["service_full.json", "service_list.json", "service_at_location_full.json", "organization_full.json"],
 )
-def test_every_example_with_a_service_gives_that_service(name: str) -> None:
-    said, code = run("import_services", DATA / "oruk" / name)
+def test_each_example_file_imports_its_service(name: str) -> None:
+    output, code = run("import_services", DATA / "oruk" / name)
 
     assert code == 0
-    assert said[-1].startswith("1 added")
+    assert output[-1].startswith("1 added")
     assert str(Service.objects.get().pk) == ORUK_EXAMPLE
 
 
 @pytest.mark.parametrize("name", ["organization_list.json", "taxonomy_term_list.json"])
-def test_an_organisation_or_a_term_is_not_taken_for_a_service(name: str) -> None:
-    said, code = run("import_services", DATA / "oruk" / name)
+def test_organisations_and_terms_are_rejected(name: str) -> None:
+    output, code = run("import_services", DATA / "oruk" / name)
 
     assert code == 1
-    assert said[-1] == "0 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
+    assert output[-1] == "0 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
     assert not Service.objects.exists()
 
 
 @pytest.mark.parametrize("file", ["oruk/service_full.json", "outpost/services.json"])
-def test_twice_is_once(file: str) -> None:
+def test_import_is_idempotent(file: str) -> None:
     run("import_services", DATA / file)
-    held = rows_of_every_table()
+    before = count_rows_by_model()
     notes = Note.objects.count()
 
-    said, code = run("import_services", DATA / file)
+    output, code = run("import_services", DATA / file)
 
     assert code == 0
-    assert said[-1] == f"0 added, 0 changed, {held['Service']} unchanged, 0 gone, 0 refused"
-    assert rows_of_every_table() == held  # history tables among them
+    assert output[-1] == f"0 added, 0 changed, {before['Service']} unchanged, 0 gone, 0 refused"
+    assert count_rows_by_model() == before  # includes the history tables
     assert Note.objects.count() == notes
 
 
-def test_what_the_source_changes_is_changed_and_nothing_else_is_written() -> None:
+def test_only_changed_rows_are_written() -> None:
     before = a_service(description="Music", schedules=[{"id": str(uuid5(NAMESPACE_URL, "s")), "byday": "SA"}])
     import_services([before, a_service("Another")], source="feed")
 
@@ -129,16 +131,16 @@ def test_what_the_source_changes_is_changed_and_nothing_else_is_written() -> Non
     assert Schedule.history.count() == 1
 
 
-def test_the_history_of_each_row_keeps_every_field_as_it_came_in_and_as_it_was_changed() -> None:
+def test_history_records_every_field() -> None:
     whole = json.loads((DATA / "oruk/service_full.json").read_text())
 
     def check(act: str) -> None:
-        for model in (each for each in ORDER if each._default_manager.exists()):
+        for model in (candidate for candidate in ORDER if candidate._default_manager.exists()):
             for row in model._default_manager.all():
-                kept = model.history.filter(id=row.pk).latest("history_id")  # type: ignore[attr-defined]
-                assert field_values(kept) | field_values(row) == field_values(kept), model.__name__
-                assert (kept.history_type, kept.history_user_id) == (act if model is Service else "+", None)
-                assert kept.history_change_reason.startswith("Imported from feed (import ")
+                entry = model.history.filter(id=row.pk).latest("history_id")  # type: ignore[attr-defined]
+                assert field_values(entry) | field_values(row) == field_values(entry), model.__name__
+                assert (entry.history_type, entry.history_user_id) == (act if model is Service else "+", None)
+                assert entry.history_change_reason.startswith("Imported from feed (import ")
 
     import_services([whole], source="feed")
     check("+")
@@ -146,7 +148,7 @@ def test_the_history_of_each_row_keeps_every_field_as_it_came_in_and_as_it_was_c
     check("~")
 
 
-def test_what_the_source_takes_away_goes() -> None:
+def test_values_removed_from_source_are_cleared() -> None:
     times = [{"id": str(uuid5(NAMESPACE_URL, day)), "byday": day} for day in ("SA", "SU")]
     import_services([a_service(fees="Free", schedules=times)], source="feed")
 
@@ -155,10 +157,10 @@ def test_what_the_source_takes_away_goes() -> None:
     assert outcome.changed == 1
     service = Service.objects.get()
     assert service.fees == ""
-    assert [each.byday for each in service.schedules.all()] == ["SA"]
+    assert [schedule.byday for schedule in service.schedules.all()] == ["SA"]
 
 
-def test_an_editors_correction_stands_while_the_source_says_the_same() -> None:
+def test_local_edit_survives_while_source_value_is_unchanged() -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
     service = Service.objects.get()
     service.fees = "£4 since September"
@@ -170,7 +172,7 @@ def test_an_editors_correction_stands_while_the_source_says_the_same() -> None:
     assert (service.fees, service.description) == ("£4 since September", "Music and play")
 
 
-def test_an_edit_never_confirms_a_listing_and_an_older_confirmation_never_replaces_a_newer() -> None:
+def test_older_confirmation_does_not_replace_newer() -> None:
     checked = {"on": "2026-01-01", "by": "provider", "role": "Manager"}
     import_services([a_service(send={"checked": checked})], source="feed")
     service = Service.objects.get()
@@ -183,7 +185,7 @@ def test_an_edit_never_confirms_a_listing_and_an_older_confirmation_never_replac
     assert (service.checked_on, service.checked_by) == (date(2026, 11, 1), "council")
 
 
-def test_a_source_takes_back_its_own_confirmation_and_nobody_elses() -> None:
+def test_source_withdraws_only_its_own_confirmation() -> None:
     def said(**send: Any) -> dict[str, Any]:
         return a_service(send={"checked": {"on": "2026-01-01", "by": "provider"}} | send)
 
@@ -197,32 +199,32 @@ def test_a_source_takes_back_its_own_confirmation_and_nobody_elses() -> None:
     assert days == {"Saturday Sunbeams": None, "Two": date(2026, 11, 1)}
 
 
-def test_a_later_source_updates_and_provenance_shows_both() -> None:
+def test_second_source_updates_listing_and_both_are_recorded() -> None:
     import_services([a_service(fees="£3", alert="Bring a coat")], source="first feed")
 
     outcome = import_services([a_service(fees="£4")], source="second feed")
 
     service = Service.objects.get()
     assert outcome.changed == 1
-    assert (service.fees, service.alert) == ("£4", "Bring a coat")  # what the second says nothing of stays
+    assert (service.fees, service.alert) == ("£4", "Bring a coat")  # a field that the second source omits is unchanged
     assert service.source == "second feed"
     assert [record.source for record in service.sources.all()] == ["first feed", "second feed"]
 
 
-def test_what_is_gone_is_reported_and_marked_but_never_hidden() -> None:
+def test_removed_listing_is_flagged_but_not_hidden() -> None:
     import_services([a_service("Stays"), a_service("Goes")], source="feed")
-    said: list[str] = []
+    output: list[str] = []
 
-    outcome = import_services([a_service("Stays")], source="feed", say=said.append)
+    outcome = import_services([a_service("Stays")], source="feed", say=output.append)
 
     goes = Service.objects.get(name="Goes")
     assert str(outcome) == "0 added, 0 changed, 1 unchanged, 1 gone, 0 refused"
-    assert said == [f"gone {goes.pk}: Goes"]
+    assert output == [f"gone {goes.pk}: Goes"]
     assert goes.is_public
     assert list(Service.objects.gone_from("feed")) == [goes]
 
 
-def test_what_comes_back_is_no_longer_gone() -> None:
+def test_relisted_listing_is_unflagged() -> None:
     both = [a_service("Stays"), a_service("Goes")]
     import_services(both, source="feed")
     import_services(both[:1], source="feed")
@@ -233,7 +235,7 @@ def test_what_comes_back_is_no_longer_gone() -> None:
     assert not SourceRecord.objects.gone().exists()
 
 
-def test_a_row_that_is_broken_this_time_is_not_gone() -> None:
+def test_invalid_row_is_not_marked_removed() -> None:
     import_services([a_service("Stays"), a_service("Breaks")], source="feed")
 
     outcome = import_services([a_service("Stays"), a_service("Breaks", minimum_age="five")], source="feed")
@@ -241,7 +243,7 @@ def test_a_row_that_is_broken_this_time_is_not_gone() -> None:
     assert (outcome.gone, outcome.refused) == (0, 1)
 
 
-def test_another_sources_listings_are_not_gone() -> None:
+def test_other_sources_listings_are_not_marked_removed() -> None:
     import_services([a_service("One")], source="first feed")
 
     outcome = import_services([a_service("Two")], source="second feed")
@@ -283,22 +285,22 @@ def test_another_sources_listings_are_not_gone() -> None:
         ("id", {"id": None}),
     ],
 )  # fmt: skip
-def test_a_wrong_type_is_refused_by_the_name_of_its_field_and_leaves_nothing(field: str, values: dict) -> None:
-    held = rows_of_every_table()
-    said: list[str] = []
+def test_wrong_type_is_reported_by_field_and_saves_nothing(field: str, values: dict) -> None:
+    before = count_rows_by_model()
+    output: list[str] = []
     row = a_service(
         organization={"id": str(uuid5(NAMESPACE_URL, "o")), "name": "The club"}, service_at_locations=at_a_place()
     )
 
-    outcome = import_services([row | values], source="feed", say=said.append)
+    outcome = import_services([row | values], source="feed", say=output.append)
 
     assert outcome.refused == 1
-    assert said[0].split(": ")[1] == field
-    assert said[0].startswith("refused row 1: " if field == "id" else f"refused {row['id']}: ")
-    assert rows_of_every_table() == held | {"Source": held["Source"] + 1}
+    assert output[0].split(": ")[1] == field
+    assert output[0].startswith("refused row 1: " if field == "id" else f"refused {row['id']}: ")
+    assert count_rows_by_model() == before | {"Source": before["Source"] + 1}
 
 
-def test_what_is_unknown_is_kept() -> None:
+def test_unknown_fields_go_to_extra() -> None:
     row = a_service(
         eligibilitys=[{"minimum": 3}],
         organization_id=str(uuid5(NAMESPACE_URL, "nobody's")),
@@ -323,38 +325,38 @@ def test_terms_are_mapped_by_name_synonym_and_mapping_file(directory: None, tmp_
     mapping = tmp_path / "mapping.csv"
     mapping.write_text("term,code\nAquatics,things-to-do\n")
 
-    said, _ = run("import_services", in_file(tmp_path / "feed.json", [row]), mapping=mapping)
-    assert said == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
+    output, _ = run("import_services", in_file(tmp_path / "feed.json", [row]), mapping=mapping)
+    assert output == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
 
     service = Service.objects.get()
     assert {link.term.code for link in service.terms.all()} == {"autism", "deaf-and-hearing", "things-to-do"}
     assert [term["name"] for term in service.unmapped_terms] == ["Bowls"]
 
 
-def test_a_mapping_to_a_code_we_do_not_have_is_refused_before_anything_is_read(tmp_path: Path) -> None:
+def test_mapping_to_unknown_code_is_rejected(tmp_path: Path) -> None:
     mapping = tmp_path / "mapping.json"
     mapping.write_text(json.dumps({"Aquatics": "swimming"}))
 
-    said, code = run("import_services", in_file(tmp_path / "feed.json", [a_service()]), mapping=mapping)
+    output, code = run("import_services", in_file(tmp_path / "feed.json", [a_service()]), mapping=mapping)
 
     assert code == 2
-    assert "swimming" in said[-1]
+    assert "swimming" in output[-1]
     with pytest.raises(InvalidMappingError):
         Terms({"Aquatics": "swimming"})
 
 
-def test_a_dry_run_says_the_same_and_changes_nothing(tmp_path: Path) -> None:
+def test_dry_run_reports_without_saving(tmp_path: Path) -> None:
     file = in_file(tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)])
-    held = rows_of_every_table()
+    before = count_rows_by_model()
 
-    said, code = run("import_services", file, dry_run=True)
+    output, code = run("import_services", file, dry_run=True)
 
-    assert (said[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 1 refused", 1)
-    assert rows_of_every_table() == held
+    assert (output[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 1 refused", 1)
+    assert count_rows_by_model() == before
     assert not Note.objects.exists()
 
 
-def test_the_source_is_the_files_name_unless_given(tmp_path: Path) -> None:
+def test_source_defaults_to_file_name(tmp_path: Path) -> None:
     file = in_file(tmp_path / "warwickshire.json", [a_service()])
 
     run("import_services", file)
@@ -363,16 +365,16 @@ def test_the_source_is_the_files_name_unless_given(tmp_path: Path) -> None:
     assert [record.source for record in SourceRecord.objects.order_by("pk")] == ["warwickshire.json", "Warwickshire"]
 
 
-def test_a_listings_address_is_its_name_and_is_never_used_twice() -> None:
+def test_slugs_are_never_reused() -> None:
     other = a_service("Saturday Sunbeams!")
     import_services([a_service(), other], source="feed")
     slugs = set(Service.objects.values_list("slug", flat=True))
     Service.objects.get(pk=a_service()["id"]).delete()
 
-    anew = Service.objects.create(name="Saturday Sunbeams")
+    recreated = Service.objects.create(name="Saturday Sunbeams")
 
     assert slugs == {"saturday-sunbeams", f"saturday-sunbeams-{other['id'][:8]}"}
-    assert anew.slug not in slugs
+    assert recreated.slug not in slugs
     assert ServiceSlug.objects.count() == 3
 
 
@@ -388,7 +390,7 @@ def test_two_listings_share_an_organisation_and_a_place() -> None:
     assert import_services([a_service("Swim", **shared), a_service("Dance", **shared)], source="feed").unchanged == 2
 
 
-def test_an_import_never_gives_away_a_secret_address() -> None:
+def test_import_cannot_make_a_confidential_address_public() -> None:
     import_services([a_service(service_at_locations=at_a_place(address_1="1 Quiet Road"))], source="feed")
     location = Location.objects.get()
     location.mask_exact_address = True
@@ -403,7 +405,7 @@ def test_an_import_never_gives_away_a_secret_address() -> None:
 
 
 @pytest.mark.parametrize("keeps_its_number", [True, False])
-def test_a_secret_address_that_its_source_writes_in_another_way_stays_secret(keeps_its_number: bool) -> None:
+def test_respelled_confidential_address_stays_confidential(keeps_its_number: bool) -> None:
     before = at_a_place(addresses=[{"address_1": "1 Quiet Rd", "postal_code": "CV6 1AA"}])
     import_services([a_service(service_at_locations=before)], source="feed")
     Location.objects.update(mask_exact_address=True)
@@ -417,18 +419,18 @@ def test_a_secret_address_that_its_source_writes_in_another_way_stays_secret(kee
     assert (place.address_1, place.mask_exact_address) == ("1 Quiet Road", True)
 
 
-def test_who_takes_the_place_of_a_person_is_not_named_by_their_agreement() -> None:
+def test_replacement_contact_does_not_inherit_consent() -> None:
     person = {"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}
     import_services([a_service(contacts=[person])], source="feed")
     Contact.objects.update(agreed_on=date(2026, 1, 5), agreed_with="Jane Lee, on the phone")
 
     import_services([a_service(contacts=[person | {"name": "Tom Hart"}])], source="feed")
 
-    held = Contact.objects.get()
-    assert (held.name, held.is_public) == ("Tom Hart", False)
+    contact = Contact.objects.get()
+    assert (contact.name, contact.is_public) == ("Tom Hart", False)
 
 
-def test_a_team_that_takes_the_place_of_a_person_is_public() -> None:
+def test_team_replacing_a_person_is_public() -> None:
     person = {"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}
     import_services([a_service(contacts=[person])], source="feed")
 
@@ -437,23 +439,23 @@ def test_a_team_that_takes_the_place_of_a_person_is_public() -> None:
     assert Contact.objects.get().is_public
 
 
-def test_who_is_written_over_a_person_in_the_form_is_not_named_by_their_agreement() -> None:
+def test_renaming_a_contact_requires_new_consent() -> None:
     import_services(
         [a_service(contacts=[{"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}])], source="feed"
     )
     Contact.objects.update(is_personal=True, agreed_on=date(2026, 1, 5), agreed_with="Jane Lee, on the phone")
-    held = Contact.objects.get()
-    held.name = "Tom Hart"
+    contact = Contact.objects.get()
+    contact.name = "Tom Hart"
 
     with pytest.raises(ValidationError, match="The consent was given by Jane Lee, not Tom Hart"):
-        held.full_clean()
+        contact.full_clean()
 
-    held.agreed_with = "Tom Hart, by e-mail"
-    held.full_clean()
+    contact.agreed_with = "Tom Hart, by e-mail"
+    contact.full_clean()
 
 
 @pytest.mark.parametrize("runs_it", [{}, {"organization": {"id": str(uuid5(NAMESPACE_URL, "Quill")), "name": "Quill"}}])
-def test_a_secret_address_that_its_source_leaves_out_for_a_while_stays_secret(runs_it: dict) -> None:
+def test_confidential_address_stays_confidential_after_being_omitted(runs_it: dict) -> None:
     before = at_a_place(addresses=[{"address_1": "1 Quiet Rd", "postal_code": "CV6 1AA"}])
     import_services([a_service(service_at_locations=before, **runs_it)], source="feed")
     Location.objects.update(mask_exact_address=True)
@@ -466,7 +468,7 @@ def test_a_secret_address_that_its_source_leaves_out_for_a_while_stays_secret(ru
     assert (place.address_1, place.mask_exact_address) == ("1 Quiet Road", True)
 
 
-def test_a_listing_is_not_moved_from_a_secret_address_to_an_open_one_by_itself() -> None:
+def test_move_from_confidential_to_public_address_needs_review() -> None:
     home, hall = at_a_place(name="Home"), at_a_place(name="Hall")
     import_services([a_service(service_at_locations=home), a_service("Two", service_at_locations=hall)], source="feed")
     Location.objects.filter(name="Home").update(mask_exact_address=True)
@@ -478,7 +480,7 @@ def test_a_listing_is_not_moved_from_a_secret_address_to_an_open_one_by_itself()
 
 
 @pytest.mark.parametrize("gets_another_id", [False, True])
-def test_an_address_is_secret_as_soon_as_its_source_says_so_though_somebody_confirmed_the_listing(
+def test_source_can_hide_address_of_confirmed_listing(
     gets_another_id: bool,
 ) -> None:
     home = at_a_place(name="Home", mask_exact_address=False)
@@ -507,33 +509,33 @@ def test_markup_is_cleaned_to_plain_text() -> None:
     assert "- Drums\n- Bells" in service.description
 
 
-def test_what_was_read_is_written_before_the_rest_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_batches_are_written_while_reading(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("localoffer.imports.reader.BATCH_SIZE", 2)
     broken = {1: {"minimum_age": "5-11"}, 4: {"name": ""}}
-    held: list[int] = []
-    said: list[str] = []
+    counts: list[int] = []
+    output: list[str] = []
 
     def read() -> Iterator[dict]:
         for number in range(8):
-            held.append(Service.objects.count())
+            counts.append(Service.objects.count())
             yield a_service(f"Club {number}") | broken.get(number, {})
 
-    outcome = import_services(read(), source="feed", say=said.append)
+    outcome = import_services(read(), source="feed", say=output.append)
 
-    assert held == [0, 0, 0, 2, 2, 2, 4, 4]
+    assert counts == [0, 0, 0, 2, 2, 2, 4, 4]
     assert str(outcome) == "6 added, 0 changed, 0 unchanged, 0 gone, 2 refused"
-    assert [line.split(": ")[1] for line in said] == ["minimum_age", "name"]
+    assert [line.split(": ")[1] for line in output] == ["minimum_age", "name"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["feed.json", "feed.ndjson", "clubs.csv"])
-def test_the_memory_that_reading_takes_does_not_grow_with_the_file(tmp_path: Path, name: str) -> None:
-    words = "Music and play for children. " * 2_000
+def test_memory_use_does_not_grow_with_file_size(tmp_path: Path, name: str) -> None:
+    description = "Music and play for children. " * 2_000
     file = tmp_path / name
     if file.suffix == ".csv":
-        file.write_text("Name,Description\n" + "".join(f"Club {number},{words}\n" for number in range(200)))
+        file.write_text("Name,Description\n" + "".join(f"Club {number},{description}\n" for number in range(200)))
     else:
-        in_file(file, [a_service(f"Club {number}", description=words) for number in range(200)])
+        in_file(file, [a_service(f"Club {number}", description=description) for number in range(200)])
     tracemalloc.start()
 
     count = sum(1 for _ in rows(str(file), source="feed"))
@@ -544,7 +546,7 @@ def test_the_memory_that_reading_takes_does_not_grow_with_the_file(tmp_path: Pat
     assert peak < file.stat().st_size / 3
 
 
-def test_parts_and_places_that_share_an_id_do_not_pile_up() -> None:
+def test_rows_sharing_an_id_are_not_duplicated() -> None:
     def row(hour: int) -> dict:
         times = [{"id": ORUK_EXAMPLE, "opens_at": "10:00"}, {"id": ORUK_EXAMPLE, "opens_at": f"{hour}:00"}]
         places = [*at_a_place(name="Hall"), *at_a_place(name="Annexe", description=f"Opens at {hour}")]
@@ -558,7 +560,7 @@ def test_parts_and_places_that_share_an_id_do_not_pile_up() -> None:
     assert {place.location.name for place in service.places.all()} == {"Hall", "Annexe"}
 
 
-def test_what_is_only_named_is_kept_and_joined_once_it_is_known() -> None:
+def test_unresolved_references_are_linked_once_imported() -> None:
     organisation = {"id": str(uuid5(NAMESPACE_URL, "Sunbeams CIC")), "name": "Sunbeams CIC"}
     place = at_a_place(name="Hall")
     only_named = {"id": place[0]["id"], "location_id": place[0]["location"]["id"]}
@@ -567,9 +569,9 @@ def test_what_is_only_named_is_kept_and_joined_once_it_is_known() -> None:
     import_services([waiting], source="feed")
     service = Service.objects.get()
     assert service.extra == {"organization_id": organisation["id"], "location_ids": [only_named["location_id"]]}
-    held = rows_of_every_table()
+    before = count_rows_by_model()
     assert str(import_services([waiting], source="feed")) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
-    assert rows_of_every_table() == held
+    assert count_rows_by_model() == before
 
     import_services([a_service("Other", organization=organisation, service_at_locations=place)], source="another")
     assert import_services([waiting], source="feed").changed == 1
@@ -582,7 +584,7 @@ def test_what_is_only_named_is_kept_and_joined_once_it_is_known() -> None:
     assert str(import_services([waiting], source="feed")) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
 
 
-def test_a_refusal_or_a_listing_gone_is_one_line_whatever_stands_in_it(tmp_path: Path) -> None:
+def test_each_output_message_is_one_line(tmp_path: Path) -> None:
     rows = [
         a_service("Two\nlines"),
         a_service("Broken", assured_date="next\nweek"),
@@ -590,15 +592,15 @@ def test_a_refusal_or_a_listing_gone_is_one_line_whatever_stands_in_it(tmp_path:
     ]
     file = in_file(tmp_path / "feed.json", rows)
 
-    said, _ = run("import_services", file)
-    assert len(said) == 3
-    assert said[0].endswith("assured_date: “next week” is not a date")
+    output, _ = run("import_services", file)
+    assert len(output) == 3
+    assert output[0].endswith("assured_date: “next week” is not a date")
 
-    said, _ = run("import_services", in_file(tmp_path / "feed.json", []))
-    assert said == [f"gone {rows[0]['id']}: Two lines", "0 added, 0 changed, 0 unchanged, 1 gone, 0 refused"]
+    output, _ = run("import_services", in_file(tmp_path / "feed.json", []))
+    assert output == [f"gone {rows[0]['id']}: Two lines", "0 added, 0 changed, 0 unchanged, 1 gone, 0 refused"]
 
 
-def test_a_listing_broken_this_time_is_not_gone_however_its_id_is_written() -> None:
+def test_invalid_row_with_unnormalised_id_is_not_marked_removed() -> None:
     row = a_service()
     import_services([row], source="feed")
 
@@ -613,26 +615,26 @@ NUMBERS = [{"number": "01632 960111", "extension": "77"}, {"number": "01632 9602
 def test_the_extension_of_a_contacts_first_number_is_kept() -> None:
     import_services([a_service(contacts=[{"title": "Office", "phones": NUMBERS}])], source="feed")
 
-    kept = [(phone.number, phone.extension, phone.description) for phone in Service.objects.get().phones.all()]
-    assert kept == [("01632 960111", "77", "Office"), ("01632 960222", "", "Office")]
+    phones = [(phone.number, phone.extension, phone.description) for phone in Service.objects.get().phones.all()]
+    assert phones == [("01632 960111", "77", "Office"), ("01632 960222", "", "Office")]
 
 
 @pytest.mark.parametrize("name", ["SEND Team", "Front office", "Whoberley Primary School", "Manager", "Club secretary"])
-def test_a_team_is_public_at_once(name) -> None:
+def test_team_contact_is_public(name) -> None:
     import_services([a_service(contacts=[{"name": name, "phones": NUMBERS[1:]}])], source="feed")
 
-    (held,) = Service.objects.get().contacts.all()
-    assert (held.is_public, held.phone) == (True, "01632 960222")
+    (contact,) = Service.objects.get().contacts.all()
+    assert (contact.is_public, contact.phone) == (True, "01632 960222")
 
 
 @pytest.mark.parametrize("name", ["Ann Persona", "Jo Field, SENCO", "Manager Asha Begum", "Zoë", "Club leader Đỗ Minh"])
-def test_whoever_may_be_a_person_is_not(name) -> None:
+def test_possible_person_is_private(name) -> None:
     import_services([a_service(contacts=[{"name": name, "phones": NUMBERS[1:]}])], source="feed")
 
     assert not Service.objects.get().contacts.get().is_public
 
 
-def test_who_is_named_is_public_with_no_number_before_they_agreed() -> None:
+def test_personal_numbers_are_private_without_consent() -> None:
     row = a_service(
         contacts=[{"name": "Sam", "phones": [{"number": "(01632) 960333"}, *NUMBERS]}],
         phones=[{"number": "01632 960333"}],
@@ -640,58 +642,64 @@ def test_who_is_named_is_public_with_no_number_before_they_agreed() -> None:
 
     import_services([row], source="feed")
 
-    held = Service.objects.get()
-    assert [each.phone for each in held.contacts.all()] == ["01632 960111 ext. 77", "01632 960222"]
-    assert not any(each.is_public for each in held.contacts.all())
-    assert [each.number for each in held.phones.all()] == ["01632 960333"]  # the listing's own, also where she has it
-    # What an editor wrote down stands against the next reading.
-    held.contacts.update(is_personal=False)
+    service = Service.objects.get()
+    assert [item.phone for item in service.contacts.all()] == ["01632 960111 ext. 77", "01632 960222"]
+    assert not any(item.is_public for item in service.contacts.all())
+    assert [item.number for item in service.phones.all()] == [
+        "01632 960333"
+    ]  # the listing's own number, although Sam has it too
+    # An editor's change survives the next import.
+    service.contacts.update(is_personal=False)
     Contact.history.update(history_user_id=1, history_change_reason=None)
     import_services([row], source="feed")
-    assert all(each.is_public for each in held.contacts.all())
+    assert all(item.is_public for item in service.contacts.all())
 
 
-def test_a_persons_own_number_stays_private_though_the_listings_stands_beside_it() -> None:
+def test_personal_number_next_to_listing_number_is_masked() -> None:
     sam = {"name": "Sam", "phones": [{"number": "01632 960333 / 07700 900555"}]}
-    told = {"phones": [{"number": "01632 960333"}], "description": "Ring 01632 960333, or Sam on 07700 900555."}
+    fields = {"phones": [{"number": "01632 960333"}], "description": "Ring 01632 960333, or Sam on 07700 900555."}
 
-    import_services([a_service(contacts=[sam], **told)], source="feed")
+    import_services([a_service(contacts=[sam], **fields)], source="feed")
 
-    held = masked(Service.objects.with_parts().get())
-    assert held.description == "Ring 01632 960333, or Sam on (kept private)."
+    service = masked(Service.objects.with_parts().get())
+    assert service.description == "Ring 01632 960333, or Sam on (kept private)."
 
 
-def test_the_listings_own_email_stays_public_where_a_person_has_it_too() -> None:
+def test_listing_email_stays_public_when_a_person_shares_it() -> None:
     people = [{"name": "Sam", "email": "Club@example.org"}, {"name": "Ann Persona", "email": "ann@example.org"}]
 
     import_services([a_service(email="club@example.org", contacts=people)], source="feed")
 
-    held = masked(Service.objects.with_parts().get())
-    assert held.email == "club@example.org"
+    service = masked(Service.objects.with_parts().get())
+    assert service.email == "club@example.org"
     assert set(Contact.objects.values_list("email", flat=True)) == {"", "ann@example.org"}
 
 
-def test_who_was_named_by_an_import_of_before_is_kept_private_by_the_migration() -> None:
+def test_migration_makes_imported_people_private() -> None:
     row = a_service(phones=[{"number": "01632 960333"}], contacts=[{"name": "Duty desk"}], email="club@example.org")
     elsewhere = a_service("A club of others", phones=[{"number": "01632 960111"}])
     import_services([row, elsewhere], source="feed")
-    held = Service.objects.get(name=row["name"])
+    service = Service.objects.get(name=row["name"])
     for name, phone in (("Sam", "+44 1632 960333"), ("Ann Persona", "01632 960111"), ("Jo Field", "01632 960222")):
-        Contact.objects.create(service=held, name=name, phone=phone, email="Club@example.org")
-    Contact.history.filter(name="Jo Field").update(history_user_id=1)  # an editor's own words
+        Contact.objects.create(service=service, name=name, phone=phone, email="Club@example.org")
+    Contact.history.filter(name="Jo Field").update(history_user_id=1)  # edited by an editor
     name = "0018_people_named_by_imports"
-    then = MigrationExecutor(connection).loader.project_state([("localoffer", name)]).apps
+    old_apps = MigrationExecutor(connection).loader.project_state([("localoffer", name)]).apps
 
-    import_module(f"localoffer.migrations.{name}").keep_people_private(then, None)
+    import_module(f"localoffer.migrations.{name}").keep_people_private(old_apps, None)
 
-    contacts = {each.name: (each.is_public, each.phone, each.email) for each in held.contacts.all()}
-    assert contacts["Sam"] == (False, "", "")  # the listing's own number and address, which stay public
-    assert contacts["Ann Persona"] == (False, "01632 960111", "")  # what others give is how an editor reaches her
+    contacts = {contact.name: (contact.is_public, contact.phone, contact.email) for contact in service.contacts.all()}
+    assert contacts["Sam"] == (False, "", "")  # the listing's own number and email, which stay public
+    assert contacts["Ann Persona"] == (
+        False,
+        "01632 960111",
+        "",
+    )  # another listing publishes this number, but editors need it to reach her
     assert contacts["Jo Field"][0]
     assert contacts["Duty desk"][0]
 
 
-def test_a_listing_without_facts_is_found_by_those_that_its_description_tells() -> None:
+def test_facets_are_inferred_from_description() -> None:
     row = a_service("Sunbeams", description="A club for autistic teenagers, every Tuesday.")
 
     import_services([row], source="feed")
@@ -701,7 +709,7 @@ def test_a_listing_without_facts_is_found_by_those_that_its_description_tells() 
     assert document.told == {"need": {"autism"}, "day": {"tuesday"}, "kind": {"activity"}}
 
 
-def test_what_the_page_says_of_access_and_area_is_found() -> None:
+def test_access_details_and_service_area_are_indexed() -> None:
     facts = [{"description": "Ramp", "details": "Behind the orangery", "send": {"point": "step_free", "answer": "yes"}}]
     row = a_service(service_areas=[{"name": "Earlsdon"}], service_at_locations=at_a_place(accessibility=facts))
 
