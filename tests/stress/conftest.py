@@ -1,5 +1,4 @@
-"""Chance that can be repeated. Everybody draws the same unless told, so that a proof that fails is the change's doing;
-`PROVE_SEED=123 make prove` draws something else."""
+"""Seeded randomness, so that failures are reproducible. Run `PROVE_SEED=123 make prove` for another seed."""
 
 import logging
 import os
@@ -16,7 +15,7 @@ def pytest_report_header() -> str:
 
 
 @pytest.fixture
-def chance(request: pytest.FixtureRequest) -> random.Random:
-    """The same for the same seed and test, whatever ran before it."""
+def rng(request: pytest.FixtureRequest) -> random.Random:
+    """A generator that depends only on the seed and the test's name."""
     logger.warning("PROVE_SEED=%s make prove repeats this", SEED)  # pytest shows it with a failure
     return random.Random(f"{SEED} {request.node.name}")

@@ -1,4 +1,4 @@
-"""Acts in processes of their own, with connections of their own: let go at the same moment, or killed."""
+"""Run actions in separate processes with their own connections, to race them or kill them."""
 
 import multiprocessing
 import os
@@ -17,37 +17,39 @@ SECONDS_TO_FINISH = 60
 
 
 @dataclass(frozen=True, slots=True)
-class Done:
-    """How an act ended: with what it returned, or with why it was refused."""
+class ActionResult:
+    """The type name of an action's return value, or its errors."""
 
     returned: str = ""
     refused: tuple[str, ...] = ()
 
 
-def at_once(*acts: Callable[[], Any]) -> list[Done]:
-    """Runs each act in its own process, all let go together; how each ended. Anything but a refusal is raised."""
+def run_concurrently(*acts: Callable[[], Any]) -> list[ActionResult]:
+    """Start the actions together, each in its own process. Any exception other than ActionError fails the test."""
     barrier = FORKING.Barrier(len(acts))
-    ends = [FORKING.Pipe(duplex=False) for _ in acts]
+    pipes = [FORKING.Pipe(duplex=False) for _ in acts]
     connections.close_all()  # a connection must not be shared by two processes
-    racers = [FORKING.Process(target=_race, args=(act, barrier, end)) for act, (_, end) in zip(acts, ends, strict=True)]
+    racers = [
+        FORKING.Process(target=_race, args=(act, barrier, sender)) for act, (_, sender) in zip(acts, pipes, strict=True)
+    ]
     for racer in racers:
         racer.start()
-    outcomes = [come.recv() if come.poll(SECONDS_TO_FINISH) else "nothing came back" for come, _ in ends]
+    outcomes = [receiver.recv() if receiver.poll(SECONDS_TO_FINISH) else "nothing came back" for receiver, _ in pipes]
     for racer in racers:
         racer.join()
-    assert all(isinstance(outcome, Done) for outcome in outcomes), outcomes
+    assert all(isinstance(outcome, ActionResult) for outcome in outcomes), outcomes
     return outcomes
 
 
-def _race(act: Callable[[], Any], barrier: Any, end: Any) -> None:
+def _race(action: Callable[[], Any], barrier: Any, sender: Any) -> None:
     connection.ensure_connection()
     barrier.wait(SECONDS_TO_FINISH)
     try:
-        end.send(Done(returned=type(act()).__name__))
-    except ActionError as refused:
-        end.send(Done(refused=tuple(refused.reasons)))
+        sender.send(ActionResult(returned=type(action()).__name__))
+    except ActionError as action_error:
+        sender.send(ActionResult(refused=tuple(action_error.reasons)))
     except Exception as error:  # noqa: BLE001 (the test fails with it)
-        end.send(f"{type(error).__name__}: {error}")
+        sender.send(f"{type(error).__name__}: {error}")
     finally:
         connections.close_all()
 
@@ -55,9 +57,8 @@ def _race(act: Callable[[], Any], barrier: Any, end: Any) -> None:
 # Killing
 
 
-class Statements:
-    """Counts the statements a process sends to the database, and kills it at the one that is due: before
-    it is sent, or after it was carried out."""
+class StatementCounter:
+    """Count SQL statements, and kill the process just before or after statement number `due`."""
 
     def __init__(self, due: int | None = None, *, after: bool = False) -> None:
         self.count, self.due, self.after = 0, due, after
@@ -73,40 +74,40 @@ class Statements:
         return result
 
 
-def counted(act: Callable[[], Any]) -> int:
-    """How many statements `act` sends, run to its end in a process of its own."""
-    come, end = FORKING.Pipe(duplex=False)
-    process = _child(lambda: end.send(_watched(act, Statements())))
-    assert come.poll(SECONDS_TO_FINISH), "the act did not end"
+def count_statements(act: Callable[[], Any]) -> int:
+    """Run `act` in a child process and return the number of SQL statements it executes."""
+    receiver, sender = FORKING.Pipe(duplex=False)
+    process = _start_process(lambda: sender.send(_run_with_counter(act, StatementCounter())))
+    assert receiver.poll(SECONDS_TO_FINISH), "the act did not end"
     process.join()
     assert process.exitcode == 0
-    return come.recv()
+    return receiver.recv()
 
 
-def killed_at(act: Callable[[], Any], statement: int, *, after: bool) -> bool:
-    """Runs `act` in a process that is killed at that statement. False if it ended before it came to it."""
-    process = _child(lambda: _watched(act, Statements(statement, after=after)))
+def kill_at_statement(act: Callable[[], Any], statement: int, *, after: bool) -> bool:
+    """Run `act` in a child process and kill it at that statement. Return False if it finished first."""
+    process = _start_process(lambda: _run_with_counter(act, StatementCounter(statement, after=after)))
     process.join()
     return _was_killed(process)
 
 
-def killed_after(act: Callable[[], Any], seconds: float) -> bool:
-    """Runs `act` in a process that is killed after so long. False if it was quicker."""
-    process = _child(act)
+def kill_after_seconds(act: Callable[[], Any], seconds: float) -> bool:
+    """Run `act` in a child process and kill it after `seconds`. Return False if it finished first."""
+    process = _start_process(act)
     process.join(seconds)
     process.kill()
     process.join()
     return _was_killed(process)
 
 
-def _child(act: Callable[[], Any]) -> Any:
+def _start_process(act: Callable[[], Any]) -> Any:
     connections.close_all()
     process = FORKING.Process(target=act)
     process.start()
     return process
 
 
-def _watched(act: Callable[[], Any], statements: Statements) -> int:
+def _run_with_counter(act: Callable[[], Any], statements: StatementCounter) -> int:
     with connection.execute_wrapper(statements):
         act()
     return statements.count

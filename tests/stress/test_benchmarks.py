@@ -1,4 +1,4 @@
-"""The benchmark of search runs by itself, with settings of its own: nothing else would notice that it no longer does."""
+"""Smoke test for the search benchmark, which has its own settings and is not otherwise run by the tests."""
 
 import subprocess
 import sys
@@ -12,8 +12,10 @@ pytestmark = pytest.mark.slow
 def test_the_benchmark_of_search_measures_every_peer():
     run = [sys.executable, "-m", "benchmarks.search_engines", "300"]
 
-    said = subprocess.run(run, cwd=Path(__file__).parents[2], env={}, capture_output=True, text=True, check=True).stdout
+    output = subprocess.run(
+        run, cwd=Path(__file__).parents[2], env={}, capture_output=True, text=True, check=True
+    ).stdout
 
     for peer in ("raw FTS5", "raw tantivy", "modelsearch on SQLite"):
-        assert f"ours, as a family asks against {peer}" in said
-    assert "memory above the same worker" in said
+        assert f"ours, as a family asks against {peer}" in output
+    assert "memory above the same worker" in output

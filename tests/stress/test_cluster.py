@@ -1,5 +1,4 @@
-"""A node of the search cluster is killed while families search: the elected manager, by signal 9. No search fails, and
-none needs the index of this machine."""
+"""Kill the search cluster's elected manager with SIGKILL. No search fails or falls back to the local index."""
 
 import json
 import logging
@@ -31,17 +30,17 @@ def nodes():
         yield started
 
 
-def asked_of(url: str, path: str):
-    with urllib.request.urlopen(f"{url}{path}", timeout=60) as answer:
-        return json.load(answer)
+def get_json(url: str, path: str):
+    with urllib.request.urlopen(f"{url}{path}", timeout=60) as response:
+        return json.load(response)
 
 
 def test_the_elected_manager_is_killed_and_no_search_fails(nodes):
     engine = ClusterEngine(connect([node.url for node in nodes]), "prove")
-    held = [SearchDocument(id=f"id-{at}", kind="guide", url="/", title=f"Swimming {at}") for at in range(200)]
-    engine.replace_all(("test", document) for document in held)
-    asked_of(nodes[0].url, "/_cluster/health?wait_for_status=green&wait_for_no_initializing_shards=true&timeout=60s")
-    [elected] = asked_of(nodes[0].url, "/_cat/cluster_manager?format=json")
+    documents = [SearchDocument(id=f"id-{at}", kind="guide", url="/", title=f"Swimming {at}") for at in range(200)]
+    engine.replace_all(("test", document) for document in documents)
+    get_json(nodes[0].url, "/_cluster/health?wait_for_status=green&wait_for_no_initializing_shards=true&timeout=60s")
+    [elected] = get_json(nodes[0].url, "/_cat/cluster_manager?format=json")
     manager = next(
         node for node in nodes if node.name == elected["node"].split("#")[-1] or node.name in elected["node"]
     )
@@ -52,14 +51,14 @@ def test_the_elected_manager_is_killed_and_no_search_fails(nodes):
             manager.kill()
             killed = True
         at = time.monotonic()
-        assert engine.search(SearchRequest("swimming")).total == len(held)
+        assert engine.search(SearchRequest("swimming")).total == len(documents)
         slowest = max(slowest, time.monotonic() - at)
         searches += 1
 
     logger.warning(f"{searches} searches, none failed, the slowest took {slowest:.2f} s")
-    left = next(node for node in nodes if node is not manager)
-    [elected_anew] = asked_of(left.url, "/_cat/cluster_manager?format=json")
+    survivor = next(node for node in nodes if node is not manager)
+    [new_manager] = get_json(survivor.url, "/_cat/cluster_manager?format=json")
     assert killed
-    assert elected_anew["id"] != elected["id"]
+    assert new_manager["id"] != elected["id"]
     engine.put("test", [SearchDocument(id="after", kind="guide", url="/", title="Written with two nodes")])
     assert [hit.id for hit in engine.search(SearchRequest("written")).hits] == ["after"]

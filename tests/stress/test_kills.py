@@ -1,6 +1,7 @@
-"""Killed (signal 9) at random moments of deciding, of publishing, and on the whole route:
-afterwards the database and the ledger agree, nothing is half published, search catches up, and the work
-goes on from where the record stands."""
+"""Kill the process with SIGKILL at random points of an approval.
+
+Afterwards the database matches the ledger, nothing is half published, search catches up and the approval can resume.
+"""
 
 import logging
 import os
@@ -35,7 +36,7 @@ from .processes import counted, killed_after, killed_at
 pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
-# Fifty of deciding and fifty of publishing, each ten on a database of their own; on a database server once more twenty.
+# 50 kills each for deciding and publishing, 10 per fresh database. 20 each on a database server.
 KILLS = 10
 BATCHES = range(2 if os.environ.get("TEST_DATABASE_URL") else 5)
 A_DAY = timedelta(days=1)
@@ -43,16 +44,16 @@ TEXT = "Every child is heard."
 
 
 @dataclass
-class Walk:
-    """An edition's way into force, taken step by step from wherever the record says it stands."""
+class ApprovalRun:
+    """Take an edition through approval step by step, resuming from its stored state."""
 
     boards: tuple[making.Board, ...]
     route: Route
     edition: int
     begins: datetime
 
-    def until(self, reached: Callable[["Walk"], bool] = lambda walk: False) -> None:
-        """Goes on until `reached`, or until the edition is in force."""
+    def until(self, reached: Callable[["ApprovalRun"], bool] = lambda walk: False) -> None:
+        """Run steps until `reached` is true or the edition is in force."""
         while not reached(self) and (step := self._next()):
             step()
 
@@ -61,12 +62,12 @@ class Walk:
         return Edition.objects.get(pk=self.edition)
 
     def is_to_be_decided(self) -> bool:
-        """A board has met on it, and nothing is recorded yet."""
+        """Return whether a meeting has been held with no decision recorded yet."""
         item = AgendaItem.objects.filter(submission__passage__edition=self.edition).last()
         return item is not None and item.meeting.state == MeetingState.HELD and not item.decisions.exists()
 
     def is_to_be_adopted(self) -> bool:
-        """The last board's decision waits for its chair."""
+        """Return whether the last board's decision awaits sign-off."""
         decisions = Decision.objects.filter(submission__passage__edition=self.edition)
         return decisions.filter(submission__stage=len(self.boards), confirmation=None).exists()
 
@@ -93,7 +94,7 @@ class Walk:
         return lambda: making.record(board, item)
 
     def _list(self, submission: Submission, board: making.Board) -> None:
-        """On the agenda of the meeting called for it, which may be all that was done before the kill."""
+        """Add the submission to an agenda, reusing a meeting scheduled just before a kill."""
         meeting = board.body.meetings.filter(state=MeetingState.SCHEDULED).first() or schedule.schedule_meeting(
             body=board.body, starts_at=timezone.now() - timedelta(hours=1), in_the_past=True, by=board.clerk
         )
@@ -106,8 +107,7 @@ class Walk:
 
 @pytest.fixture
 def walks(committed):
-    """Walks of one edition after another of the same strategy, each two days after the one before, so that
-    each replaces the last."""
+    """Runs for successive editions of one strategy, two days apart so that each supersedes the last."""
     boards = (making.board("SEND Board"), making.board("Health and Wellbeing Board"))
     route = making.route(*boards, effective_after_days=1)
     start = timezone.now()
@@ -117,25 +117,25 @@ def walks(committed):
             begins = start + number * 2 * A_DAY
             with making.clock(begins):
                 edition = making.draft(boards[0], TEXT, slug=f"edition-{number}")
-                yield Walk(boards, route, edition.pk, begins)
+                yield ApprovalRun(boards, route, edition.pk, begins)
 
-    with closing(begin()) as begun:  # so that a test that fails leaves the clock as it was
+    with closing(begin()) as begun:  # restores the clock if a test fails
         yield begun
 
 
-def assert_all_agrees(walk: Walk) -> None:
-    """The record, what is published of it and what is found of it, the day after the boards decided."""
+def assert_consistent(walk: ApprovalRun) -> None:
+    """Check the ledger, the published page and the search index on the day after the decisions."""
     with making.clock(walk.begins + A_DAY):
         report = integrity.verify()
         assert report.problems == ()
         assert report.differences == ()
-        assert_no_half(walk)
+        assert_no_partial_state(walk)
         outbox.drain()
         assert not LocalReplica().due(Note.objects.all())
         assert [found for found in indexing_actions.check() if found.source != "index"] == []
 
 
-def assert_no_half(walk: Walk) -> None:
+def assert_no_partial_state(walk: ApprovalRun) -> None:
     edition, page, pins = walk.now, page_of(walk.now), walk.now.pins.all()
     in_force = edition.state == EditionState.IN_FORCE
     assert page.live == in_force
@@ -150,21 +150,20 @@ def assert_no_half(walk: Walk) -> None:
         assert (submission.state == SubmissionState.DECIDED) == submission.decisions.exists()
 
 
-def assert_it_goes_on(walk: Walk) -> None:
-    """What was begun can be ended, without a trace of having been interrupted."""
+def assert_can_resume(walk: ApprovalRun) -> None:
     walk.until()
 
     assert walk.now.state == EditionState.IN_FORCE
     assert [decision.submission.stage for decision in Decision.objects.filter(pin__edition=walk.edition)] == [2, 1]
     with making.clock(walk.begins + A_DAY):
-        assert_no_half(walk)
+        assert_no_partial_state(walk)
 
 
-def is_before_the_last_board(walk: Walk) -> bool:
+def is_before_the_last_board(walk: ApprovalRun) -> bool:
     return Submission.objects.filter(passage__edition=walk.edition, stage=len(walk.boards)).exists()
 
 
-def is_in_force(walk: Walk) -> bool:
+def is_in_force(walk: ApprovalRun) -> bool:
     return walk.now.state == EditionState.IN_FORCE
 
 
@@ -172,18 +171,18 @@ def is_in_force(walk: Walk) -> bool:
 @pytest.mark.parametrize(
     ("starts", "ends"),
     [
-        pytest.param(Walk.is_to_be_decided, is_before_the_last_board, id="deciding"),
-        pytest.param(Walk.is_to_be_adopted, is_in_force, id="publishing"),
+        pytest.param(ApprovalRun.is_to_be_decided, is_before_the_last_board, id="deciding"),
+        pytest.param(ApprovalRun.is_to_be_adopted, is_in_force, id="publishing"),
     ],
 )
-def test_killed_at_any_statement(walks, chance, starts, ends, batch):
+def test_killed_at_any_statement(walks, rng, starts, ends, batch):
     first = next(walks)
     first.until(starts)
     statements = counted(lambda: first.until(ends))
     assert statements > KILLS, "nothing was counted"
 
     def kill(walk):
-        statement, after = chance.randint(1, statements), chance.choice([True, False])
+        statement, after = rng.randint(1, statements), rng.choice([True, False])
         logger.warning("killed %s statement %s of %s", "after" if after else "before", statement, statements)
         return killed_at(lambda: walk.until(ends), statement, after=after)
 
@@ -191,27 +190,29 @@ def test_killed_at_any_statement(walks, chance, starts, ends, batch):
 
 
 @pytest.mark.parametrize("batch", range(2))
-def test_killed_on_the_whole_route_at_any_moment(walks, chance, batch):
+def test_killed_on_the_whole_route_at_any_moment(walks, rng, batch):
     first, began = next(walks), time.monotonic()
     counted(first.until)
     took = time.monotonic() - began
 
     def kill(walk):
-        seconds = chance.uniform(0, took)
+        seconds = rng.uniform(0, took)
         logger.warning("killed after %.3f of %.3f seconds", seconds, took)
         return killed_after(walk.until, seconds)
 
     assert_nothing_is_lost(walks, lambda walk: True, kill)
 
 
-def assert_nothing_is_lost(walks: Iterator[Walk], starts: Callable[[Walk], bool], kill: Callable[[Walk], bool]) -> None:
-    """Each walk is killed from where it `starts`, and then again at what is left of it, until it comes through."""
+def assert_nothing_is_lost(
+    walks: Iterator[ApprovalRun], starts: Callable[[ApprovalRun], bool], kill: Callable[[ApprovalRun], bool]
+) -> None:
+    """Advance each run to `starts`, then kill and resume it until it completes."""
     kills = 0
     while kills < KILLS:
         walk = next(walks)
         walk.until(starts)
         while kills < KILLS and kill(walk):
             kills += 1
-            assert_all_agrees(walk)
-        assert_it_goes_on(walk)
-    assert_all_agrees(walk)
+            assert_consistent(walk)
+        assert_can_resume(walk)
+    assert_consistent(walk)

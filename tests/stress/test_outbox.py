@@ -1,6 +1,7 @@
-"""Two web machines with two processes each drain one outbox while records go on changing, and one of the processes is
-killed in the middle: nothing is lost, nothing older stays, and nobody makes a document that another of its machine has
-made already."""
+"""Several processes on two machines drain one outbox while records change or a process is killed.
+
+No update is lost, no stale version remains, and each machine builds each document once.
+"""
 
 import os
 import signal
@@ -32,7 +33,7 @@ ROUNDS = 3
 
 @pytest.fixture
 def machines(committed, tmp_path, monkeypatch) -> tuple[Path, Path]:
-    """Two machines' folders, and places as the only thing to be searched for, each with a note."""
+    """Data directories for two machines, with places as the only search source."""
     monkeypatch.setattr(registry, "_sources", {})
 
     def documents(ids: list[str] | None = None) -> Iterator[SearchDocument]:
@@ -60,8 +61,8 @@ def machines(committed, tmp_path, monkeypatch) -> tuple[Path, Path]:
     return folders
 
 
-def on(machine: Path, act):
-    """`act` as a process of that machine does it."""
+def on_machine(machine: Path, act):
+    """Wrap `act` so that it runs with that machine's settings."""
 
     def acting():
         with override_settings(DATA_DIR=machine, SEARCH_URL=""):
@@ -71,13 +72,13 @@ def on(machine: Path, act):
 
 
 def catch_up():
-    """Searches as families do, until nothing is left to be told."""
+    """Drain the outbox until it is empty, as searches do."""
     ends = time.monotonic() + SECONDS_TO_FINISH / 2
     while outbox.drain(seconds_to_wait=0).waiting and time.monotonic() < ends:
         time.sleep(0.01)
 
 
-def go_on_changing():
+def update_places():
     for version in range(1, ROUNDS + 1):
         for place in KnownPlace.objects.all():
             with transaction.atomic():
@@ -85,30 +86,35 @@ def go_on_changing():
                 outbox.enqueue("place", place.key)
 
 
-def note_all():
+def queue_all():
     Note.objects.bulk_create(Note(source="place", document_id=f"{number:03}") for number in range(PLACES))
 
 
-def made_on(machine: Path) -> list[str]:
+def documents_built_on(machine: Path) -> list[str]:
     return (machine / "made.txt").read_text().splitlines()
 
 
-def test_no_process_does_what_another_of_its_machine_did(machines):
-    note_all()
+def test_each_machine_builds_each_document_once(machines):
+    queue_all()
 
-    at_once(*(on(machine, catch_up) for machine in machines for _ in range(2)))
+    at_once(*(on_machine(machine, catch_up) for machine in machines for _ in range(2)))
 
     for machine in machines:
-        assert sorted(made_on(machine)) == [f"{number:03} Place {number:03} version 0" for number in range(PLACES)]
+        assert sorted(documents_built_on(machine)) == [
+            f"{number:03} Place {number:03} version 0" for number in range(PLACES)
+        ]
         with override_settings(DATA_DIR=machine):
             assert engine().search(SearchRequest()).total == PLACES
 
 
 def test_all_machines_end_with_the_newest_version_of_everything(machines):
-    note_all()
+    queue_all()
     one, two = machines
 
-    at_once(*(on(machine, go_on_changing) for machine in (one, two)), *(on(machine, catch_up) for machine in machines))
+    at_once(
+        *(on_machine(machine, update_places) for machine in (one, two)),
+        *(on_machine(machine, catch_up) for machine in machines),
+    )
 
     for machine in machines:
         with override_settings(DATA_DIR=machine):
@@ -116,20 +122,20 @@ def test_all_machines_end_with_the_newest_version_of_everything(machines):
             assert indexing_actions.check() == []
 
 
-def test_what_a_killed_process_left_the_next_one_does(machines):
-    note_all()
+def test_next_process_finishes_after_a_kill(machines):
+    queue_all()
     machine, _ = machines
     connections.close_all()
 
     def slowly():
-        drain = on(machine, catch_up)
+        drain = on_machine(machine, catch_up)
         put = type(engine()).put
 
-        def put_and_tell(self, source, documents):
+        def put_and_die(self, source, documents):
             put(self, source, documents)
             os.kill(os.getpid(), signal.SIGKILL)
 
-        type(engine()).put = put_and_tell
+        type(engine()).put = put_and_die
         drain()
 
     dying = FORKING.Process(target=slowly)
@@ -137,17 +143,17 @@ def test_what_a_killed_process_left_the_next_one_does(machines):
     dying.join(SECONDS_TO_FINISH)
     assert dying.exitcode == -signal.SIGKILL
 
-    on(machine, outbox.drain_if_needed)()
+    on_machine(machine, outbox.drain_if_needed)()
 
     with override_settings(DATA_DIR=machine):
         assert indexing_actions.check() == []
 
 
 @pytest.mark.only_on("postgresql", reason="Machines share PostgreSQL")
-def test_one_machine_at_a_time_tells_the_cluster(machines):
-    """The files that each machine locks know nothing of each other."""
+def test_only_one_machine_updates_the_cluster_at_a_time(machines):
+    """File locks are local to a machine, so this needs a database lock."""
     one, two = machines
-    come, tell = FORKING.Pipe(duplex=False)
+    receiver, sender = FORKING.Pipe(duplex=False)
     is_held, may_go = FORKING.Event(), FORKING.Event()
 
     def hold():
@@ -157,16 +163,16 @@ def test_one_machine_at_a_time_tells_the_cluster(machines):
 
     def try_it():
         with ClusterReplica().write_lock(0) as held:
-            tell.send(held)
+            sender.send(held)
 
     connections.close_all()
-    holding = FORKING.Process(target=on(one, hold))
+    holding = FORKING.Process(target=on_machine(one, hold))
     holding.start()
     is_held.wait(SECONDS_TO_FINISH)
-    on(two, try_it)()
+    on_machine(two, try_it)()
     holding.kill()
     holding.join()
     with override_settings(DATA_DIR=two), ClusterReplica().write_lock(outbox.SECONDS_TO_WAIT) as held:
-        assert held  # it ends with its process
+        assert held  # the lock is released when its process dies
 
-    assert come.recv() is False
+    assert receiver.recv() is False

@@ -1,5 +1,4 @@
-"""Again and again, two at once, in processes of their own: one of them does it, the other is told in
-words what was done, and the ledger knows of one."""
+"""Race two actions in separate processes: one succeeds, the other is rejected, and the ledger has one entry."""
 
 import re
 
@@ -19,7 +18,7 @@ from .processes import Done, at_once
 
 pytestmark = pytest.mark.slow
 
-# Of the race that matters most, and of each of the others, which are settled by the same locks.
+# Repeats for the most important race, and for each of the others, which use the same locks.
 RACES = 100
 OTHER_RACES = 30
 
@@ -30,44 +29,43 @@ def send(committed):
 
 
 @pytest.fixture
-def along(send):
+def approval_route(send):
     return making.route(send, making.board("Health and Wellbeing Board"))
 
 
 @pytest.fixture
-def submissions(send, along):
-    """That many, each of an edition of its own, one after another."""
+def submissions(send, approval_route):
+    """A generator of submissions, each for a new edition."""
 
     def one_by_one(races=OTHER_RACES):
         for number in range(races):
-            yield making.submit(making.draft(send, slug=f"race-{number}"), along, send)
+            yield making.submit(making.draft(send, slug=f"race-{number}"), approval_route, send)
 
     return one_by_one
 
 
-def another(send: making.Board, post: Post) -> Person:
-    """Someone else who holds the same post."""
+def appoint_another(send: making.Board, post: Post) -> Person:
     holder = making.person(f"The other {post.label}", signs_in=True)
     appointments.appoint(person=holder, body=send.body, post=post, valid_from=making.LONG_AGO, by=making.BY)
     return holder
 
 
-def the_loser(results: list[Done]) -> str:
-    """Why one of the two was refused, the other having done it."""
+def loser_codes(results: list[Done]) -> str:
+    """Assert that exactly one action was rejected, and return its error codes."""
     assert sorted(bool(result.refused) for result in results) == [False, True], results
-    (refused,) = (result.refused for result in results if result.refused)
-    return " ".join(refused)
+    (rejected,) = (result.refused for result in results if result.refused)
+    return " ".join(rejected)
 
 
-def entries(action: str) -> int:
+def count_entries(action: str) -> int:
     return LedgerEntry.objects.filter(action=action).count()
 
 
-def test_two_officers_decide_the_same_item(send, submissions, chance):
-    other = another(send, Post.CLERK)
+def test_two_officers_decide_the_same_item(send, submissions, rng):
+    other = appoint_another(send, Post.CLERK)
     for races, submission in enumerate(submissions(RACES), start=1):
         agenda_item = making.item(send, submission)
-        first, second = chance.sample([Outcome.APPROVED, Outcome.REJECTED, Outcome.DEFERRED, Outcome.REFERRED_BACK], 2)
+        first, second = rng.sample([Outcome.APPROVED, Outcome.REJECTED, Outcome.DEFERRED, Outcome.REFERRED_BACK], 2)
 
         results = at_once(
             lambda item=agenda_item, outcome=first: making.record(send, item, outcome),
@@ -75,18 +73,18 @@ def test_two_officers_decide_the_same_item(send, submissions, chance):
         )
 
         decision = Decision.objects.get(agenda_item=agenda_item)
-        said = the_loser(results)
+        said = loser_codes(results)
         assert re.search(
             r"already recorded a decision on this item at \d\d:\d\d: " + decision.get_outcome_display().lower(), said
         )
         assert (decision.outcome == first) == bool(results[1].refused)
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED
-        assert entries("decision.recorded") == races
+        assert count_entries("decision.recorded") == races
     assert integrity.verify().is_whole
 
 
 def test_two_chairs_confirm_the_same_decision(send, submissions):
-    other = another(send, Post.CHAIR)
+    other = appoint_another(send, Post.CHAIR)
     for races, submission in enumerate(submissions(), start=1):
         decision = making.record(send, making.item(send, submission))
 
@@ -95,15 +93,15 @@ def test_two_chairs_confirm_the_same_decision(send, submissions):
             lambda decided=decision: confirm.confirm_decision(decision=decided, by=other),
         )
 
-        assert "already confirmed this decision at " in the_loser(results)
+        assert "already confirmed this decision at " in loser_codes(results)
         assert Confirmation.objects.filter(decision=decision).count() == 1
         assert Submission.objects.filter(passage=submission.passage, stage=2).count() == 1
-        assert entries("decision.confirmed") == races
+        assert count_entries("decision.confirmed") == races
     assert integrity.verify().is_whole
 
 
 def test_two_clerks_list_the_same_submission(send, submissions):
-    other = another(send, Post.CLERK)
+    other = appoint_another(send, Post.CLERK)
     meetings = [schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk) for _ in range(2)]
     for races, submission in enumerate(submissions(), start=1):
         results = at_once(
@@ -111,9 +109,9 @@ def test_two_clerks_list_the_same_submission(send, submissions):
             lambda listed=submission: agenda.list_item(meeting=meetings[1], submission=listed, by=other),
         )
 
-        assert "This submission cannot be added to an agenda" in the_loser(results)
+        assert "This submission cannot be added to an agenda" in loser_codes(results)
         assert AgendaItem.objects.filter(submission=submission).count() == 1
-        assert entries("submission.scheduled") == races
+        assert count_entries("submission.scheduled") == races
     assert integrity.verify().is_whole
 
 
@@ -127,7 +125,7 @@ def test_the_lead_officer_withdraws_what_the_clerk_puts_on_the_agenda(send, subm
             ),
         )
 
-        assert re.search("It is withdrawn already|It is on the agenda of the SEND Board", the_loser(results))
+        assert re.search("It is withdrawn already|It is on the agenda of the SEND Board", loser_codes(results))
         listed = AgendaItem.objects.filter(submission=submission).exists()
         expected = SubmissionState.SCHEDULED if listed else SubmissionState.WITHDRAWN
         assert Submission.objects.get(pk=submission.pk).state == expected
@@ -145,13 +143,13 @@ def test_the_lead_officer_withdraws_what_the_clerk_decides(send, submissions):
             ),
         )
 
-        assert "It is on the agenda of the SEND Board" in the_loser(results)
+        assert "It is on the agenda of the SEND Board" in loser_codes(results)
         assert results[0].returned == "Decision"
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED
     assert integrity.verify().is_whole
 
 
-def test_the_clerk_records_anew_what_the_chair_confirms(send, submissions):
+def test_clerk_rerecords_while_chair_confirms(send, submissions):
     for submission in submissions():
         agenda_item = making.item(send, submission)
         decision = making.record(send, agenda_item)
@@ -161,13 +159,13 @@ def test_the_clerk_records_anew_what_the_chair_confirms(send, submissions):
             lambda old=decision: confirm.confirm_decision(decision=old, by=send.chair),
         )
 
-        assert re.search("The chair has confirmed it|recorded it anew", the_loser(results))
+        assert re.search("The chair has confirmed it|recorded it anew", loser_codes(results))
         standing = Decision.objects.standing().get(agenda_item=agenda_item)
         assert standing.is_settled == (standing == decision)
     assert integrity.verify().is_whole
 
 
-def test_a_meeting_is_cancelled_while_it_is_said_to_have_been_held(send, submissions):
+def test_meeting_is_cancelled_while_being_marked_held(send, submissions):
     for submission in submissions():
         agenda_item = making.item(send, submission, held=False)
 
@@ -176,7 +174,7 @@ def test_a_meeting_is_cancelled_while_it_is_said_to_have_been_held(send, submiss
             lambda meeting=agenda_item.meeting: schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk),
         )
 
-        assert "This cannot be done because the meeting’s status is" in the_loser(results)
+        assert "This cannot be done because the meeting’s status is" in loser_codes(results)
         held = Meeting.objects.get(pk=agenda_item.meeting_id).state == MeetingState.HELD
         expected = SubmissionState.SCHEDULED if held else SubmissionState.PROPOSED
         assert Submission.objects.get(pk=submission.pk).state == expected

@@ -1,4 +1,4 @@
-"""The random walks through the record, further and longer."""
+"""Longer runs of the governance state machine tests."""
 
 import pytest
 from hypothesis import seed, settings
@@ -11,8 +11,8 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
-def test_long_random_walks_through_the_record(db, chance, machine):
+def test_long_random_walks_through_the_record(db, rng, machine):
     run_state_machine_as_test(
-        seed(chance.getrandbits(32))(machine),
+        seed(rng.getrandbits(32))(machine),
         settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=UNHURRIED),
     )

@@ -1,4 +1,4 @@
-"""The demonstration on a day that `TODAY` sets, as who tries the search of another season does."""
+"""The demo data loads when the `TODAY` setting overrides the date."""
 
 from datetime import timedelta
 

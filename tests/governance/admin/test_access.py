@@ -1,5 +1,4 @@
-"""Who may open which governance screen, at every address and with every method; and that whoever only
-reads the record cannot change it."""
+"""Access to every governance admin URL, by role and HTTP method."""
 
 import pytest
 from django.contrib.auth import get_user_model
@@ -27,21 +26,21 @@ OWN_PAPERS = "governance_admin:own-papers"
 
 @pytest.fixture(scope="module")
 def standing(once_a_module):
-    return {"addresses": _every_address()}
+    return {"addresses": _build_urls()}
 
 
 @pytest.fixture
-def addresses(beginning) -> dict[str, str]:
-    """Every address of the section, each leading to something that is there, by name."""
+def admin_url_map(beginning) -> dict[str, str]:
+    """Every governance admin URL by name, with arguments that refer to existing rows."""
     return beginning["addresses"]
 
 
-def _every_address() -> dict[str, str]:
+def _build_urls() -> dict[str, str]:
     cast = approval_rounds.boards()
     approval_rounds.adopt(cast, approval_rounds.draft(cast))
     meeting = Meeting.objects.first()
     item = meeting.agenda.get()
-    numbers = {
+    ids = {
         "edition": item.submission.passage.edition_id,
         "meeting": meeting.pk,
         "item": item.pk,
@@ -49,18 +48,18 @@ def _every_address() -> dict[str, str]:
         "terms": cast.board.pk,
         "appointment": cast.board.pk,
         "membership": cast.board.pk,
-        "erasure": _erasure().pk,
+        "erasure": _create_erasure().pk,
         "minutes": _signed_minutes(meeting, cast.clerk).pk,
     }
-    found = {}
+    urls = {}
     for pattern in admin_urls.urlpatterns:
         name = f"governance_admin:{pattern.name}"
-        found[name] = reverse(name, kwargs=_arguments(pattern, numbers, cast.board.terms.get().pk))
+        urls[name] = reverse(name, kwargs=_arguments(pattern, ids, cast.board.terms.get().pk))
     for register in (BodyAdmin(), PersonAdmin(), DecisionAdmin(), RouteAdmin(), RouteStageAdmin()):
         row = register.model.objects.first()
         for pattern in register.get_admin_urls_for_registration():
-            found[pattern.name] = reverse(pattern.name, kwargs=dict.fromkeys(pattern.pattern.converters, row.pk))
-    return found
+            urls[pattern.name] = reverse(pattern.name, kwargs=dict.fromkeys(pattern.pattern.converters, row.pk))
+    return urls
 
 
 def _signed_minutes(meeting: Meeting, clerk: Person) -> Minutes:
@@ -69,8 +68,8 @@ def _signed_minutes(meeting: Meeting, clerk: Person) -> Minutes:
     return minutes_actions.sign_minutes(minutes=minutes, signed=signed, by=clerk)
 
 
-def _erasure() -> ErasureRequest:
-    """That a file be erased, which two officers agreed to."""
+def _create_erasure() -> ErasureRequest:
+    """Return an approved request to erase a file."""
     first, second = map(making.council_officer, COUNCIL_WIDE)
     file = file_actions.keep_file(name="letter.pdf", data=pdf("a letter"), by=making.BY)
     redaction_actions.withhold(subject=file, ground=Withholding.Ground.PERSONAL, by=first)
@@ -97,28 +96,28 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
 
 @pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Administrator", "Board member", "Action owner", "Responder"])
-def test_roles_without_governance_reach_no_address(addresses, role):
+def test_roles_without_governance_access_are_denied(admin_url_map, role):
     client, before = officers.of_role(role), officers.entries()
 
-    for name, address in addresses.items():
+    for name, url in admin_url_map.items():
         if name == OWN_PAPERS and role not in ("Editor", "Administrator"):
             continue
         for method in METHODS:
-            response = getattr(client, method)(address)
+            response = getattr(client, method)(url)
             assert response.status_code in (302, 403), f"{method} {name}"
             assert response.status_code == 403 or response.url == reverse("wagtailadmin_home"), f"{method} {name}"
     assert officers.entries() == before
 
 
-def test_who_is_not_signed_in_reaches_no_address(client, addresses):
-    for name, address in addresses.items():
-        response = client.get(address)
+def test_anonymous_user_is_redirected_to_login(client, admin_url_map):
+    for name, url in admin_url_map.items():
+        response = client.get(url)
         assert response.status_code == 302, name
         assert "/account/login/" in response.url, name
 
 
 @pytest.mark.slow
-def test_the_auditor_reads_every_screen(addresses):
+def test_the_auditor_reads_every_screen(admin_url_map):
     client = officers.of_role("Auditor")
     writes_only = (
         "submit",
@@ -133,73 +132,73 @@ def test_the_auditor_reads_every_screen(addresses):
         "agree",
     )
 
-    for name, address in addresses.items():
+    for name, url in admin_url_map.items():
         if name.endswith((*writes_only, "admin:item", "_create", "_edit")):
             continue
-        response = client.get(address)
+        response = client.get(url)
         assert response.status_code == 200, name
         if response.streaming:
             assert b"".join(response.streaming_content)
 
 
 @pytest.mark.slow
-def test_the_auditor_changes_nothing(addresses):
+def test_the_auditor_changes_nothing(admin_url_map):
     client, before = officers.of_role("Auditor"), officers.entries()
 
-    for name, address in addresses.items():
+    for name, url in admin_url_map.items():
         for method in ("post", "put", "patch", "delete"):
-            if name != VERIFY:  # it only reads
-                response = getattr(client, method)(address, {"reason": "none", "name": "Changed"})
+            if name != VERIFY:  # read-only
+                response = getattr(client, method)(url, {"reason": "none", "name": "Changed"})
                 assert response.status_code in (302, 403, 405) or "_modeladmin_" in name, f"{method} {name}"
     assert officers.entries() == before
     assert not get_user_model().objects.filter(person__name="Changed").exists()
 
 
-def test_the_auditor_may_ask_whether_the_ledger_holds(addresses):
+def test_auditor_can_run_integrity_check(admin_url_map):
     client, before = officers.of_role("Auditor"), officers.entries()
 
-    response = client.post(addresses[VERIFY], follow=True)
+    response = client.post(admin_url_map[VERIFY], follow=True)
 
     assert "Integrity check passed" in officers.text(response)
     assert officers.entries() == before
 
 
-def test_a_superuser_outside_the_list_of_people_changes_nothing(addresses, client):
+def test_superuser_without_person_cannot_write(admin_url_map, client):
     client.force_login(get_user_model().objects.create_superuser("root@example.org"), backend=officers.BACKEND)
     before = officers.entries()
 
-    for name, address in addresses.items():
+    for name, url in admin_url_map.items():
         if name != VERIFY and "_modeladmin_" not in name:
-            assert client.post(address, {"reason": "none"}).status_code in (302, 403, 405), name
+            assert client.post(url, {"reason": "none"}).status_code in (302, 403, 405), name
     assert officers.entries() == before
 
 
-def test_nothing_of_the_registers_can_be_deleted_and_decisions_have_no_form(addresses):
-    assert not [name for name in addresses if "delete" in name]
+def test_registers_have_no_delete_view_and_decisions_no_form(admin_url_map):
+    assert not [name for name in admin_url_map if "delete" in name]
     assert not [
-        name for name in addresses if name.startswith("governance_decisions") and name.endswith(("edit", "create"))
+        name for name in admin_url_map if name.startswith("governance_decisions") and name.endswith(("edit", "create"))
     ]
 
 
 @pytest.mark.slow
-def test_the_clerk_of_one_board_has_no_power_over_another_at_any_address(addresses):
+def test_clerk_cannot_change_another_board(admin_url_map):
     stranger = making.board("Schools Forum").clerk
     stranger.user.groups.add(Group.objects.get(name="Governance officer"))
     client, before = officers._client(stranger.user), officers.entries()
 
     for word, model in action_registry.MODELS.items():
-        # One row of each kind: who may do it is asked in the same way of all.
-        for row in model._base_manager.exclude(pk__in=own(model))[:1]:
+        # One row per model is enough: the permission check is the same for all.
+        for row in model._base_manager.exclude(pk__in=own_body_ids(model))[:1]:
             for name in action_registry.ACTIONS[word]:
-                client.post(reverse("governance_admin:act", args=[word, row.pk, name]), TYPED)
-    for name, address in addresses.items():
+                client.post(reverse("governance_admin:act", args=[word, row.pk, name]), FORM_DATA)
+    for name, url in admin_url_map.items():
         if name != VERIFY and "_modeladmin_" not in name:
-            client.post(address, TYPED)
+            client.post(url, FORM_DATA)
 
     assert officers.entries() == before
 
 
-TYPED = {"reason": "None.", "ground": "personal", "title": "Changed", "text": "Changed", "purpose": "discuss"} | {
+FORM_DATA = {"reason": "None.", "ground": "personal", "title": "Changed", "text": "Changed", "purpose": "discuss"} | {
     "wording": "Changed.",
     "outcome": "approved",
     "decided_on": "2026-01-01",
@@ -208,8 +207,8 @@ TYPED = {"reason": "None.", "ground": "personal", "title": "Changed", "text": "C
 }
 
 
-def own(model) -> list[int]:
-    """The stranger's own body, with which they may do as they like."""
+def own_body_ids(model) -> list[int]:
+    """Return the ID of the other clerk's own body, which they may change."""
     return [each.pk for each in Body.objects.filter(name="Schools Forum")] if model is Body else []
 
 
@@ -217,7 +216,7 @@ def own(model) -> list[int]:
 @pytest.mark.parametrize(
     "query", ["body__id__exact=x", "outcome__exact=x", "nobody=1", "decided_on__gte=x", "p=999", "o=9", "q=%00"]
 )
-def test_a_register_survives_any_question(query):
+def test_register_handles_bad_query_strings(query):
     client = officers.of_role("Auditor")
 
     response = client.get(f"{reverse('governance_decisions_modeladmin_index')}?{query}")
@@ -229,7 +228,7 @@ def test_a_register_survives_any_question(query):
 @pytest.mark.parametrize(
     "query", ["kind=x", "since=x", "until=0000-00-00", "p=x", "p=-1", "since=9999-12-31&until=9999-12-31", "kind=%00"]
 )
-def test_the_ledger_survives_any_question(query):
+def test_ledger_handles_bad_query_strings(query):
     client = officers.of_role("Auditor")
 
     assert client.get(f"{reverse('governance_admin:ledger')}?{query}").status_code == 200

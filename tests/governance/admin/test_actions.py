@@ -1,4 +1,4 @@
-"""Every act has its form and is done through it; what stands in its way stands there instead of the form."""
+"""Each admin action runs through its form, or shows its blocking errors instead."""
 
 import inspect
 from datetime import timedelta
@@ -67,18 +67,18 @@ def lead(send):
     return signed_in(send.lead, "Lead officer")
 
 
-def address(kind, about, name):
+def action_url(kind, about, name):
     return reverse("governance_admin:act", args=[kind, about.pk, name])
 
 
-def done(client, kind, about, name, **typed):
-    """That the form is shown, and that what is typed in it is done."""
-    there = address(kind, about, name)
-    shown = client.get(there)
-    assert shown.status_code == 200
-    assert "<form" in officers.text(shown).split("</header>")[-1]
-    sent = client.post(there, typed)
-    assert sent.status_code == 302, officers.text(sent)[-3000:]
+def submit_action(client, kind, about, name, **typed):
+    """Assert that the action's form is shown, then post it and assert that it succeeds."""
+    url = action_url(kind, about, name)
+    form_response = client.get(url)
+    assert form_response.status_code == 200
+    assert "<form" in officers.text(form_response).split("</header>")[-1]
+    response = client.post(url, typed)
+    assert response.status_code == 302, officers.text(response)[-3000:]
 
 
 def today() -> str:
@@ -88,18 +88,18 @@ def today() -> str:
 @pytest.mark.slow
 def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitoring):
     edition, route = making.draft(send, slug="2030"), making.route(send)
-    there = address("edition", edition, "submit-privately")
-    typed = {"route": route.pk, "access": "exempt", "public_title": "A contract", "closed_reason": "One child."}
+    url = action_url("edition", edition, "submit-privately")
+    data = {"route": route.pk, "access": "exempt", "public_title": "A contract", "closed_reason": "One child."}
 
-    refused = lead.post(there, typed | {"exempt_paragraph": "3"})
+    rejected = lead.post(url, data | {"exempt_paragraph": "3"})
 
-    assert refused.status_code == 422
-    assert "rules on exempt information do not apply" in officers.text(refused)
-    assert 'value="A contract"' in officers.text(refused)
-    done(lead, "edition", edition, "submit-privately", **typed | {"access": "not_for_publication"})
+    assert rejected.status_code == 422
+    assert "rules on exempt information do not apply" in officers.text(rejected)
+    assert 'value="A contract"' in officers.text(rejected)
+    submit_action(lead, "edition", edition, "submit-privately", **data | {"access": "not_for_publication"})
     submission = making.waiting(edition)
     assert (submission.access, submission.public_title) == ("not_for_publication", "A contract")
-    done(signed_in(monitoring, "Monitoring officer"), "edition", edition, "open", reason="It is over.")
+    submit_action(signed_in(monitoring, "Monitoring officer"), "edition", edition, "open", reason="It is over.")
     submission.refresh_from_db()
     assert submission.access == "open"
 
@@ -107,7 +107,7 @@ def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitor
 def test_a_decision_is_published(send, clerk):
     decision = making.record(send, making.item(send))
 
-    done(clerk, "decision", decision, "publish")
+    submit_action(clerk, "decision", decision, "publish")
 
     assert DecisionNotice.objects.get().decision == decision
 
@@ -117,14 +117,14 @@ def test_a_link_is_sent(clerk, send):
     client = signed_in(linked.clerk, "Governance officer")
     decision = making.record(linked, making.item(linked))
 
-    done(client, "decision", decision, "link", person=linked.chair.pk)
+    submit_action(client, "decision", decision, "link", person=linked.chair.pk)
 
 
-def test_a_sheet_confirms(send):
+def test_decision_is_confirmed_from_signed_sheet(send):
     board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
     decision = making.record(board, making.item(board))
 
-    done(
+    submit_action(
         signed_in(board.lead, "Lead officer"),
         "decision",
         decision,
@@ -144,12 +144,12 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
     )
     owed = decision.conditions.get()
     page = officers.text(clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])))
-    assert address("condition", owed, "discharge") in page
-    asked = officers.text(clerk.get(address("condition", owed, "discharge")))
+    assert action_url("condition", owed, "discharge") in page
+    asked = officers.text(clerk.get(action_url("condition", owed, "discharge")))
     assert f">{send.chair}</option>" in asked
     assert f">{send.lead}</option>" not in asked
 
-    done(
+    submit_action(
         clerk,
         "condition",
         owed,
@@ -161,8 +161,8 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
         decided_on=today(),
     )
     recorded = Decision.objects.get(kind=Decision.Kind.DISCHARGE)
-    assert "A letter." in officers.text(clerk.get(address("condition", owed, "anew")))
-    done(
+    assert "A letter." in officers.text(clerk.get(action_url("condition", owed, "anew")))
+    submit_action(
         clerk,
         "condition",
         owed,
@@ -185,11 +185,11 @@ def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, subm
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, always.", author=send.lead)
 
-    done(lead, "edition", edition, "resubmit", reason="A slip.")
+    submit_action(lead, "edition", edition, "resubmit", reason="A slip.")
     passage = Passage.objects.get(change=Passage.Change.MINOR)
     clerk = signed_in(wellbeing.clerk, "Governance officer")
-    before_the_clerk = officers.text(clerk.get(address("passage", passage, "minor")))
-    done(clerk, "passage", passage, "minor")
+    before_the_clerk = officers.text(clerk.get(action_url("passage", passage, "minor")))
+    submit_action(clerk, "passage", passage, "minor")
 
     passage.refresh_from_db()
     assert "Changes since the last decision of the Health and Wellbeing Board: 1 paragraph changed." in before_the_clerk
@@ -201,25 +201,27 @@ def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, subm
 def test_a_minor_change_is_found_material(send, wellbeing, edition, submission, lead):
     making.decide(send, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
-    done(lead, "edition", edition, "resubmit", reason="A slip.")
+    submit_action(lead, "edition", edition, "resubmit", reason="A slip.")
 
     minor = Passage.objects.get(change=Passage.Change.MINOR)
-    done(signed_in(wellbeing.clerk, "Governance officer"), "passage", minor, "material", reason="It is a new duty.")
+    submit_action(
+        signed_in(wellbeing.clerk, "Governance officer"), "passage", minor, "material", reason="It is a new duty."
+    )
 
     assert Passage.objects.filter(change=Passage.Change.MATERIAL).exists()
 
 
 @pytest.mark.slow
-def test_a_text_is_amended_in_the_meeting_and_a_slip_corrected(send, wellbeing, edition, submission, lead):
+def test_amend_in_meeting_then_correct_clerical_error(send, wellbeing, edition, submission, lead):
     agenda_item = making.item(send, submission)
-    done(lead, "item", agenda_item, "amend")
+    submit_action(lead, "item", agenda_item, "amend")
     amended = edition.pins.get(amends=submission.pin)
     making.settle(send, making.record(send, agenda_item, amended=amended))
     last = making.decide(wellbeing, edition)
     making.write(edition, "Every child is heard!", author=send.lead)
-    done(lead, "decision", last, "amend")
+    submit_action(lead, "decision", last, "amend")
 
-    done(
+    submit_action(
         signed_in(wellbeing.clerk, "Governance officer"),
         "decision",
         last,
@@ -235,30 +237,30 @@ def test_a_text_is_amended_in_the_meeting_and_a_slip_corrected(send, wellbeing, 
 
 
 @pytest.mark.slow
-def test_what_the_body_changed_before_it_put_the_text_off_is_not_chosen_at_the_next_meeting(send, edition, submission):
+def test_deferred_amendment_is_not_preselected_at_next_meeting(send, edition, submission):
     first = making.item(send, submission)
     amended = amend.amend_in_meeting(agenda_item=first, by=send.lead)
     chosen = f'value="{amended.pk}" selected'
-    assert chosen in _form_of(first, send.clerk)
+    assert chosen in _get_item_form(first, send.clerk)
     making.settle(send, making.record(send, first, Outcome.DEFERRED))
 
     with making.clock(timezone.now() + timedelta(days=20)):
-        again = _form_of(making.item(send, making.waiting(edition)), send.clerk)
+        again = _get_item_form(making.item(send, making.waiting(edition)), send.clerk)
 
     assert f'value="{amended.pk}"' in again
     assert chosen not in again
 
 
 @pytest.mark.slow
-def test_earlier_decisions_of_one_name_are_told_apart_by_day_and_item(send):
+def test_earlier_decisions_are_labelled_with_date_and_item(send):
     decided = [making.settle(send, making.record(send, making.item(send, days_ago=days))) for days in (400, 30)]
 
-    shown = _form_of(making.item(send), send.clerk)
+    shown = _get_item_form(making.item(send), send.clerk)
 
     assert all(f"{each.decided_on:%-d %B %Y}, item 1: approved, The strategy" in shown for each in decided)
 
 
-def _form_of(agenda_item, clerk):
+def _get_item_form(agenda_item, clerk):
     page = reverse("governance_admin:meeting", args=[agenda_item.meeting_id])
     return signed_in(clerk, "Governance officer").get(page, {"item": agenda_item.pk}).content.decode()
 
@@ -271,7 +273,7 @@ def test_a_call_in_is_entered_judged_and_answered():
         publish.publish_notice(decision=decision, by=executive.clerk)
     signed = making.councillors("Ada", "Bayo")
 
-    done(
+    submit_action(
         client,
         "decision",
         decision,
@@ -283,8 +285,8 @@ def test_a_call_in_is_entered_judged_and_answered():
     call_in = CallIn.objects.get()
     with making.clock(timezone.now() + timedelta(days=1)):
         heard = making.item(scrutiny).meeting
-    done(client, "call-in", call_in, "accept")
-    done(
+    submit_action(client, "call-in", call_in, "accept")
+    submit_action(
         signed_in(scrutiny.clerk, "Governance officer"),
         "call-in",
         call_in,
@@ -299,28 +301,28 @@ def test_a_call_in_is_entered_judged_and_answered():
 
 
 @pytest.mark.slow
-def test_two_duties_are_asked_for_and_agreed_by_two_officers_each_signed_in(send, clerk):
+def test_override_is_requested_and_approved_by_different_officers(send, clerk):
     agenda_item = making.item(send)
     other = making.person("Another officer", signs_in=True)
     appointments.appoint(
         person=other, body=send.body, post="scrutiny_officer", valid_from=making.LONG_AGO, by=making.BY
     )
-    typed = {"person": send.lead.pk, "duty": Override.Duty.RECORD, "reason": "One officer."}
+    data = {"person": send.lead.pk, "duty": Override.Duty.RECORD, "reason": "One officer."}
 
-    done(clerk, "item", agenda_item, "override", **typed)
+    submit_action(clerk, "item", agenda_item, "override", **data)
     proposal = OverrideProposal.objects.get()
-    own = clerk.post(address("item", agenda_item, "agree-override"), {"proposal": proposal.pk})
+    own = clerk.post(action_url("item", agenda_item, "agree-override"), {"proposal": proposal.pk})
     assert "You requested this override" in officers.text(own)
     second = signed_in(other, "Governance officer")
-    assert "Reason: One officer." in officers.text(second.get(address("item", agenda_item, "agree-override")))
-    done(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
+    assert "Reason: One officer." in officers.text(second.get(action_url("item", agenda_item, "agree-override")))
+    submit_action(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
 
     override = Override.objects.get()
     assert (override.asked_by, override.agreed_by) == (send.clerk, other)
 
 
 def test_a_decision_between_meetings_and_a_plan_with_its_notice(send, clerk):
-    done(
+    submit_action(
         clerk,
         "body",
         send.body,
@@ -336,10 +338,10 @@ def test_a_decision_between_meetings_and_a_plan_with_its_notice(send, clerk):
     )
     executive = making.cabinet()
     client = signed_in(executive.clerk, "Governance officer")
-    done(client, "body", executive.body, "plan", title="The lease", decide_from=today())
+    submit_action(client, "body", executive.body, "plan", title="The lease", decide_from=today())
     planned = PlannedDecision.objects.get()
-    done(client, "plan", planned, "notice")
-    done(client, "plan", planned, "withdraw", reason="Not needed.")
+    submit_action(client, "plan", planned, "notice")
+    submit_action(client, "plan", planned, "withdraw", reason="Not needed.")
 
     planned.refresh_from_db()
     assert planned.state == PlannedDecision.State.WITHDRAWN
@@ -347,8 +349,8 @@ def test_a_decision_between_meetings_and_a_plan_with_its_notice(send, clerk):
 
 
 @pytest.mark.slow
-def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_right_and_confirmed_by_them():
-    """As the law asks of it: a key decision with its notice, conflicts and dispensations; and on a condition."""
+def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
+    """A key decision with its statutory notice, conflicts and dispensations, and a condition."""
     executive = making.cabinet()
     councillor = making.person("Nkechi Frost", signs_in=True)
     seat = {"body": executive.body, "seat": Seat.COUNCILLOR, "valid_from": making.LONG_AGO, "by": making.BY}
@@ -363,7 +365,7 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
             )
             for title in ("Another lease", "The lease")
         )
-    typed = {
+    data = {
         "title": "The lease",
         "basis": "individual_executive",
         "outcome": Outcome.APPROVED_WITH_CONDITIONS,
@@ -385,16 +387,16 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
         "condition-0-due_on": today(),
     }
     clerk = signed_in(executive.clerk, "Governance officer")
-    done(clerk, "body", executive.body, "decide", **typed)
+    submit_action(clerk, "body", executive.body, "decide", **data)
     assert "This decision was already recorded" in officers.text(
-        clerk.post(address("body", executive.body, "decide"), typed)
+        clerk.post(action_url("body", executive.body, "decide"), data)
     )
 
     first = Decision.objects.get()
-    offered = officers.text(clerk.get(address("decision", first, "anew")))
+    offered = officers.text(clerk.get(action_url("decision", first, "anew")))
     assert "That the lease be renewed." in offered
     assert "That the rent stays as it is." in offered
-    done(clerk, "decision", first, "anew", **typed | {"planned": planned.pk})
+    submit_action(clerk, "decision", first, "anew", **data | {"planned": planned.pk})
 
     decision = Decision.objects.standing().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)
@@ -403,21 +405,21 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
     assert (named_first.state, named_first.decision) == (PlannedDecision.State.PLANNED, None)
 
     browser = signed_in(councillor, "Chair")
-    there = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
+    url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
     assert reverse("governance_admin:decision-confirm", args=[decision.pk]) in officers.text(
         browser.get(reverse("governance_admin:desk"))
     )
-    assert address("decision", decision, "confirm") in officers.text(browser.get(there))
-    done(browser, "decision", decision, "confirm")
+    assert action_url("decision", decision, "confirm") in officers.text(browser.get(url))
+    submit_action(browser, "decision", decision, "confirm")
     assert Decision.objects.get(pk=decision.pk).confirmation.confirmed_by == councillor
 
 
 @pytest.mark.slow
-def test_an_edition_that_waits_is_decided_between_meetings(send, clerk, submission):
-    offered = officers.text(clerk.get(address("body", send.body, "decide")))
+def test_submitted_edition_is_decided_between_meetings(send, clerk, submission):
+    offered = officers.text(clerk.get(action_url("body", send.body, "decide")))
     assert str(submission.passage.edition) in offered
 
-    done(
+    submit_action(
         clerk,
         "body",
         send.body,
@@ -439,48 +441,49 @@ def test_an_edition_that_waits_is_decided_between_meetings(send, clerk, submissi
     assert decision.title == str(submission.passage.edition.title)
 
 
-def test_a_stage_is_taken_off_its_route_on_the_screen(send, wellbeing, route, clerk):
+def test_remove_stage_from_route(send, wellbeing, route, clerk):
     stage = route.stages.get(body=wellbeing.body)
     on_the_route = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
-    assert address("route-stage", stage, "take-off") in on_the_route
+    assert action_url("route-stage", stage, "take-off") in on_the_route
 
-    done(clerk, "route-stage", stage, "take-off", reason="It only hears of it.")
+    submit_action(clerk, "route-stage", stage, "take-off", reason="It only hears of it.")
 
     stage.refresh_from_db()
     assert stage.taken_off_on == timezone.localdate()
     shown = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
     assert "Removed stages" in shown
-    assert address("route-stage", stage, "take-off") not in shown
+    assert action_url("route-stage", stage, "take-off") not in shown
 
 
 @pytest.mark.slow
-def test_a_recommendation_is_made_answered_and_handed_over_on_the_screens():
+def test_recommendation_is_made_and_answered_and_actions_reassigned():
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
     clerk, answering = (signed_in(each.clerk, "Governance officer") for each in (scrutiny, executive))
     asked_at = making.item(scrutiny, days_ago=70)
     received = timezone.localdate(asked_at.meeting.starts_at).isoformat()
     words = {"to": executive.body.pk, "text": "Publish waiting times.", "received_on": received}
-    done(clerk, "item", asked_at, "recommend", **words)
+    submit_action(clerk, "item", asked_at, "recommend", **words)
     asked = MeetingAction.objects.get()
 
     assert "Overdue: respond to the Scrutiny" in officers.text(answering.get(reverse("governance_admin:desk")))
-    done(answering, "action", asked, "answer", answer="From May.", answered_on=today())
+    submit_action(answering, "action", asked, "answer", answer="From May.", answered_on=today())
     asked.refresh_from_db()
     assert (asked.answer, asked.answered_on.isoformat()) == ("From May.", today())
 
-    done(clerk, "item", asked_at, "action", text="Count them.", owner=scrutiny.lead.pk)
+    submit_action(clerk, "item", asked_at, "action", text="Count them.", owner=scrutiny.lead.pk)
     names = {"owner": scrutiny.lead.pk, "to": scrutiny.chair.pk, "reason": "They left."}
-    done(clerk, "body", scrutiny.body, "hand-over", **names)
+    submit_action(clerk, "body", scrutiny.body, "hand-over", **names)
     assert MeetingAction.objects.get(text="Count them.").owner == scrutiny.chair
 
 
 @pytest.mark.slow
-def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbeing, submission, edition, lead):
-    """A board takes the place of another, and a year was typed wrong."""
+def test_edit_document_and_edition_details(send, wellbeing, submission, edition, lead):
     said = {"title": edition.title, "period": "2026 to 2029", "period_ends": "2029-12-31"}
-    done(lead, "edition", edition, "put-right", **said)
-    renamed = lead.post(address("edition", edition, "put-right"), said | {"title": "Another name"})
-    done(lead, "document", edition.document, "put-right", title="The SEND Strategy", overseen_by=wellbeing.body.pk)
+    submit_action(lead, "edition", edition, "put-right", **said)
+    renamed = lead.post(action_url("edition", edition, "put-right"), said | {"title": "Another name"})
+    submit_action(
+        lead, "document", edition.document, "put-right", title="The SEND Strategy", overseen_by=wellbeing.body.pk
+    )
 
     edition.refresh_from_db()
     assert "The title cannot be changed" in officers.text(renamed)
@@ -490,18 +493,18 @@ def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbei
 
 
 @pytest.mark.slow
-def test_how_the_public_reads_a_member_is_put_right_but_not_past_the_monitoring_officer(send, clerk, monitoring):
+def test_public_name_is_editable_unless_withheld(send, clerk, monitoring):
     seat = making.member(send.body, Seat.COUNCILLOR, "Ada Lovelace")
-    done(clerk, "membership", seat, "put-right", public_form="name")
+    submit_action(clerk, "membership", seat, "put-right", public_form="name")
     seat.refresh_from_db()
     assert seat.public_name == "Ada Lovelace"
 
     withheld = redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
     assert "name is withheld from the public" in officers.text(
-        clerk.post(address("membership", seat, "put-right"), {"public_form": "name"})
+        clerk.post(action_url("membership", seat, "put-right"), {"public_form": "name"})
     )
     assert "name is withheld from the public" in officers.text(
-        clerk.post(address("membership", seat, "put-right"), {"public_form": "post", "post_title": "Leader"})
+        clerk.post(action_url("membership", seat, "put-right"), {"public_form": "post", "post_title": "Leader"})
     )
     refused(
         "name_withheld",
@@ -514,60 +517,62 @@ def test_how_the_public_reads_a_member_is_put_right_but_not_past_the_monitoring_
         by=making.BY,
     )
     redaction_actions.lift(withholding=withheld, why="They agreed.", by=monitoring)
-    done(clerk, "membership", seat, "put-right", public_form="name")
+    submit_action(clerk, "membership", seat, "put-right", public_form="name")
     seat.refresh_from_db()
     assert seat.public_name == "Ada Lovelace"
 
 
-def test_whether_a_member_votes_is_put_right_until_something_rests_on_it(send, clerk):
+def test_voting_rights_are_editable_until_used(send, clerk):
     seat = making.member(send.body, Seat.COUNCILLOR, "Ada Lovelace")
-    done(clerk, "membership", seat, "vote", substitute="on")
+    submit_action(clerk, "membership", seat, "vote", substitute="on")
     seat.refresh_from_db()
     assert (seat.voting, seat.substitute) == (False, True)
-    done(clerk, "membership", seat, "vote", voting="on")
+    submit_action(clerk, "membership", seat, "vote", voting="on")
     seat.refresh_from_db()
     assert (seat.voting, seat.substitute) == (True, False)
 
     making.settle(send, making.record(send, making.item(send)))
-    assert "End the membership and add a new one" in officers.text(clerk.post(address("membership", seat, "vote"), {}))
+    assert "End the membership and add a new one" in officers.text(
+        clerk.post(action_url("membership", seat, "vote"), {})
+    )
 
 
 @pytest.mark.slow
-def test_a_post_or_seat_of_the_wrong_person_is_given_to_another_at_once(send, clerk):
-    """Until the end of the day they would read what is private, and act."""
+def test_appointment_and_membership_can_be_reassigned(send, clerk):
+    """Ending them instead would leave the wrong person with access until the end of the day."""
     wrong, meant = making.person("Ada Lovelace"), making.person("Ada Lovelock")
     today = timezone.localdate()
     post = appointments.appoint(person=wrong, body=send.body, post=Post.CLERK, valid_from=today, by=making.BY)
     seat = appointments.seat_member(person=wrong, body=send.body, seat=Seat.NHS, valid_from=today, by=making.BY)
     for kind, held in (("appointment", post), ("membership", seat)):
-        done(clerk, kind, held, "give", person=meant.pk)
+        submit_action(clerk, kind, held, "give", person=meant.pk)
         held.refresh_from_db()
         assert held.person == meant
     assert not permissions.holds(wrong, post=Post.CLERK, body=send.body, on=today)
 
     assert "You cannot appoint yourself" in officers.text(
-        clerk.post(address("appointment", post, "give"), {"person": send.clerk.pk})
+        clerk.post(action_url("appointment", post, "give"), {"person": send.clerk.pk})
     )
     making.settle(send, making.record(send, making.item(send)))
     assert "other records now refer to" in officers.text(
-        clerk.post(address("appointment", post, "give"), {"person": wrong.pk})
+        clerk.post(action_url("appointment", post, "give"), {"person": wrong.pk})
     )
 
 
 @pytest.mark.slow
-def test_terms_that_were_typed_wrong_are_put_right_until_something_rests_on_them(db):
-    """On the evening on which the body meets under them for the first time."""
+def test_terms_are_editable_until_used(db):
+    """The error is found at the first meeting under the new terms."""
     forum = making.board("Forum", rule={"at_least": 7}, seats=(Seat.NHS, Seat.SCHOOL))
     clerk, typed_wrong = signed_in(forum.clerk, "Governance officer"), forum.body.terms.get()
     agenda_item = making.item(forum)
     making.attend(agenda_item, forum.clerk, *forum.members)
 
-    shown = clerk.get(address("terms", typed_wrong, "put-right")).context["form"]
+    shown = clerk.get(action_url("terms", typed_wrong, "put-right")).context["form"]
     said = {name: value for name in shown.fields if (value := shown[name].value()) not in (None, "", False)}
-    done(clerk, "terms", typed_wrong, "put-right", **said | {"at_least": 2})
+    submit_action(clerk, "terms", typed_wrong, "put-right", **said | {"at_least": 2})
 
     assert making.settle(forum, making.record(forum, agenda_item)).quorum["met"]
-    stands = officers.text(clerk.get(address("terms", typed_wrong, "put-right")))
+    stands = officers.text(clerk.get(action_url("terms", typed_wrong, "put-right")))
     assert "decisions have been confirmed under them" in stands
 
 
@@ -576,44 +581,46 @@ def test_a_review_is_set_begun_and_ended(send, wellbeing, edition, lead):
     making.decide(send, edition)
     making.decide(wellbeing, edition)
 
-    done(lead, "edition", edition, "review", review_by=(timezone.localdate() + timedelta(days=300)).isoformat())
-    done(lead, "edition", edition, "begin-review")
+    submit_action(
+        lead, "edition", edition, "review", review_by=(timezone.localdate() + timedelta(days=300)).isoformat()
+    )
+    submit_action(lead, "edition", edition, "begin-review")
 
     edition.refresh_from_db()
     assert edition.under_review_since == timezone.localdate()
 
     next_one = (timezone.localdate() + timedelta(days=365)).isoformat()
-    done(lead, "edition", edition, "end-review", reason="It serves as it is.", review_by=next_one)
+    submit_action(lead, "edition", edition, "end-review", reason="It serves as it is.", review_by=next_one)
 
     edition.refresh_from_db()
     assert (edition.under_review_since, edition.review_by.isoformat()) == (None, next_one)
 
 
 @pytest.mark.slow
-def test_what_takes_a_form_away_stops_what_is_sent_without_it(send, wellbeing, edition, clerk):
+def test_blocking_errors_also_reject_a_direct_post(send, wellbeing, edition, clerk):
     making.decide(send, edition)
     making.decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=1))
 
     with making.clock(timezone.now() + timedelta(days=2)):
-        sent = clerk.post(address("edition", edition, "into-force"))
+        sent = clerk.post(action_url("edition", edition, "into-force"))
 
     assert "Only the lead officer of the SEND Board" in officers.text(sent)
     edition.refresh_from_db()
     assert edition.state == EditionState.ADOPTED
 
 
-def test_what_stands_in_the_way_stands_in_the_place_of_the_form(send, wellbeing):
+def test_blocking_errors_replace_the_form(send, wellbeing):
     decision = making.record(send, making.item(send))
     stranger = signed_in(wellbeing.clerk, "Governance officer")
 
-    page = officers.text(stranger.get(address("decision", decision, "publish")))
+    page = officers.text(stranger.get(action_url("decision", decision, "publish")))
 
     assert "Only the clerk of the SEND Board can do this" in page
 
 
-def test_what_was_typed_is_kept_when_it_is_refused(send, clerk):
+def test_input_is_preserved_on_error(send, clerk):
     sent = clerk.post(
-        address("body", send.body, "decide"),
+        action_url("body", send.body, "decide"),
         {
             "title": "The lease",
             "basis": "chairs_action",
@@ -630,17 +637,17 @@ def test_what_was_typed_is_kept_when_it_is_refused(send, clerk):
     assert "Give the authority for this decision" in officers.text(sent)
 
 
-def test_every_act_names_what_its_function_takes():
+def test_action_subject_matches_function_signatures():
     for each in (act for kind in action_registry.ACTIONS.values() for act in kind.values()):
         assert each.subject in inspect.signature(each.run).parameters
         assert each.subject in inspect.signature(each.asks).parameters
 
 
-def test_an_act_that_is_none_is_no_page(clerk, send):
+def test_unknown_action_returns_404(clerk, send):
     assert clerk.get(reverse("governance_admin:act", args=["body", send.body.pk, "delete"])).status_code == 404
 
 
-def test_the_lead_officer_writes_down_what_the_body_changed_once_it_has_met(send, edition, submission, lead):
+def test_page_unlocks_between_meeting_and_decision(send, edition, submission, lead):
     def is_locked():
         writer = get_user_model().objects.get(pk=send.lead.user.pk)
         return Edition.objects.get(pk=edition.pk).page.specific.get_lock().for_user(writer)

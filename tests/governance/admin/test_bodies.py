@@ -1,4 +1,4 @@
-"""Bodies and people: read by all who see the record, written by a clerk, through the ledger."""
+"""Admin views for bodies, people and approval routes."""
 
 from io import StringIO
 
@@ -36,7 +36,7 @@ def test_a_clerk_appoints_someone_and_it_is_in_the_ledger(cast, clerk, newcomer)
     assert "Noor Vice cannot sign in. Link an account to them" in officers.text(response)
 
 
-def test_the_page_of_a_body_says_who_appoints_a_clerk_where_the_only_one_cannot_sign_in(cast, clerk):
+def test_body_page_warns_when_clerk_cannot_sign_in(cast, clerk):
     assert "It has no clerk who can sign in" not in officers.text(clerk.get(inspect(cast.board)))
     lead = officers.signed_in(cast.lead)
     cast.clerk.user.is_active = False
@@ -57,13 +57,13 @@ def test_nobody_appoints_themselves(cast, clerk):
     assert not Appointment.objects.filter(person=cast.clerk, post="chair").exists()
 
 
-def test_only_the_clerk_keeps_the_registers(cast, newcomer):
+def test_only_clerk_can_appoint(cast, newcomer):
     chair = officers.signed_in(cast.chair)
-    address = reverse("governance_admin:appointment-new", args=[cast.board.pk])
+    url = reverse("governance_admin:appointment-new", args=[cast.board.pk])
     before = officers.entries()
 
-    assert "Only the clerk of the SEND Board can do this" in officers.text(chair.get(address))
-    chair.post(address, {"person": newcomer.pk, "post": "clerk", "valid_from": "2026-01-01"})
+    assert "Only the clerk of the SEND Board can do this" in officers.text(chair.get(url))
+    chair.post(url, {"person": newcomer.pk, "post": "clerk", "valid_from": "2026-01-01"})
 
     assert officers.entries() == before
 
@@ -80,7 +80,7 @@ def test_a_member_is_seated_and_their_seat_ended(cast, clerk, newcomer):
 
 
 def test_composite_terms_are_entered_once_the_old_ones_ended(cast, clerk):
-    address = reverse("governance_admin:terms-new", args=[cast.board.pk])
+    url = reverse("governance_admin:terms-new", args=[cast.board.pk])
     sent = {"legal_kind": "partnership", "valid_from": "2026-01-01", "quorum_setting": "rule"}
     sent |= {
         "deciding": "votes",
@@ -90,10 +90,10 @@ def test_composite_terms_are_entered_once_the_old_ones_ended(cast, clerk):
         "substitutes": "on",
     }
 
-    incomplete = clerk.post(address, sent)
-    overlapping = clerk.post(address, sent | {"at_least": "7", "seat_nhs": "1"})
+    incomplete = clerk.post(url, sent)
+    overlapping = clerk.post(url, sent | {"at_least": "7", "seat_nhs": "1"})
     clerk.post(reverse("governance_admin:end", args=["terms", cast.board.terms.get().pk]), {"on": "2025-12-31"})
-    clerk.post(address, sent | {"at_least": "7", "seat_nhs": "1"})
+    clerk.post(url, sent | {"at_least": "7", "seat_nhs": "1"})
 
     assert "Enter the minimum number of members" in officers.text(incomplete)
     assert "already has terms of reference for that period" in officers.text(overlapping)
@@ -102,15 +102,15 @@ def test_composite_terms_are_entered_once_the_old_ones_ended(cast, clerk):
     assert (agreed.confirming, agreed.papers_days, agreed.substitutes) == (Terms.Confirming.SHEET, 3, True)
 
 
-def test_new_terms_begin_with_those_before_them(cast, clerk):
-    """Who only lets members send substitutes turns no partnership into a committee without a quorum."""
-    address = reverse("governance_admin:terms-new", args=[cast.board.pk])
+def test_new_terms_default_to_previous_terms(cast, clerk):
+    """Changing one setting must not reset the legal kind or the quorum."""
+    url = reverse("governance_admin:terms-new", args=[cast.board.pk])
     before = cast.board.terms.get()
     clerk.post(reverse("governance_admin:end", args=["terms", before.pk]), {"on": "2025-12-31"})
-    shown = clerk.get(address).context["form"]
-    typed = {field.name: field.value() for field in shown if field.value() not in (None, False, "")}
+    shown = clerk.get(url).context["form"]
+    data = {field.name: field.value() for field in shown if field.value() not in (None, False, "")}
 
-    clerk.post(address, typed | {"valid_from": "2026-01-01", "substitutes": "on"})
+    clerk.post(url, data | {"valid_from": "2026-01-01", "substitutes": "on"})
 
     new = Terms.objects.get(valid_from="2026-01-01")
     same = ("legal_kind", "quorum", "quorum_rule", "deciding", "confirming", "papers_days", "call_in_days")
@@ -118,7 +118,7 @@ def test_new_terms_begin_with_those_before_them(cast, clerk):
     assert new.substitutes
 
 
-def test_a_clerk_adds_a_person_and_nobody_becomes_another(cast, clerk):
+def test_clerk_adds_person_but_cannot_relink_accounts(cast, clerk):
     create = reverse("governance_people_modeladmin_create")
     clerk.post(create, {"name": "Ida New", "organisation": "ICB", "user": ""})
     added = Person.objects.get(name="Ida New")
@@ -134,7 +134,7 @@ def test_a_clerk_adds_a_person_and_nobody_becomes_another(cast, clerk):
     assert cast.chair.user is not None
 
 
-def test_a_clerk_does_not_take_the_place_of_someone_without_an_account(cast, clerk, newcomer):
+def test_clerk_cannot_link_own_account_to_another_person(cast, clerk, newcomer):
     edit = reverse("governance_people_modeladmin_edit", args=[newcomer.pk])
 
     clerk.post(edit, {"name": "Noor Vice", "organisation": "", "user": cast.clerk.user.pk})
@@ -143,7 +143,7 @@ def test_a_clerk_does_not_take_the_place_of_someone_without_an_account(cast, cle
     assert newcomer.user is None
 
 
-def test_the_registers_are_listed_searched_and_looked_into(cast):
+def test_list_search_and_inspect_bodies(cast):
     auditor = officers.of_role("Auditor")
     bodies = reverse("governance_bodies_modeladmin_index")
 
@@ -195,8 +195,8 @@ def test_a_decision_is_found_and_leads_to_its_public_page(cast):
     assert decision.get_absolute_url() in shown
 
 
-def test_a_clerk_of_another_board_changes_nothing_of_a_board(cast, clerk):
-    """Neither its name, nor its chair's name, nor its route, nor, above all, who signs in as its chair."""
+def test_clerk_cannot_edit_another_board(cast, clerk):
+    """Covers the board's name, its route, and its chair's name and linked account."""
     other = making.board("Schools Forum")
     registers.part_from_account(user=other.chair.user, by=approval_rounds.BY)
     other.chair.refresh_from_db()
@@ -228,7 +228,7 @@ def test_a_clerk_of_another_board_changes_nothing_of_a_board(cast, clerk):
     assert stage.body == other.body
 
 
-def test_who_holds_a_post_at_two_boards_is_linked_to_an_account_by_the_clerk_of_both(cast, clerk, newcomer):
+def test_linking_an_account_needs_the_clerk_of_every_board(cast, clerk, newcomer):
     other = making.board("Schools Forum")
     for body in (cast.board, other.body):
         appointments.appoint(person=newcomer, body=body, post=Post.VICE_CHAIR, valid_from=making.LONG_AGO, by=making.BY)
@@ -246,7 +246,7 @@ def test_who_holds_a_post_at_two_boards_is_linked_to_an_account_by_the_clerk_of_
     assert "This person holds a post at the Schools Forum. Ask its clerk" in said
 
 
-def test_a_body_is_entered_by_its_name_alone(clerk):
+def test_body_slug_defaults_from_name(clerk):
     sent = {"name": "Early Years Board", "slug": "", "official_record": "here"}
 
     clerk.post(reverse("governance_bodies_modeladmin_create"), sent)

@@ -1,4 +1,4 @@
-"""What is due from a clerk before, at and after a meeting."""
+"""A clerk's tasks before, during and after a meeting."""
 
 from datetime import timedelta
 
@@ -45,50 +45,50 @@ def standing(one_board):
 
 
 @pytest.fixture
-def coming(send):
+def upcoming_meeting(send):
     """A meeting in two weeks with one item on its agenda."""
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
     agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
     return meeting
 
 
-def told(person):
+def task_summaries(person):
     return [(each.action, each.sentence.partition(":")[0]) for each in todo.get_tasks(person)]
 
 
-def test_papers_are_due_with_their_clear_days_until_they_are_out(send, coming):
+def test_publish_papers_task_allows_for_clear_days(send, upcoming_meeting):
     due = todo.get_tasks(send.clerk)
-    assert told(send.clerk) == [("Publish", "Publish the papers")]
-    assert due[0].on < timezone.localdate(coming.starts_at) - timedelta(days=5)
+    assert task_summaries(send.clerk) == [("Publish", "Publish the papers")]
+    assert due[0].on < timezone.localdate(upcoming_meeting.starts_at) - timedelta(days=5)
 
-    papers.publish_papers(meeting=coming, by=send.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
 
-    assert told(send.clerk) == [("Prepare", "Upcoming meeting")]
+    assert task_summaries(send.clerk) == [("Prepare", "Upcoming meeting")]
 
 
 @pytest.mark.slow
-def test_a_paper_that_was_added_once_they_were_out_is_due_until_it_is_out_as_well(send, coming):
-    papers.publish_papers(meeting=coming, by=send.clerk)
+def test_supplementary_papers_task(send, upcoming_meeting):
+    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
     file = file_actions.keep_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
-    papers.attach_paper(agenda_item=coming.agenda.get(), file=file, title="Costs", by=send.clerk)
-    assert told(send.clerk) == [("Publish", "Publish the supplementary papers")]
+    papers.attach_paper(agenda_item=upcoming_meeting.agenda.get(), file=file, title="Costs", by=send.clerk)
+    assert task_summaries(send.clerk) == [("Publish", "Publish the supplementary papers")]
 
-    papers.publish_papers(meeting=coming, by=send.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
 
-    assert told(send.clerk) == [("Prepare", "Upcoming meeting")]
+    assert task_summaries(send.clerk) == [("Prepare", "Upcoming meeting")]
 
 
-def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_agenda(send, coming):
-    schedule.cancel_meeting(meeting=coming, reason="Snow.", by=send.clerk)
-    assert told(send.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
+def test_cancelled_meeting_task_lasts_until_items_are_moved(send, upcoming_meeting):
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send.clerk)
+    assert task_summaries(send.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
 
     onto = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=60), by=send.clerk)
-    schedule.carry_forward(meeting=coming, onto=onto, by=send.clerk)
+    schedule.carry_forward(meeting=upcoming_meeting, onto=onto, by=send.clerk)
 
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
 
-def test_a_past_meeting_that_nobody_said_was_held_is_named(send):
+def test_past_meeting_not_marked_held_is_a_task(send):
     meeting = item(send, held=False, days_ago=3).meeting
 
     assert todo.get_tasks(send.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
@@ -96,31 +96,31 @@ def test_a_past_meeting_that_nobody_said_was_held_is_named(send):
 
 def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
     minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
-    assert told(send.clerk) == [("Publish", "Publish the draft")]
+    assert task_summaries(send.clerk) == [("Publish", "Publish the draft")]
     minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
     later = item(send).meeting
 
-    assert told(send.clerk) == [("Confirm", "Record approval")]
+    assert task_summaries(send.clerk) == [("Confirm", "Record approval")]
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
 
 @pytest.mark.slow
-def test_a_draft_is_to_be_published_though_a_later_meeting_was_held(send):
-    """A board that meets every week would never be asked for it, and nobody outside would read what it did."""
+def test_draft_minutes_task_remains_after_later_meeting(send):
+    """Otherwise a board that meets weekly would never be prompted to publish its draft minutes."""
     minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
     item(send)
     to_confirm = ("Confirm", "Record approval")
-    assert told(send.clerk) == [("Publish", "Publish the draft"), to_confirm]
+    assert task_summaries(send.clerk) == [("Publish", "Publish the draft"), to_confirm]
 
     minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
 
-    assert told(send.clerk) == [to_confirm]
+    assert task_summaries(send.clerk) == [to_confirm]
 
 
-def test_minutes_that_nobody_wrote_are_asked_for_a_week_after_the_meeting(send):
+def test_write_minutes_task_appears_after_a_week(send):
     in_time, late = item(send, days_ago=6).meeting, item(send, days_ago=8).meeting
     assert [each.sentence for each in todo.get_tasks(send.clerk)] == [f"Write the minutes: {late}"]
 
@@ -130,22 +130,22 @@ def test_minutes_that_nobody_wrote_are_asked_for_a_week_after_the_meeting(send):
 
 
 @pytest.mark.slow
-def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
-    """The chair found a slip once they were written: what everyone reads of the meeting would say otherwise for good."""
+def test_update_minutes_task_after_decision_is_rerecorded(send, item):
+    """Otherwise the published minutes would contradict the decision."""
     first = record(send, item)
     minutes = minutes_actions.write_minutes(meeting=item.meeting, text="Nine voted for it.", by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
     record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
 
     assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
     assert "before the decision on item 1 was recorded" in minutes_actions.describe_stale_draft(minutes)
     minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
 
 @pytest.mark.slow
-def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(send):
+def test_correct_minutes_task_for_missing_resolution(send):
     late, later = item(send, days_ago=14), item(send)
     minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send.clerk)
     minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send.clerk)
@@ -165,22 +165,22 @@ def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(
 
 
 @pytest.mark.slow
-def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
+def test_update_minutes_task_after_attendance_changes(send):
     member = making.member(send.body, Seat.NHS, "Asha Nurse")
     listed = item(send)
     minutes = minutes_actions.write_minutes(meeting=listed.meeting, text="Nobody came from the NHS.", by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
     making.attend(listed, send.clerk, member)
 
     assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
     assert minutes_actions.describe_stale_draft(minutes).endswith("written before attendance was last updated")
     minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
 
 @pytest.mark.slow
-def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decided_without(send):
+def test_ended_terms_create_a_task_and_block_decisions(send):
     listed, today = item(send), timezone.localdate()
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
@@ -191,11 +191,11 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     appointments.agree_terms(body=send.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
 
     assert record(send, listed)
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
 
 @pytest.mark.slow
-def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, submission):
+def test_withdrawing_edition_removes_condition_task(send, edition, submission):
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     assert [each.sentence.partition(",")[0] for each in todo.get_tasks(send.clerk)] == ["A condition falls due"]
 
@@ -205,9 +205,7 @@ def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, subm
 
 
 @pytest.mark.slow
-def test_a_condition_of_a_text_is_owed_no_more_once_the_body_is_asked_about_another(
-    send, wellbeing, route, edition, submission
-):
+def test_resubmission_removes_condition_task(send, wellbeing, route, edition, submission):
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     decide(wellbeing, edition, Outcome.REFERRED_BACK, reasons="Say more of schools.")
     assert "A condition falls due" in todo.get_tasks(send.clerk)[0].sentence
@@ -232,17 +230,17 @@ def test_an_overdue_action_is_named_with_its_owner(send):
 
 
 @pytest.mark.slow
-def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(send, item):
+def test_condition_task_ends_when_recorded_as_met(send, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
     approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
     asked = ("View", f"A condition falls due, owned by {approved.owner_title}")
-    assert asked in told(send.clerk)
+    assert asked in task_summaries(send.clerk)
 
     making.record_met(send, approved)
 
     approved.refresh_from_db()
     assert approved.standing == "Open, awaiting sign-off"
-    assert asked not in told(send.clerk)
+    assert asked not in task_summaries(send.clerk)
 
 
 def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing, submission):
@@ -250,7 +248,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing
     owed = condition(due_on=today + timedelta(days=8), suspensive=True)
     edition = submission.passage.edition
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
-    assert told(send.clerk) == []
+    assert task_summaries(send.clerk) == []
 
     tomorrow = todo.get_tasks(send.clerk, on=today + timedelta(days=1))
     late = todo.get_tasks(send.clerk, on=today + timedelta(days=9))
@@ -261,7 +259,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing
 
 
 @pytest.mark.slow
-def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
+def test_unconfirmed_decision_creates_follow_up_task(send):
     record(send, item(send))
     in_time, late = (todo.get_tasks(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
 
@@ -270,8 +268,8 @@ def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
 
 
 @pytest.mark.slow
-def test_what_can_be_called_in_is_due_until_it_is_published(db):
-    """Before that it has no effect, and the edition waits: the desk says so, and so does the public page."""
+def test_publish_task_for_decision_subject_to_call_in(db):
+    """The decision has no effect until it is published, and both the dashboard and the public page say so."""
     executive = cabinet()
     edition = draft(executive)
     submission = submit(edition, route(executive), executive)
@@ -285,7 +283,7 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
     publish.publish_notice(decision=decision, by=executive.clerk)
 
     edition.refresh_from_db()
-    assert told(executive.clerk) == []
+    assert task_summaries(executive.clerk) == []
     assert "It waits for" in blockers.get_blockers(edition)[0]
     assert "not yet in effect" not in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
@@ -297,10 +295,10 @@ def test_a_chair_who_confirms_by_a_link_is_sent_one(db):
 
     confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
 
-    assert told(linked.clerk) == []
+    assert task_summaries(linked.clerk) == []
 
 
-def test_the_forward_plan_is_due_while_its_notice_is_in_time_and_once_its_day_went_by(db):
+def test_forward_plan_tasks(db):
     executive, today = cabinet(), timezone.localdate()
     planned = forward_plan_actions.plan_decision(
         body=executive.body, title="New buses", decide_from=today + timedelta(days=40), is_key=True, by=executive.clerk
@@ -310,12 +308,12 @@ def test_the_forward_plan_is_due_while_its_notice_is_in_time_and_once_its_day_we
 
     forward_plan_actions.give_notice(planned=planned, by=executive.clerk)
 
-    assert told(executive.clerk) == []
+    assert task_summaries(executive.clerk) == []
     assert [each.action for each in todo.get_tasks(executive.clerk, on=today + timedelta(days=41))] == ["Open"]
 
 
 @pytest.mark.slow
-def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submission):
+def test_lead_officer_has_task_for_required_implications(send, submission):
     assert "Write" not in [each.action for each in todo.get_tasks(send.lead)]
 
     registers.enter(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
@@ -343,14 +341,14 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
         by=executive.clerk,
     )
 
-    assert ("Open", "Decide whether this call-in is valid") in told(executive.clerk)
+    assert ("Open", "Decide whether this call-in is valid") in task_summaries(executive.clerk)
 
     call_in_actions.refuse_call_in(call_in=call_in, reason="It names no ground.", by=executive.clerk)
-    assert told(executive.clerk) == []
+    assert task_summaries(executive.clerk) == []
 
 
 @pytest.mark.slow
-def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, monitoring, protection):
+def test_approval_tasks_exclude_the_requester(send, item, monitoring, protection):
     duty_overrides.propose_override(
         agenda_item=item, person=send.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send.clerk
     )
@@ -361,9 +359,9 @@ def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, m
     erased = ("Review", "Review an erasure request")
 
     assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.get_tasks(monitoring)]
-    assert overridden in told(send.lead)
-    assert {overridden, erased} <= set(told(monitoring))
-    assert not {overridden, erased} & {*told(send.clerk), *told(protection)}
+    assert overridden in task_summaries(send.lead)
+    assert {overridden, erased} <= set(task_summaries(monitoring))
+    assert not {overridden, erased} & {*task_summaries(send.clerk), *task_summaries(protection)}
 
 
 @pytest.mark.slow
@@ -376,7 +374,7 @@ def test_a_review_is_due_from_the_lead_officer_of_its_document(send):
     assert edition not in [each.subject for each in todo.get_tasks(send.clerk)]
 
 
-def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send, submission):
+def test_missing_clerk_is_a_blocker(send, submission):
     clerk = send.body.appointments.get(person=send.clerk, post=Post.CLERK)
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
@@ -385,7 +383,7 @@ def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send
 
 
 @pytest.mark.slow
-def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submission):
+def test_blockers_follow_the_approval_route(send, wellbeing, submission):
     edition = submission.passage.edition
     assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send.body}."]
 

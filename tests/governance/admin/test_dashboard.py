@@ -1,4 +1,4 @@
-"""What is due from whom: only what their appointments let them do, by date, each with where it is done."""
+"""The governance dashboard, task list and audit trail views."""
 
 from datetime import timedelta
 
@@ -31,24 +31,24 @@ def submission(cast):
     return approval_rounds.submit(cast, approval_rounds.draft(cast))
 
 
-def told(person) -> list[str]:
+def task_sentences(person) -> list[str]:
     return [each.sentence for each in todo.get_tasks(person)]
 
 
 def test_the_lead_officer_has_a_draft_to_finish(cast):
     approval_rounds.draft(cast)
 
-    assert told(cast.lead) == ["Finish Strategy 2026 and submit it"]
-    assert told(cast.clerk) == told(cast.chair) == []
+    assert task_sentences(cast.lead) == ["Finish Strategy 2026 and submit it"]
+    assert task_sentences(cast.clerk) == task_sentences(cast.chair) == []
 
 
-def test_what_waits_for_a_meeting_is_due_from_the_clerk(cast, submission):
-    assert told(cast.clerk) == ["Add Strategy 2026 to an agenda of the SEND Board"]
-    assert told(cast.lead) == told(cast.chair) == []
+def test_clerk_has_task_to_add_submission_to_agenda(cast, submission):
+    assert task_sentences(cast.clerk) == ["Add Strategy 2026 to an agenda of the SEND Board"]
+    assert task_sentences(cast.lead) == task_sentences(cast.chair) == []
 
 
 @pytest.mark.slow
-def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
+def test_meeting_tasks_follow_its_status(cast, submission):
     soon = timezone.now() + timedelta(days=2)
     schedule.schedule_meeting(body=cast.board, starts_at=soon, by=cast.clerk)
     over = schedule.schedule_meeting(
@@ -56,41 +56,41 @@ def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
     )
     agenda.list_item(meeting=over, submission=submission, by=cast.clerk)
 
-    assert [sentence.partition(":")[0] for sentence in told(cast.clerk)] == [
+    assert [sentence.partition(":")[0] for sentence in task_sentences(cast.clerk)] == [
         "Record whether this meeting was held",
         "Upcoming meeting",
     ]
 
     schedule.hold_meeting(meeting=over, by=cast.clerk)
-    assert told(cast.clerk)[0].startswith("Record the outcome of item 1, Strategy 2026: SEND Board")
+    assert task_sentences(cast.clerk)[0].startswith("Record the outcome of item 1, Strategy 2026: SEND Board")
 
 
 def test_a_decision_is_due_from_the_chair_until_confirmed(cast, submission):
     approval_rounds.decide(cast, submission.passage.edition, confirmed=False)
 
-    assert told(cast.chair) == ["Confirm the decision on Strategy 2026: approved"]
-    assert told(cast.clerk) == []
+    assert task_sentences(cast.chair) == ["Confirm the decision on Strategy 2026: approved"]
+    assert task_sentences(cast.clerk) == []
 
 
 @pytest.mark.slow
-def test_an_appointment_that_ended_brings_nothing(cast, submission):
+def test_ended_appointment_has_no_tasks(cast, submission):
     today = timezone.localdate()
     for clerked in cast.clerk.appointments.all():
         appointments.end(dated=clerked, on=today - timedelta(days=1), by=approval_rounds.BY)
 
-    assert told(cast.clerk) == []
+    assert task_sentences(cast.clerk) == []
 
 
-def test_the_first_page_of_the_admin_and_the_desk_lead_to_what_is_due(cast, submission):
+def test_admin_home_and_dashboard_link_to_tasks(cast, submission):
     clerk = officers.signed_in(cast.clerk)
-    address = f"{reverse('governance_admin:meeting-new')}?submission={submission.pk}"
+    url = f"{reverse('governance_admin:meeting-new')}?submission={submission.pk}"
 
     for screen in ("wagtailadmin_home", "governance_admin:desk"):
-        assert address in officers.text(clerk.get(reverse(screen)))
+        assert url in officers.text(clerk.get(reverse(screen)))
     assert "My tasks" not in officers.text(officers.of_role("Editor").get(reverse("wagtailadmin_home")))
 
 
-def test_the_desk_says_where_every_edition_stands(cast, submission):
+def test_dashboard_shows_edition_status(cast, submission):
     shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:desk")))
 
     assert 'aria-current="step"' in shown
@@ -99,7 +99,7 @@ def test_the_desk_says_where_every_edition_stands(cast, submission):
 
 
 @pytest.mark.slow
-def test_a_page_that_differs_from_what_was_adopted_is_on_the_desk_after_a_check(cast):
+def test_dashboard_shows_page_differences_after_integrity_check(cast):
     edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
     type(edition.page.specific).objects.filter(pk=edition.page_id).update(summary="Slipped in.")
     clerk = officers.signed_in(cast.clerk)
@@ -114,11 +114,11 @@ def test_a_page_that_differs_from_what_was_adopted_is_on_the_desk_after_a_check(
 
 def test_the_ledger_reads_as_sentences_and_is_filtered(cast, submission):
     auditor = officers.of_role("Auditor")
-    address = reverse("governance_admin:ledger")
+    url = reverse("governance_admin:ledger")
 
-    everything = officers.text(auditor.get(address))
-    about_editions = officers.text(auditor.get(f"{address}?kind=edition&since=2020-01-01"))
-    before = officers.text(auditor.get(f"{address}?until=2020-01-01"))
+    everything = officers.text(auditor.get(url))
+    about_editions = officers.text(auditor.get(f"{url}?kind=edition&since=2020-01-01"))
+    before = officers.text(auditor.get(f"{url}?until=2020-01-01"))
 
     assert "The command “tests” made an appointment: Rowan Chair, chair of SEND Board." in everything
     assert "Rowan Lead submitted Strategy 2026." in about_editions
@@ -126,7 +126,7 @@ def test_the_ledger_reads_as_sentences_and_is_filtered(cast, submission):
     assert "0 entries" in before
 
 
-def test_the_ledger_is_downloaded_whole(cast, submission):
+def test_ledger_export_has_every_entry(cast, submission):
     response = officers.of_role("Auditor").get(reverse("governance_admin:ledger-export"))
 
     lines = b"".join(response.streaming_content).splitlines()
@@ -135,7 +135,7 @@ def test_the_ledger_is_downloaded_whole(cast, submission):
 
 
 @pytest.mark.slow
-def test_the_desk_is_named_once_on_its_screen(cast):
+def test_dashboard_heading_appears_once(cast):
     shown = officers.signed_in(cast.clerk).get(reverse("governance_admin:desk"))
 
     assert shown.context["breadcrumbs_items"] == [{"label": "Governance", "url": ""}]

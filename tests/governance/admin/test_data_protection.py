@@ -1,4 +1,4 @@
-"""The screens of withholding, erasure and disposal: asked, agreed by another officer, done, with a receipt."""
+"""Admin views for redaction, erasure and disposal."""
 
 import re
 from datetime import date, timedelta
@@ -24,17 +24,17 @@ pytestmark = pytest.mark.django_db
 SECRET = "Sam Jones of Elm Street"
 
 
-def browser(person):
+def client_for(person):
     return officers.signed_in(person, role="Data protection officer")
 
 
-def act(kind, pk, name):
+def action_url(kind, pk, name):
     return reverse("governance_admin:act", args=[kind, pk, name])
 
 
 @pytest.fixture(scope="module")
 def standing(once_a_module):
-    """What a board decided on somebody is withheld, and there are the two officers who can erase it."""
+    """A withheld decision and the two officers who can erase it."""
     send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
     decision = making.settle(send, making.record(send, making.item(send), wording=f"That {SECRET} be placed."))
@@ -43,15 +43,15 @@ def standing(once_a_module):
 
 
 def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, monitoring, decision):
-    asked = browser(protection).post(
-        act("decision", decision.pk, "erase"), {"part": "", "basis": "person", "reason": "The family asked."}
+    asked = client_for(protection).post(
+        action_url("decision", decision.pk, "erase"), {"part": "", "basis": "person", "reason": "The family asked."}
     )
     assert asked.status_code == 302
     request = ErasureRequest.objects.get()
-    second = browser(monitoring)
+    second = client_for(monitoring)
     assert "The family asked." in officers.text(second.get(reverse("governance_admin:disposal")))
 
-    second.post(act("erasure", request.pk, "agree"), {"seen": "on"})
+    second.post(action_url("erasure", request.pk, "agree"), {"seen": "on"})
 
     assert SECRET not in Decision.objects.get().wording
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
@@ -66,14 +66,14 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
 @pytest.mark.slow
 def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, monitoring):
     edition = making.adopted(send, text=SECRET)
-    withhold = act("pin", edition.pins.get().pk, "withhold")
+    withhold = action_url("pin", edition.pins.get().pk, "withhold")
 
-    assert withhold in officers.text(browser(monitoring).get(reverse("governance_admin:edition", args=[edition.pk])))
-    assert '<option value="html">Text</option>' in officers.text(browser(monitoring).get(withhold))
+    assert withhold in officers.text(client_for(monitoring).get(reverse("governance_admin:edition", args=[edition.pk])))
+    assert '<option value="html">Text</option>' in officers.text(client_for(monitoring).get(withhold))
 
 
 @pytest.mark.slow
-def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(send, protection, monitoring):
+def test_approver_is_warned_that_edition_would_lose_title(send, protection, monitoring):
     edition = making.draft(send)
     decided = making.decide_between_meetings(
         body=send.body,
@@ -91,7 +91,7 @@ def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(se
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
     request = erase.ask_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
 
-    shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
 
     assert (
         f"These editions are still in use and will permanently lose their title or other text: “{edition.title}”"
@@ -100,49 +100,49 @@ def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(se
 
 
 @pytest.mark.slow
-def test_where_others_have_the_name_the_officer_says_which_texts_mean_this_person(send, protection, monitoring):
+def test_officer_selects_records_when_name_is_shared(send, protection, monitoring):
     gone, chair = making.person("David Smith"), making.person("David Smith")
     means_gone, means_chair = (
         minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
         for _ in range(2)
     )
-    form = officers.text(browser(protection).get(act("person", gone.pk, "erase")))
+    form = officers.text(client_for(protection).get(action_url("person", gone.pk, "erase")))
     assert all(f'name="also_in" value="minutes:{each.pk}"' in form for each in (means_gone, means_chair))
     assert f'value="person:{chair.pk}"' not in form
 
-    typed = {"basis": "person", "reason": "They asked.", "also_in": [f"minutes:{means_gone.pk}"]}
-    browser(protection).post(act("person", gone.pk, "erase"), typed)
+    data = {"basis": "person", "reason": "They asked.", "also_in": [f"minutes:{means_gone.pk}"]}
+    client_for(protection).post(action_url("person", gone.pk, "erase"), data)
 
-    shown = officers.text(browser(monitoring).get(act("erasure", ErasureRequest.objects.get().pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", ErasureRequest.objects.get().pk, "agree")))
     assert "Someone else has the same name" in shown
     assert f"(minutes:{means_gone.pk})" in shown
     assert f"(minutes:{means_chair.pk})" not in shown
 
 
 @pytest.mark.slow
-def test_the_second_officer_is_told_from_where_else_the_words_go(send, protection, monitoring, decision):
+def test_approver_sees_other_affected_records(send, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send.clerk)
     request = erase.ask_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
 
-    shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
 
     assert f"The same text will be erased from: {minutes} (minutes:{minutes.pk})" in shown
     assert f'href="{reverse("governance_admin:record", args=["decision", decision.pk])}"' in shown
 
 
-def test_who_asked_is_told_that_another_officer_agrees(protection, decision):
+def test_requester_cannot_approve_erasure(protection, decision):
     request = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
-    shown = officers.text(browser(protection).get(act("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(protection).get(action_url("erasure", request.pk, "agree")))
 
     assert "another officer must approve" in shown
 
 
-def test_a_hold_is_said_before_anyone_tries(protection, decision):
+def test_erasure_form_shows_legal_hold(protection, decision):
     dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
 
-    assert "An inquiry sits." in officers.text(browser(protection).get(act("decision", decision.pk, "erase")))
+    assert "An inquiry sits." in officers.text(client_for(protection).get(action_url("decision", decision.pk, "erase")))
 
 
 @pytest.fixture
@@ -159,8 +159,8 @@ def seat(send):
     )
 
 
-def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring, seat):
-    first = browser(protection)
+def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
+    first = client_for(protection)
     shown = officers.text(first.get(reverse("governance_admin:disposal")))
     assert "Nia Nurse" in shown
     assert "retained for 72 months" in shown
@@ -171,10 +171,10 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
         {"rows": [f"membership:{seat.pk}", f"person:{seat.person_id}"], "reason": "Six years are over."},
     )
     assert Person.objects.get(pk=seat.person_id).name == "Nia Nurse"
-    desk = officers.text(browser(monitoring).get(reverse("governance_admin:desk")))
+    desk = officers.text(client_for(monitoring).get(reverse("governance_admin:desk")))
     assert "records proposed for disposal: 2" in desk
     assert reverse("governance_admin:disposal") in desk
-    browser(monitoring).post(
+    client_for(monitoring).post(
         reverse("governance_admin:disposal-agree"),
         {"requests": list(ErasureRequest.objects.values_list("pk", flat=True))},
     )
@@ -184,13 +184,13 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
 
 
 @pytest.mark.slow
-def test_all_that_is_due_is_put_forward_and_agreed_at_once_and_no_other_erasure_with_it(
-    protection, monitoring, seat, decision
-):
+def test_approving_all_disposals_excludes_other_erasures(protection, monitoring, seat, decision):
     other = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
-    browser(protection).post(reverse("governance_admin:disposal-put-forward"), {"every": "on", "reason": "It is over."})
-    second = browser(monitoring)
+    client_for(protection).post(
+        reverse("governance_admin:disposal-put-forward"), {"every": "on", "reason": "It is over."}
+    )
+    second = client_for(monitoring)
     last = re.search(r'name="every" value="(\d+)"', officers.text(second.get(reverse("governance_admin:disposal"))))
     second.post(reverse("governance_admin:disposal-agree"), {"every": last.group(1)})
 
@@ -198,17 +198,17 @@ def test_all_that_is_due_is_put_forward_and_agreed_at_once_and_no_other_erasure_
     assert ErasureRequest.objects.get(state="asked") == other
 
 
-def test_more_than_somebody_looks_through_at_once_follows(protection, seat, monkeypatch):
+def test_disposal_list_is_limited_to_one_batch(protection, seat, monkeypatch):
     monkeypatch.setattr(data_protection, "BATCH_SIZE", 1)
 
-    shown = officers.text(browser(protection).get(reverse("governance_admin:disposal")))
+    shown = officers.text(client_for(protection).get(reverse("governance_admin:disposal")))
 
     assert shown.count('name="rows"') == 1
     assert "1 more is due and will be shown after these." in shown
 
 
-def test_a_batch_without_a_choice_keeps_what_was_typed(protection, seat):
-    shown = browser(protection).post(
+def test_empty_disposal_selection_preserves_input(protection, seat):
+    shown = client_for(protection).post(
         reverse("governance_admin:disposal-put-forward"), {"reason": "Six years are over."}
     )
 
@@ -216,15 +216,17 @@ def test_a_batch_without_a_choice_keeps_what_was_typed(protection, seat):
     assert "Six years are over." in officers.text(shown)
 
 
-def test_it_is_kept_longer_from_its_own_page_and_the_hold_is_lifted(protection, seat):
-    officer_of_data = browser(protection)
-    officer_of_data.post(act("membership", seat.pk, "hold"), {"reason": "A claim.", "until": ""})
+def test_legal_hold_is_placed_extended_and_lifted(protection, seat):
+    officer_of_data = client_for(protection)
+    officer_of_data.post(action_url("membership", seat.pk, "hold"), {"reason": "A claim.", "until": ""})
     assert "A claim." in officers.text(officer_of_data.get(reverse("governance_admin:disposal")))
 
     day = timezone.localdate() + timedelta(days=9)
-    officer_of_data.post(act("hold", LegalHold.objects.get().pk, "keep"), {"reason": "It goes on.", "until": day})
+    officer_of_data.post(
+        action_url("hold", LegalHold.objects.get().pk, "keep"), {"reason": "It goes on.", "until": day}
+    )
     assert LegalHold.objects.get().until == day
-    officer_of_data.post(act("hold", LegalHold.objects.get().pk, "lift"), {"reason": "It is settled."})
+    officer_of_data.post(action_url("hold", LegalHold.objects.get().pk, "lift"), {"reason": "It is settled."})
 
     assert LegalHold.objects.get().lifted_at
 

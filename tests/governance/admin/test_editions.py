@@ -1,4 +1,4 @@
-"""An edition on one page: from an empty page to adoption, each step with what stands in its way."""
+"""The edition admin view, from a new draft to adoption."""
 
 import pytest
 from django.urls import reverse
@@ -40,7 +40,7 @@ def test_a_lead_officer_begins_an_edition_and_writes_it(lead, edition):
     assert reverse("governance_admin:edition", args=[begun.pk]) in officers.text(lead.get(response.url))
 
 
-def test_a_school_year_is_read_as_two_years_in_the_address(lead, edition):
+def test_school_year_slug_is_hyphenated(lead, edition):
     sent = {"document": edition.document_id, "title": "Strategy 2030", "period": "2030/31"}
 
     lead.post(reverse("governance_admin:edition-new"), sent)
@@ -48,7 +48,7 @@ def test_a_school_year_is_read_as_two_years_in_the_address(lead, edition):
     assert Edition.objects.latest("pk").slug == "2030-31"
 
 
-def test_the_same_period_twice_is_refused_and_what_was_typed_is_kept(lead, edition):
+def test_duplicate_period_is_rejected_and_input_preserved(lead, edition):
     sent = {"document": edition.document_id, "title": "Another strategy", "period": "2026"}
 
     response = lead.post(reverse("governance_admin:edition-new"), sent)
@@ -58,7 +58,7 @@ def test_the_same_period_twice_is_refused_and_what_was_typed_is_kept(lead, editi
     assert Edition.objects.count() == 1
 
 
-def test_after_one_that_was_given_up_another_is_begun_for_the_same_period(cast, lead, edition):
+def test_period_can_be_reused_after_withdrawal(cast, lead, edition):
     submit.withdraw_edition(edition=edition, reason="It is not wanted so.", by=cast.lead)
 
     lead.post(
@@ -73,10 +73,10 @@ def test_a_lead_officer_enters_a_document_of_their_own_body_only(cast, lead):
     foreign = registers.enter(row=Body(name="Another board", slug="another-board"), by=approval_rounds.BY)
     sent = {"title": "Area SEF", "slug": "area-sef", "kind": "sef"}
 
-    refused = lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": foreign.pk})
+    rejected = lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": foreign.pk})
     lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": cast.board.pk})
 
-    assert "Only the lead officer of the Another board can do this" in officers.text(refused)
+    assert "Only the lead officer of the Another board can do this" in officers.text(rejected)
     assert Document.objects.get(slug="area-sef").overseen_by == cast.board
 
 
@@ -91,7 +91,7 @@ def test_only_a_lead_officer_begins_an_edition(cast, edition):
     assert Edition.objects.count() == 1
 
 
-def test_two_routes_are_one_choice_with_where_each_leads(cast, lead, edition):
+def test_routes_are_offered_in_one_field(cast, lead, edition):
     stages = [{"body": cast.board, "accepts": ["approved"]}]
     registers.enter_route(name="Another way", assumption="It is assumed.", stages=stages, by=approval_rounds.BY)
 
@@ -129,7 +129,7 @@ def test_the_clerk_is_told_why_they_cannot_submit(cast, edition):
 
 
 @pytest.mark.slow
-def test_a_body_without_a_meeting_is_given_one(cast, edition):
+def test_page_links_to_scheduling_when_there_is_no_meeting(cast, edition):
     approval_rounds.submit(cast, edition)
 
     shown = officers.text(officers.signed_in(cast.clerk).get(page(edition)))
@@ -144,34 +144,34 @@ def test_the_clerk_puts_it_on_an_agenda(cast, edition):
     sent = {"body": cast.board.pk, "day": "2030-01-15", "begins": "18:00"}
     clerk.post(reverse("governance_admin:meeting-new"), sent)
 
-    address, chosen = reverse("governance_admin:edition-list", args=[edition.pk]), {"meeting": Meeting.objects.get().pk}
+    url, chosen = reverse("governance_admin:edition-list", args=[edition.pk]), {"meeting": Meeting.objects.get().pk}
 
     offered = officers.text(clerk.get(page(edition)))
-    response = clerk.post(address, chosen, follow=True)
-    again = clerk.post(address, chosen, follow=True)
+    response = clerk.post(url, chosen, follow=True)
+    again = clerk.post(url, chosen, follow=True)
 
-    assert ">15 January 2030, 18:00</option>" in offered  # two of one day are told apart
+    assert ">15 January 2030, 18:00</option>" in offered  # the time distinguishes meetings on one day
 
     assert Meeting.objects.get().agenda.get().submission.passage.edition == edition
     assert "This submission cannot be added to an agenda" in officers.text(again)
     assert "Publish agenda and papers" in officers.text(response)
 
 
-def test_it_is_withdrawn_with_a_reason_only(lead, edition):
-    address = reverse("governance_admin:act", args=["edition", edition.pk, "withdraw"])
-    assert address in officers.text(lead.get(page(edition)))
+def test_withdrawal_requires_a_reason(lead, edition):
+    url = reverse("governance_admin:act", args=["edition", edition.pk, "withdraw"])
+    assert url in officers.text(lead.get(page(edition)))
 
-    lead.post(address, {"reason": " "})
+    lead.post(url, {"reason": " "})
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING
 
-    lead.post(address, {"reason": "Merged into the plan"})
+    lead.post(url, {"reason": "Merged into the plan"})
     edition.refresh_from_db()
     assert edition.state == EditionState.WITHDRAWN
 
 
 @pytest.mark.slow
-def test_what_is_on_no_agenda_is_taken_back_to_its_draft(cast, lead, edition):
+def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     assert "Return to draft" in officers.text(lead.get(page(edition)))
 
@@ -212,7 +212,7 @@ def test_the_list_shows_every_edition(cast, edition):
     assert "Strategy 2026" in officers.text(officers.of_role("Auditor").get(reverse("governance_admin:editions")))
 
 
-def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, edition):
+def test_unavailable_actions_show_their_reason(lead, edition):
     shown = officers.text(lead.get(page(edition)))
 
     assert "Not available now" in shown
@@ -221,7 +221,7 @@ def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, editi
 
 
 @pytest.mark.slow
-def test_a_condition_stands_on_the_edition_with_what_can_be_done(cast, edition):
+def test_condition_is_shown_with_its_actions(cast, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="approved_with_conditions")
     condition = Condition.objects.get()

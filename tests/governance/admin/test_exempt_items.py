@@ -1,4 +1,4 @@
-"""What was taken in private is read in the admin by right of a body, and by nobody else, at any address."""
+"""Exempt items are readable in the admin only by users with access through a body."""
 
 from collections.abc import Iterator
 from urllib.parse import quote_plus
@@ -62,7 +62,7 @@ def item(beginning) -> AgendaItem:
 
 
 def _exempt_item(committee) -> AgendaItem:
-    """With everything that can hang on it, each with the secret in its words."""
+    """Create an exempt item with every kind of related row, each containing `SECRET`."""
     edition = making.draft(committee, f"What {SECRET} asks.", titled=f"{SECRET} and us", slug=f"{slugify(SECRET)}-road")
     Page.objects.get(pk=edition.page_id).move(StrategiesPage.objects.get(), "last-child")
     edition.refresh_from_db()
@@ -97,21 +97,21 @@ def _exempt_item(committee) -> AgendaItem:
     return AgendaItem.objects.get(pk=item.pk)
 
 
-def leaking(client: Client, item: AgendaItem, words: str) -> list[str]:
-    """The addresses at which the words are read, as they are or in an address that is made of them."""
-    found = []
-    for address in url_walk.of_the_admin(item, words=words):
-        response = client.get(address)
-        assert response.status_code < 500, address
+def find_leaking_urls(client: Client, item: AgendaItem, words: str) -> list[str]:
+    """Return the admin URLs whose response contains the text or a slug made from it."""
+    leaks = []
+    for url in url_walk.of_the_admin(item, words=words):
+        response = client.get(url)
+        assert response.status_code < 500, url
         text = answers.response_text(response).replace(f"q={quote_plus(words)}", "").replace(f'value="{words}"', "")
         text = text.replace(f"“{words}”", "").replace(f"<em>{words}</em>", "")
         if words in text or f"{slugify(words)}-road" in text:
-            found.append(address)
-    return found
+            leaks.append(url)
+    return leaks
 
 
-def stranger(role: str, *, post: Post = Post.CLERK):
-    """Somebody who acts for another board."""
+def outsider_client(role: str, *, post: Post = Post.CLERK):
+    """Return a client signed in as an officer of another board."""
     other = making.board("Schools Forum")
     person = {Post.CLERK: other.clerk, Post.LEAD_OFFICER: other.lead}[post]
     return officers.signed_in(person, role=role)
@@ -119,17 +119,17 @@ def stranger(role: str, *, post: Post = Post.CLERK):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("role", ["Governance officer", "Administrator", "Editor"])
-def test_what_is_exempt_is_read_at_no_address_by_who_acts_for_another_body(item, monitoring, role):
-    # Where something is withheld, rows are read as the public would read them as well.
+def test_exempt_text_is_hidden_from_other_boards(item, monitoring, role):
+    # An existing redaction makes the public redaction rules run as well.
     elsewhere = making.member(making.board("Forum").body, Seat.OTHER, "Ana Elsewhere")
     redaction_actions.withhold(subject=elsewhere, ground=Withholding.Ground.PERSONAL, note="She asked.", by=monitoring)
-    client = stranger(role) if role == "Governance officer" else officers.of_role(role)
+    client = outsider_client(role) if role == "Governance officer" else officers.of_role(role)
 
-    assert leaking(client, item, SECRET) == []
+    assert find_leaking_urls(client, item, SECRET) == []
 
 
-def test_they_read_the_lawful_public_part_and_that_there_is_more(item):
-    client = stranger("Governance officer")
+def test_outsider_sees_public_title_and_notice(item):
+    client = outsider_client("Governance officer")
 
     page = officers.text(client.get(reverse("governance_admin:meeting", args=[item.meeting_id])))
     decision = officers.text(
@@ -143,10 +143,10 @@ def test_they_read_the_lawful_public_part_and_that_there_is_more(item):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "chair", "lead", "member", "monitoring officer", "data protection officer"])
-def test_those_with_a_post_or_seat_there_and_the_councils_officers_read_it(committee, item, who):
+def test_members_and_officers_can_read_exempt_item(committee, item, who):
     meeting = reverse("governance_admin:meeting", args=[item.meeting_id])
 
-    assert SECRET in officers.text(_entitled(committee, who).get(meeting))
+    assert SECRET in officers.text(_get_entitled_client(committee, who).get(meeting))
 
 
 def test_an_auditor_reads_it_and_a_superuser_does_not(item):
@@ -159,17 +159,17 @@ def test_an_auditor_reads_it_and_a_superuser_does_not(item):
     assert SECRET not in answers.response_text(superuser.get(meeting))
 
 
-def test_the_lead_officer_opens_the_draft_and_who_has_no_right_there_does_not(committee, item):
+def test_exempt_draft_preview_is_restricted(committee, item):
     draft = reverse("wagtailadmin_pages:view_draft", args=[item.submission.passage.edition.page_id])
     lead = officers.signed_in(committee.lead, role="Lead officer")
 
     assert SECRET in officers.text(lead.get(draft))
-    assert SECRET not in answers.response_text(stranger("Lead officer", post=Post.LEAD_OFFICER).get(draft))
+    assert SECRET not in answers.response_text(outsider_client("Lead officer", post=Post.LEAD_OFFICER).get(draft))
     assert SECRET not in answers.response_text(officers.of_role("Editor").get(draft))
 
 
-def test_a_private_text_is_copied_by_nobody(committee, item):
-    """Nobody would know of the copy that it is private."""
+def test_exempt_page_cannot_be_copied(committee, item):
+    """The copy would not be marked as exempt."""
     page = item.submission.passage.edition.page
     to = {"new_title": "Copy", "new_slug": "copy", "new_parent_page": page.get_parent().pk}
 
@@ -180,8 +180,8 @@ def test_a_private_text_is_copied_by_nobody(committee, item):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_pinned", [False, True])
-def test_what_is_changed_in_a_private_text_is_read_by_the_people_of_its_body_alone(committee, item, is_pinned):
-    """As a draft, and once it is pinned to meet a condition: no body has that before it."""
+def test_changes_to_exempt_text_are_restricted(committee, item, is_pinned):
+    """Both as a draft and as a snapshot that meets a condition, which is submitted to no body."""
     edition = item.submission.passage.edition
     making.write(edition, f"{SECRET} pays less.", author=committee.lead)
     if is_pinned:
@@ -189,12 +189,14 @@ def test_what_is_changed_in_a_private_text_is_read_by_the_people_of_its_body_alo
         assert f"pin:{pin.pk}" in visibility.grounds()
     page = reverse("governance_admin:edition", args=[edition.pk])
 
-    assert "pays less" in answers.response_text(officers.signed_in(committee.clerk, role="Governance officer").get(page))
-    assert "pays less" not in answers.response_text(stranger("Governance officer").get(page))
+    assert "pays less" in answers.response_text(
+        officers.signed_in(committee.clerk, role="Governance officer").get(page)
+    )
+    assert "pays less" not in answers.response_text(outsider_client("Governance officer").get(page))
 
 
 @pytest.mark.slow
-def test_a_body_reads_the_text_that_it_changed_also_while_the_one_before_is_asked_again(committee):
+def test_amending_body_keeps_access_during_referral(committee):
     scrutiny, edition = making.board("Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE), making.draft(committee)
     making.submit(edition, making.route(committee, scrutiny), committee)
     private = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would harm them."}
@@ -204,20 +206,20 @@ def test_a_body_reads_the_text_that_it_changed_also_while_the_one_before_is_aske
     item = making.item(scrutiny, making.waiting(edition))
     making.write(edition, f"{SECRET} pays less.", author=committee.lead)
     changed = amend.amend_in_meeting(agenda_item=item, by=committee.lead)
-    assert _who_reads(changed) == {"Health Board", "Scrutiny"}
+    assert _get_reader_names(changed) == {"Health Board", "Scrutiny"}
 
     making.settle(scrutiny, making.record(scrutiny, item, amended=changed))
 
     assert making.waiting(edition).pin == changed
-    assert _who_reads(changed) == {"Health Board", "Scrutiny"}
+    assert _get_reader_names(changed) == {"Health Board", "Scrutiny"}
 
 
-def _who_reads(pin):
+def _get_reader_names(pin):
     (found,) = redaction_permissions.readers_of([subject_of(pin)]).values()
     return {each.name for each in found}
 
 
-def _entitled(committee, who):
+def _get_entitled_client(committee, who):
     if who in {"clerk", "chair", "lead"}:
         return officers.signed_in(getattr(committee, who), role="Governance officer")
     person = making.person("Noor Entitled", signs_in=True)
@@ -245,7 +247,7 @@ def _with_account(person: Person) -> Person:
     return person
 
 
-def test_a_body_before_which_the_text_was_put_reads_what_was_decided_on_it(item):
+def test_body_with_submission_can_read_earlier_decision(item):
     other = making.board("Cabinet")
     passage = item.submission.passage
     with chain.write_transaction():
@@ -260,7 +262,7 @@ def test_a_body_before_which_the_text_was_put_reads_what_was_decided_on_it(item)
     assert f"agendaitem:{item.pk}" not in reading.rights.private
 
 
-def test_a_row_that_was_read_without_right_is_not_saved(item):
+def test_redacted_instance_cannot_be_saved(item):
     with as_officer(OfficerReading(officers.account("nobody"))):
         read = Meeting.objects.get(pk=item.meeting_id).agenda.get()
 
@@ -269,7 +271,7 @@ def test_a_row_that_was_read_without_right_is_not_saved(item):
         read.save()
 
 
-def test_whoever_asks_the_ledger_is_checked_against_what_is_held(item):
+def test_ledger_checks_use_unredacted_values(item):
     with as_officer(OfficerReading(officers.account("nobody"))):
         assert integrity.verify().is_whole
         assert chain.matches_ledger(Decision.objects.get())
@@ -278,7 +280,7 @@ def test_whoever_asks_the_ledger_is_checked_against_what_is_held(item):
 
 @pytest.fixture
 def attached(committee):
-    """The file of a text that a committee took in private."""
+    """A document attached to an exempt edition."""
     upload = approval_rounds.document(f"{SECRET}.txt", b"what it costs")
     edition = making.draft(committee)
     page = edition.page.specific
@@ -298,13 +300,13 @@ def attached(committee):
 
 
 @pytest.mark.parametrize("role", ["Governance officer", "Administrator", "Editor", "Moderator"])
-def test_the_file_of_a_private_text_is_opened_and_named_nowhere_without_right(attached, role):
-    client = stranger(role) if role == "Governance officer" else officers.of_role(role)
-    addresses = ["/admin/documents/", "/admin/documents/chooser/", "/admin/api/main/documents/"]
+def test_exempt_attachment_is_hidden_without_access(attached, role):
+    client = outsider_client(role) if role == "Governance officer" else officers.of_role(role)
+    urls = ["/admin/documents/", "/admin/documents/chooser/", "/admin/api/main/documents/"]
     of_the_file = [f"/admin/documents/{act}/{attached.pk}/" for act in ("edit", "usage", "delete")]
 
     assert client.get(attached.url).status_code == 404
-    leaking = [each for each in (*addresses, *of_the_file) if SECRET in answers.response_text(client.get(each))]
+    leaking = [each for each in (*urls, *of_the_file) if SECRET in answers.response_text(client.get(each))]
     assert leaking == []
 
 
@@ -315,8 +317,8 @@ def test_the_lead_officer_opens_the_file_of_a_private_text(committee, attached):
     assert SECRET in answers.response_text(lead.get("/admin/documents/"))
 
 
-def _of_pages(page: Page) -> Iterator[str]:
-    """Every list, search, report and question in which Wagtail names pages."""
+def _iter_wagtail_urls(page: Page) -> Iterator[str]:
+    """Yield every Wagtail listing, search, report and confirmation URL that shows page titles."""
     for name in ("wagtailadmin_explore", "wagtailadmin_choose_page_child"):
         yield from (reverse(name, args=[each.pk]) for each in (page.get_parent(), page))
     yield f"{reverse('wagtailadmin_pages:search')}?q=and"
@@ -333,12 +335,12 @@ def _of_pages(page: Page) -> Iterator[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Lead officer", "Administrator"])
-def test_wagtail_names_no_page_whose_text_is_private_to_whoever_asks(item, role):
-    client = stranger(role, post=Post.LEAD_OFFICER) if role == "Lead officer" else officers.of_role(role)
+def test_wagtail_views_hide_exempt_page_titles(item, role):
+    client = outsider_client(role, post=Post.LEAD_OFFICER) if role == "Lead officer" else officers.of_role(role)
     edition = item.submission.passage.edition
 
-    addresses = [*_of_pages(edition.page), f"/admin/governance/records/edition/{edition.pk}/"]
-    assert [each for each in addresses if SECRET in answers.response_text(client.get(each))] == []
+    urls = [*_iter_wagtail_urls(edition.page), f"/admin/governance/records/edition/{edition.pk}/"]
+    assert [each for each in urls if SECRET in answers.response_text(client.get(each))] == []
 
 
 def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
@@ -347,9 +349,9 @@ def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
     assert SECRET in answers.response_text(lead.get(f"{reverse('wagtailadmin_pages:search')}?q=and"))
 
 
-def test_what_an_officer_may_read_is_asked_in_as_many_queries_however_much_there_is(committee, item):
-    making.person("Somebody new")  # what was kept of before is worked out anew
-    for_little = _queries(OfficerReading(officers.account("before")))
+def test_access_rights_use_a_fixed_number_of_queries(committee, item):
+    making.person("Somebody new")  # a ledger write invalidates the cache
+    for_little = _count_queries(OfficerReading(officers.account("before")))
     for name in ("Schools Forum", "Cabinet", "Health Scrutiny"):
         other = making.board(name, kind=LegalKind.COUNCIL_COMMITTEE)
         private_session.make_item_private(
@@ -361,23 +363,23 @@ def test_what_an_officer_may_read_is_asked_in_as_many_queries_however_much_there
             by=other.clerk,
         )
 
-    for_more = _queries(OfficerReading(officers.account("after")))
-    once_more = _queries(OfficerReading(officers.account("later")))
+    for_more = _count_queries(OfficerReading(officers.account("after")))
+    once_more = _count_queries(OfficerReading(officers.account("later")))
 
     assert for_more == for_little == 11
-    # Whose they are is asked again; what is kept from them only once something else is entered.
+    # The user's posts are queried each time. The private rows are cached until the next ledger entry.
     assert once_more == 5
 
 
 @pytest.mark.only_on("postgresql", reason="SQLite compiles no question")
-def test_postgresql_does_not_compile_for_a_minute_what_it_answers_at_once(db):
+def test_postgresql_jit_is_off(db):
     with connection.cursor() as cursor:
         cursor.execute("SHOW jit")
 
         assert cursor.fetchone() == ("off",)
 
 
-def test_what_is_private_in_a_change_that_is_taken_back_is_remembered_by_nobody(send):
+def test_rolled_back_exemption_is_not_cached(send):
     officer = officers.account("somebody")
     item, before = making.item(send, held=False), OfficerReading(officer).rights.private
 
@@ -390,9 +392,9 @@ def test_what_is_private_in_a_change_that_is_taken_back_is_remembered_by_nobody(
     assert OfficerReading(officer).rights.private == before
 
 
-def _queries(reading: OfficerReading) -> int:
-    with CaptureQueriesContext(connection) as asked:
+def _count_queries(reading: OfficerReading) -> int:
+    with CaptureQueriesContext(connection) as queries:
         assert reading.rights.private
         assert not reading.rights.hidden
         assert reading.rights.pages
-    return len(asked)
+    return len(queries)

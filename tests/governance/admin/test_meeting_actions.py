@@ -1,5 +1,4 @@
-"""What a clerk does around a meeting, each on its page: papers, votes, conditions, private items, actions, minutes,
-the official record elsewhere, and a meeting that is called off."""
+"""Admin actions before, during and after a meeting, and the import views."""
 
 import io
 import zipfile
@@ -60,8 +59,8 @@ def submission(beginning):
 
 
 @pytest.fixture
-def coming(cast, submission) -> Meeting:
-    """In a month, with the strategy on its agenda."""
+def upcoming_meeting(cast, submission) -> Meeting:
+    """A meeting in 30 days with the strategy on its agenda."""
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
     agenda.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
     return meeting
@@ -69,7 +68,7 @@ def coming(cast, submission) -> Meeting:
 
 @pytest.fixture
 def item(cast, submission) -> AgendaItem:
-    """The strategy, at a meeting that was held the day before and to which everyone came."""
+    """The strategy item at yesterday's meeting, which every member attended."""
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
@@ -86,14 +85,12 @@ def page(meeting: Meeting) -> str:
     return reverse("governance_admin:meeting", args=[meeting.pk])
 
 
-def do(client, about, name: str, kind: str = "", **typed):
-    """Presses the button of an act, with what was typed."""
+def post_action(client, about, name: str, kind: str = "", **typed):
     kind = kind or {AgendaItem: "item", MeetingAction: "action"}.get(type(about), type(about).__name__.lower())
     return client.post(reverse("governance_admin:act", args=[kind, about.pk, name]), typed, follow=True)
 
 
-def typed_on(item: AgendaItem, conditions: int = 0, **typed: str) -> dict[str, str]:
-    """What the browser sends of an item's form."""
+def item_form_data(item: AgendaItem, conditions: int = 0, **typed: str) -> dict[str, str]:
     values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."}
     values |= {"shortfall_reason": "The papers went out by email."} | typed
     sent = {f"item-{item.pk}-{name}": value for name, value in values.items()}
@@ -105,27 +102,27 @@ def typed_on(item: AgendaItem, conditions: int = 0, **typed: str) -> dict[str, s
 
 
 def record(client, item: AgendaItem, press: str = "record", **typed):
-    return client.post(reverse("governance_admin:item", args=[item.pk]), typed_on(item, **typed) | {press: "yes"})
+    return client.post(reverse("governance_admin:item", args=[item.pk]), item_form_data(item, **typed) | {press: "yes"})
 
 
 # Before the meeting
 
 
-def test_the_papers_go_out_from_the_meetings_page(clerk, coming):
-    shown = officers.text(clerk.get(page(coming)))
+def test_the_papers_go_out_from_the_meetings_page(clerk, upcoming_meeting):
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "The papers are due on" in shown
 
-    do(clerk, coming, "publish", short_notice_reason="")
+    post_action(clerk, upcoming_meeting, "publish", short_notice_reason="")
 
     assert Paper.objects.get().published_at
-    shown = officers.text(clerk.get(page(coming)))
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "clear days before the meeting; 5 are required." in shown
     assert "All the papers for this meeting have already been published." in shown
 
 
 @pytest.mark.slow
-def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, coming):
-    shown = officers.text(clerk.get(page(coming)))
+def test_unavailable_actions_show_their_reason(clerk, upcoming_meeting):
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
 
     assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
     assert "<dt>Too few came</dt><dd>The meeting has not started yet" in shown
@@ -133,21 +130,23 @@ def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, co
 
 
 @pytest.mark.slow
-def test_a_paper_is_promised_handed_in_and_replaced(clerk, coming):
-    item = coming.agenda.get()
-    do(clerk, item, "paper", title="Costs")
+def test_paper_is_listed_supplied_and_replaced(clerk, upcoming_meeting):
+    item = upcoming_meeting.agenda.get()
+    post_action(clerk, item, "paper", title="Costs")
     costs = Paper.objects.get(title="Costs")
-    assert 'Costs<span class="governance-quiet"> to follow' in officers.text(clerk.get(page(coming)))
+    assert 'Costs<span class="governance-quiet"> to follow' in officers.text(clerk.get(page(upcoming_meeting)))
 
-    do(clerk, costs, "supply", file=upload())
-    do(clerk, costs, "correct", file=upload(b"without the slip"), why="A sum was wrong.")
+    post_action(clerk, costs, "supply", file=upload())
+    post_action(clerk, costs, "correct", file=upload(b"without the slip"), why="A sum was wrong.")
 
     assert Paper.objects.get(replaces=costs).title == "Costs"
     assert Paper.objects.filter(title="Costs").count() == 2
 
 
-def test_a_file_that_is_not_what_it_says_is_refused_and_the_rest_is_kept(clerk, coming):
-    response = do(clerk, coming.agenda.get(), "paper", title="Costs", file=SimpleUploadedFile("report.docx", b"no"))
+def test_mismatched_file_type_is_rejected_and_input_preserved(clerk, upcoming_meeting):
+    response = post_action(
+        clerk, upcoming_meeting.agenda.get(), "paper", title="Costs", file=SimpleUploadedFile("report.docx", b"no")
+    )
 
     assert response.status_code == 422
     assert "do not match its file type" in officers.text(response)
@@ -156,94 +155,98 @@ def test_a_file_that_is_not_what_it_says_is_refused_and_the_rest_is_kept(clerk, 
 
 
 @pytest.mark.slow
-def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, coming):
-    do(clerk, coming, "cancel", reason="Snow")
+def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, upcoming_meeting):
+    post_action(clerk, upcoming_meeting, "cancel", reason="Snow")
     following = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=60), by=cast.clerk)
 
-    shown = officers.text(clerk.get(page(coming)))  # the first
+    shown = officers.text(clerk.get(page(upcoming_meeting)))  # the first
     assert "Move items to another meeting" in shown
     assert f'<option value="{following.pk}">' in shown
-    response = do(clerk, coming, "relist", onto=following.pk)  # the second
+    response = post_action(clerk, upcoming_meeting, "relist", onto=following.pk)  # the second
 
     assert following.agenda.get().recommendation == "That it be approved."
     assert f'Continued at <a href="{page(following)}">' in officers.text(response)
 
 
 @pytest.mark.slow
-def test_a_cancelled_meeting_is_relisted_with_a_day_and_an_hour_when_the_diary_is_empty(clerk, coming):
-    do(clerk, coming, "cancel", reason="Snow")
+def test_cancelled_meeting_is_relisted_at_a_new_meeting(clerk, upcoming_meeting):
+    post_action(clerk, upcoming_meeting, "cancel", reason="Snow")
     day = timezone.localdate() + timedelta(days=60)
 
-    shown = officers.text(clerk.get(page(coming)))
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Move items to a new meeting" in shown
     assert "Move items to another meeting" not in shown
-    refused = do(clerk, coming, "relist-anew", day="1926-01-01", begins="18:00")
-    assert "is in the past. Choose another date" in officers.text(refused)
+    rejected = post_action(clerk, upcoming_meeting, "relist-anew", day="1926-01-01", begins="18:00")
+    assert "is in the past. Choose another date" in officers.text(rejected)
     assert Meeting.objects.count() == 1
-    response = do(clerk, coming, "relist-anew", day=f"{day}", begins="18:00")
+    response = post_action(clerk, upcoming_meeting, "relist-anew", day=f"{day}", begins="18:00")
 
-    coming.refresh_from_db()
-    anew = coming.continued_as
+    upcoming_meeting.refresh_from_db()
+    anew = upcoming_meeting.continued_as
     assert f"{timezone.localtime(anew.starts_at):%Y-%m-%d %H:%M}" == f"{day} 18:00"
     assert anew.agenda.get().recommendation == "That it be approved."
     assert f'Continued at <a href="{page(anew)}">' in officers.text(response)
 
 
 def last_sunday(year: int, month: int) -> date:
-    """The day on which the clocks change."""
+    """Return the last Sunday of March or October, when the clocks change."""
     last = date(year, month, 31)
     return last - timedelta(days=(last.weekday() + 1) % 7)
 
 
 @pytest.mark.slow
-def test_putting_a_meeting_off_into_the_night_of_a_clock_change_is_said_as_scheduling_says_it(clerk, coming):
+def test_postponing_handles_clock_changes(clerk, upcoming_meeting):
     year = timezone.localdate().year + 1
     spring, autumn = last_sunday(year, 3), last_sunday(year, 10)
 
-    refused = officers.text(do(clerk, coming, "postpone", day=f"{spring}", begins="01:30", reason="Snow"))
-    done = do(clerk, coming, "postpone", day=f"{autumn}", begins="01:30", reason="Snow")
+    rejected = officers.text(
+        post_action(clerk, upcoming_meeting, "postpone", day=f"{spring}", begins="01:30", reason="Snow")
+    )
+    done = post_action(clerk, upcoming_meeting, "postpone", day=f"{autumn}", begins="01:30", reason="Snow")
 
-    assert f"on {spring.day} March {year}, so there is no 01:30" in refused
-    assert f'value="{spring}"' in refused
+    assert f"on {spring.day} March {year}, so there is no 01:30" in rejected
+    assert f'value="{spring}"' in rejected
     assert "01:30 comes twice: the first is entered" in officers.text(done)
 
 
-def test_a_meeting_is_put_off_with_its_agenda(clerk, coming):
+def test_postponed_meeting_keeps_its_agenda(clerk, upcoming_meeting):
     day = timezone.localdate() + timedelta(days=90)
 
-    do(clerk, coming, "postpone", day=f"{day}", begins="18:00", reason="The hall is flooded.")
+    post_action(clerk, upcoming_meeting, "postpone", day=f"{day}", begins="18:00", reason="The hall is flooded.")
 
-    coming.refresh_from_db()
-    assert coming.state == MeetingState.POSTPONED
-    assert coming.continued_as.agenda.get().submission
+    upcoming_meeting.refresh_from_db()
+    assert upcoming_meeting.state == MeetingState.POSTPONED
+    assert upcoming_meeting.continued_as.agenda.get().submission
 
 
 @pytest.mark.slow
-def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_then(cast, clerk, coming):
-    strategy = coming.agenda.get()
-    agenda.list_item(meeting=coming, title="The plan", by=cast.clerk)
+def test_item_can_be_removed_until_agenda_is_published(cast, clerk, upcoming_meeting):
+    strategy = upcoming_meeting.agenda.get()
+    agenda.list_item(meeting=upcoming_meeting, title="The plan", by=cast.clerk)
 
-    do(clerk, strategy, "take-off", reason="It comes in May.")
+    post_action(clerk, strategy, "take-off", reason="It comes in May.")
 
-    shown = officers.text(clerk.get(page(coming)))
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Removed from the agenda (1)" in shown
     assert "1. The plan" in shown
     line = clerk.get(reverse("governance_admin:record", args=["agendaitem", strategy.pk]))
     assert "It comes in May." in officers.text(line)
-    agenda.list_item(meeting=coming, title="The budget", by=cast.clerk)
-    do(clerk, coming, "publish")
-    assert "record it as withdrawn at the meeting" in officers.text(clerk.get(page(coming)))
+    agenda.list_item(meeting=upcoming_meeting, title="The budget", by=cast.clerk)
+    post_action(clerk, upcoming_meeting, "publish")
+    assert "record it as withdrawn at the meeting" in officers.text(clerk.get(page(upcoming_meeting)))
 
 
-def test_an_item_is_taken_in_private_with_what_everyone_may_read(clerk, coming):
-    item = coming.agenda.get()
+def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meeting):
+    item = upcoming_meeting.agenda.get()
     empty = officers.text(clerk.get(reverse("governance_admin:act", args=["item", item.pk, "close"])))
-    assert '<option value="not_for_publication" selected' in empty  # a partnership's own ground, as the law leaves it
-    refused = do(clerk, item, "close", access="exempt", public_title="A contract", closed_reason="Prices")
-    assert "rules on exempt information do not apply" in officers.text(refused)
-    assert 'value="A contract"' in officers.text(refused)
+    assert (
+        '<option value="not_for_publication" selected' in empty
+    )  # the statutory exemptions do not apply to a partnership
+    rejected = post_action(clerk, item, "close", access="exempt", public_title="A contract", closed_reason="Prices")
+    assert "rules on exempt information do not apply" in officers.text(rejected)
+    assert 'value="A contract"' in officers.text(rejected)
 
-    do(
+    post_action(
         clerk,
         item,
         "close",
@@ -251,49 +254,49 @@ def test_an_item_is_taken_in_private_with_what_everyone_may_read(clerk, coming):
         public_title="A contract",
         closed_reason="Prices are agreed.",
     )
-    do(clerk, item, "summarise", public_summary="A provider was chosen.")
+    post_action(clerk, item, "summarise", public_summary="A provider was chosen.")
 
-    shown = officers.text(clerk.get(page(coming)))
+    shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Public title: “A contract”. A provider was chosen." in shown
 
 
-def test_a_draft_agenda_is_a_word_file_before_anyone_may_read_it(client, clerk, coming):
-    response = clerk.get(reverse("governance_admin:printed-file", args=[coming.pk, "agenda", "docx"]))
+def test_draft_agenda_downloads_as_word_for_officers_only(client, clerk, upcoming_meeting):
+    response = clerk.get(reverse("governance_admin:printed-file", args=[upcoming_meeting.pk, "agenda", "docx"]))
 
     assert "word/document.xml" in zipfile.ZipFile(io.BytesIO(response.content)).namelist()
     assert "This draft has not been published." in officers.text(
-        clerk.get(reverse("governance_admin:printed", args=[coming.pk, "agenda"]))
+        clerk.get(reverse("governance_admin:printed", args=[upcoming_meeting.pk, "agenda"]))
     )
-    assert client.get(reverse("governance_admin:printed", args=[coming.pk, "agenda"])).status_code == 302
+    assert client.get(reverse("governance_admin:printed", args=[upcoming_meeting.pk, "agenda"])).status_code == 302
 
 
 @pytest.mark.slow
-def test_minutes_that_somebody_else_wrote_meanwhile_are_replaced_by_who_has_read_them(item, clerk):
-    address = reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])
-    opened = clerk.get(address).context["form"]["seen"].value()
-    do(clerk, item.meeting, "minutes", text="What the other clerk wrote.", seen=opened)
+def test_concurrent_edit_of_minutes_is_detected(item, clerk):
+    url = reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])
+    opened = clerk.get(url).context["form"]["seen"].value()
+    post_action(clerk, item.meeting, "minutes", text="What the other clerk wrote.", seen=opened)
 
-    refused = do(clerk, item.meeting, "minutes", text="What was typed here.", seen=opened)
+    rejected = post_action(clerk, item.meeting, "minutes", text="What was typed here.", seen=opened)
 
-    assert "Someone changed this after you opened the page." in officers.text(refused)
-    assert "What was typed here.</textarea>" in officers.text(refused)
+    assert "Someone changed this after you opened the page." in officers.text(rejected)
+    assert "What was typed here.</textarea>" in officers.text(rejected)
     assert Minutes.objects.get().text == "What the other clerk wrote."
-    do(clerk, item.meeting, "minutes", text="Both.", seen=refused.context["form"]["seen"].value())
+    post_action(clerk, item.meeting, "minutes", text="Both.", seen=rejected.context["form"]["seen"].value())
     assert Minutes.objects.get().text == "Both."
 
 
 @pytest.mark.slow
-def test_everything_that_is_printed_is_shown_as_a_page_first(clerk, item):
+def test_every_printed_paper_has_an_html_view(clerk, item):
     for kind in ("agenda", "pack", "minutes", "notice", "actions"):
-        address = reverse("governance_admin:printed", args=[item.meeting_id, kind])
-        assert clerk.get(address).status_code == 200, kind
+        url = reverse("governance_admin:printed", args=[item.meeting_id, kind])
+        assert clerk.get(url).status_code == 200, kind
 
 
 # At the meeting
 
 
 @pytest.mark.slow
-def test_who_left_and_came_back_is_written_down(clerk, item, members):
+def test_leaving_and_returning_is_recorded(clerk, item, members):
     prefix = f"member-{members[0].pk}"
     sent = {f"{prefix}-state": "present", f"{prefix}-mode": "in_room", f"{prefix}-left_at": "14:30"}
     sent |= {f"{prefix}-back_at": "15:00"}
@@ -339,7 +342,7 @@ def test_votes_mover_and_conditions_are_recorded_with_the_decision(clerk, item, 
 
 
 @pytest.mark.slow
-def test_another_condition_is_asked_for_without_any_script_and_nothing_is_lost(clerk, item):
+def test_add_condition_works_without_javascript(clerk, item):
     response = record(clerk, item, "add-condition", conditions=1, **{"condition-0-text": "Finance signs it off."})
 
     shown = officers.text(response)
@@ -350,7 +353,7 @@ def test_another_condition_is_asked_for_without_any_script_and_nothing_is_lost(c
 
 
 @pytest.mark.slow
-def test_an_interest_without_a_member_is_asked_after_and_nothing_is_lost(clerk, item):
+def test_interest_without_member_is_rejected_and_input_preserved(clerk, item):
     response = record(clerk, item, reasons="Families asked.", **{"interest-new-nature": "Works there"})
 
     assert response.status_code == 422
@@ -360,7 +363,7 @@ def test_an_interest_without_a_member_is_asked_after_and_nothing_is_lost(clerk, 
 
 
 @pytest.mark.slow
-def test_what_someone_else_recorded_first_keeps_every_field_for_copying(cast, clerk, item, members):
+def test_concurrent_decision_preserves_every_field(cast, clerk, item, members):
     record_decision(
         agenda_item=item,
         submission=item.submission,
@@ -387,7 +390,7 @@ def test_what_someone_else_recorded_first_keeps_every_field_for_copying(cast, cl
 
 
 @pytest.mark.slow
-def test_the_page_says_when_it_was_saved_last_and_shows_the_minutes_as_they_grow(clerk, item):
+def test_page_shows_last_save_and_minutes_preview(clerk, item):
     before = officers.text(clerk.get(page(item.meeting)))
     record(clerk, item)
 
@@ -402,28 +405,30 @@ def test_the_page_says_when_it_was_saved_last_and_shows_the_minutes_as_they_grow
 
 @pytest.mark.slow
 def test_actions_referrals_and_work_come_from_an_item(cast, clerk, item):
-    do(clerk, item, "action", text="Ask the schools.", owner_title="Head of SEND")
-    do(clerk, item, "refer", to=cast.wellbeing.pk, note="For a view")
-    do(clerk, item, "programme", title="Progress on the strategy", purpose="note")
+    post_action(clerk, item, "action", text="Ask the schools.", owner_title="Head of SEND")
+    post_action(clerk, item, "refer", to=cast.wellbeing.pk, note="For a view")
+    post_action(clerk, item, "programme", title="Progress on the strategy", purpose="note")
 
     assert MeetingAction.objects.get().owner_title == "Head of SEND"
     assert set(WorkItem.objects.values_list("body__name", "title")) == {
         ("Health and Wellbeing Board", "Strategy 2026"),
         ("SEND Board", "Progress on the strategy"),
     }
-    do(clerk, MeetingAction.objects.get(), "close", state="done", at_meeting=item.meeting_id, progress="Asked.")
+    post_action(
+        clerk, MeetingAction.objects.get(), "close", state="done", at_meeting=item.meeting_id, progress="Asked."
+    )
     assert MeetingAction.objects.get().state == "done"
 
 
 @pytest.mark.slow
-def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
+def test_minutes_form_is_prefilled_from_decisions(clerk, item):
     record(clerk, item)
     form = officers.text(clerk.get(reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])))
     assert "Resolution (approved): Resolved: that it be approved." in form
     assert "Only officers can see the draft minutes" in form
 
-    do(clerk, item.meeting, "minutes", text="The Board met and approved it.")
-    do(clerk, Minutes.objects.get(), "publish")
+    post_action(clerk, item.meeting, "minutes", text="The Board met and approved it.")
+    post_action(clerk, Minutes.objects.get(), "publish")
 
     minutes = Minutes.objects.get()
     assert (minutes.text, minutes.is_unpublished) == ("The Board met and approved it.", False)
@@ -432,7 +437,7 @@ def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
 # Afterwards
 
 
-def confirming_by(board: Body, manner: Terms.Confirming) -> None:
+def set_confirmation_method(board: Body, manner: Terms.Confirming) -> None:
     held = board.terms.order_by("-valid_from").first()
     held.confirming = manner
     with transaction.atomic(), declare_actor("command:tests"):
@@ -441,7 +446,7 @@ def confirming_by(board: Body, manner: Terms.Confirming) -> None:
 
 @pytest.mark.slow
 def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
-    confirming_by(cast.board, Terms.Confirming.SHEET)
+    set_confirmation_method(cast.board, Terms.Confirming.SHEET)
     second = registers.enter(row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY)
     appointments.appoint(
         person=second,
@@ -454,18 +459,18 @@ def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
 
     officer = officers.signed_in(second, role="Governance officer")
     assert "Confirm from the signed sheet" in officers.text(officer.get(page(item.meeting)))
-    do(officer, Decision.objects.get(), "sheet", sheet=upload(b"signed"))
+    post_action(officer, Decision.objects.get(), "sheet", sheet=upload(b"signed"))
 
     assert Confirmation.objects.get().sheet.name == "report.pdf"
 
 
 def test_the_chair_is_sent_a_link(cast, clerk, item, django_capture_on_commit_callbacks):
-    confirming_by(cast.board, Terms.Confirming.LINK)
+    set_confirmation_method(cast.board, Terms.Confirming.LINK)
     response = record(clerk, item)
     assert response.status_code == 302
 
     with django_capture_on_commit_callbacks(execute=True):
-        do(clerk, Decision.objects.get(), "link", person=cast.chair.pk)
+        post_action(clerk, Decision.objects.get(), "link", person=cast.chair.pk)
 
     assert mail.outbox[-1].to == [cast.chair.user.email]
 
@@ -473,7 +478,7 @@ def test_the_chair_is_sent_a_link(cast, clerk, item, django_capture_on_commit_ca
 def test_a_decision_is_published_from_the_item(clerk, item):
     record(clerk, item)
 
-    do(clerk, Decision.objects.get(), "publish")
+    post_action(clerk, Decision.objects.get(), "publish")
 
     assert DecisionNotice.objects.get().decision == Decision.objects.get()
 
@@ -489,7 +494,7 @@ def elsewhere(cast) -> Body:
 
 
 @pytest.mark.slow
-def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, clerk):
+def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=begun(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
@@ -498,9 +503,11 @@ def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, 
     assert "Interests and quorum: see the signed minutes" in shown
 
     record(clerk, item, outcome="noted", taken_at="", minute_number="14")
-    refused = do(clerk, meeting, "record", address="http://moderngov.example.org/mgMinutes.aspx?MId=3")
-    assert "The URL must start with https://" in officers.text(refused)
-    do(clerk, meeting, "record", address="https://moderngov.example.org/mgMinutes.aspx?MId=3", signed=upload(b"signed"))
+    rejected = post_action(clerk, meeting, "record", address="http://moderngov.example.org/mgMinutes.aspx?MId=3")
+    assert "The URL must start with https://" in officers.text(rejected)
+    post_action(
+        clerk, meeting, "record", address="https://moderngov.example.org/mgMinutes.aspx?MId=3", signed=upload(b"signed")
+    )
 
     assert Decision.objects.get().minute_number == "14"
     meeting.refresh_from_db()
@@ -508,18 +515,18 @@ def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, 
     assert (meeting.minutes.get().signed.name, meeting.minutes.get().state) == ("report.pdf", "confirmed")
 
 
-def test_a_meeting_from_modern_gov_is_tried_before_it_is_taken_in(elsewhere, clerk):
-    address = reverse("governance_admin:import-meeting")
+def test_moderngov_import_is_previewed_first(elsewhere, clerk):
+    url = reverse("governance_admin:import-meeting")
     before = officers.entries()
 
-    tried = clerk.post(address, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
+    tried = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
     assert "Import preview" in officers.text(tried)
     assert "Record it on the agenda item." in officers.text(tried)
     assert "<li>1. Self-evaluation &amp; next steps: noted</li>" in officers.text(tried)
     assert (Meeting.objects.count(), officers.entries()) == (0, before)
 
     form = tried.context["form"]
-    taken = clerk.post(address, {"body": elsewhere.pk, "take-in": "yes", "text": form["text"].value()})
+    taken = clerk.post(url, {"body": elsewhere.pk, "take-in": "yes", "text": form["text"].value()})
     assert "Import complete" in officers.text(taken)
     meeting = Meeting.objects.get()
     assert meeting.source == "Modern.gov, meeting 345"
@@ -527,46 +534,46 @@ def test_a_meeting_from_modern_gov_is_tried_before_it_is_taken_in(elsewhere, cle
 
 
 @pytest.mark.slow
-def test_what_its_words_left_unclear_is_entered_on_the_item_once(elsewhere, clerk):
+def test_unclear_outcome_can_be_entered_once(elsewhere, clerk):
     import_meeting(published=moderngov.read(GET_MEETING), body=elsewhere, by=approval_rounds.BY)
     budget = AgendaItem.objects.get(title="Budget")
-    address = reverse("governance_admin:act", args=["item", budget.pk, "outcome"])
-    typed = {"outcome": "approved_with_conditions", "wording": "That the budget be approved, if the Secretary agrees."}
-    assert address in officers.text(clerk.get(agenda_item_panel.get_item_url(budget)))
+    url = reverse("governance_admin:act", args=["item", budget.pk, "outcome"])
+    data = {"outcome": "approved_with_conditions", "wording": "That the budget be approved, if the Secretary agrees."}
+    assert url in officers.text(clerk.get(agenda_item_panel.get_item_url(budget)))
 
-    clerk.post(address, typed)
-    again = clerk.post(address, typed)
+    clerk.post(url, data)
+    again = clerk.post(url, data)
 
     decision = budget.decisions.get()
-    assert (decision.outcome, decision.basis, decision.wording) == (typed["outcome"], "imported", typed["wording"])
+    assert (decision.outcome, decision.basis, decision.wording) == (data["outcome"], "imported", data["wording"])
     assert "was already recorded" in officers.text(again)
 
 
-def test_what_is_no_meeting_is_refused_with_what_to_do(elsewhere, clerk):
-    address = reverse("governance_admin:import-meeting")
+def test_invalid_meeting_file_is_rejected(elsewhere, clerk):
+    url = reverse("governance_admin:import-meeting")
 
-    response = clerk.post(address, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", b"no xml")})
+    response = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", b"no xml")})
 
     assert response.status_code == 422
     assert "This is not Modern.gov’s XML" in officers.text(response)
 
 
-def test_past_decisions_are_tried_and_refused_rows_are_listed(cast, clerk):
+def test_decision_import_preview_lists_rejected_rows(cast, clerk):
     table = "body,outcome,source,title\nSEND Board,approved,A paper,The plan\nNobody,approved,A paper,The plan\n"
-    address = reverse("governance_admin:import-decisions")
+    url = reverse("governance_admin:import-decisions")
 
-    tried = clerk.post(address, {"file": SimpleUploadedFile("past.csv", table.encode())})
+    tried = clerk.post(url, {"file": SimpleUploadedFile("past.csv", table.encode())})
     assert "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused" in officers.text(tried)
     assert "refused line 3: body: there is no “Nobody”." in officers.text(tried)
     assert "<li>SEND Board, day not stated: approved, The plan</li>" in officers.text(tried)
     assert not Decision.objects.exists()
 
     form = tried.context["form"]
-    clerk.post(address, {"take-in": "yes", "text": form["text"].value()})
+    clerk.post(url, {"take-in": "yes", "text": form["text"].value()})
     assert Decision.objects.get().title == "The plan"
 
 
-def test_a_table_that_cannot_be_taken_in_is_refused_at_its_trial(cast, clerk):
+def test_unreadable_csv_is_rejected_at_preview(cast, clerk):
     table = "body,outcome,source,title\nSEND Board,approved,A paper,The pl\x00an\n"
 
     tried = clerk.post(
@@ -577,7 +584,7 @@ def test_a_table_that_cannot_be_taken_in_is_refused_at_its_trial(cast, clerk):
     assert "Line 2 holds a character that no text has" in officers.text(tried)
 
 
-def test_who_is_clerk_of_nothing_takes_nothing_in(cast):
+def test_only_clerks_can_import(cast):
     chair = officers.signed_in(cast.chair)
 
     for name in ("import-meeting", "import-decisions"):

@@ -1,4 +1,4 @@
-"""A clerk on a Tuesday night: attendance, the quorum, the decision, and the chair's word, on one page."""
+"""The meeting admin view: attendance, quorum, decisions and the chair's sign-off."""
 
 import re
 from datetime import timedelta
@@ -33,7 +33,7 @@ def submission(beginning):
 
 @pytest.fixture
 def meeting(cast, submission) -> Meeting:
-    """It began the day before, and the strategy is its first item."""
+    """Yesterday's meeting, with the strategy as its first item."""
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
@@ -43,7 +43,7 @@ def meeting(cast, submission) -> Meeting:
 
 @pytest.fixture
 def item(cast, meeting) -> AgendaItem:
-    """The strategy, at a meeting that was held and to which everyone came."""
+    """The strategy item at a held meeting that every member attended."""
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     for membership in cast.board.memberships.all():
         attendance_actions.record_attendance(
@@ -57,7 +57,7 @@ def page(meeting: Meeting) -> str:
 
 
 def attendance(members, **states: str) -> dict[str, str]:
-    """What the browser sends when every row is filled in as `states` say, by first name."""
+    """Return the attendance form's POST data. `states` is keyed by first name."""
     sent = {}
     for membership in members:
         prefix = f"member-{membership.pk}"
@@ -72,8 +72,7 @@ def attendance(members, **states: str) -> dict[str, str]:
     return sent
 
 
-def decision_on(item: AgendaItem, **typed: str) -> dict[str, str]:
-    """What the browser sends when Record is pressed."""
+def decision_data(item: AgendaItem, **typed: str) -> dict[str, str]:
     values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."}
     values |= {"shortfall_reason": "The papers went out by email."} | typed
     sent = {f"item-{item.pk}-{name}": value for name, value in values.items()}
@@ -94,7 +93,7 @@ def test_a_clerk_schedules_a_meeting_and_puts_an_item_on_its_agenda(cast, clerk)
     assert meeting.agenda.get().title == "Any other business"
 
 
-def test_who_is_clerk_of_nothing_is_told_before_they_type(cast):
+def test_non_clerk_sees_error_instead_of_form(cast):
     response = officers.signed_in(cast.chair).get(reverse("governance_admin:meeting-new"))
 
     assert "Only the clerk of a committee or board" in officers.text(response)
@@ -122,20 +121,20 @@ def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
 
 
 def test_a_meeting_is_cancelled_with_a_reason_only(clerk, meeting):
-    address = reverse("governance_admin:act", args=["meeting", meeting.pk, "inquorate"])
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "inquorate"])
 
-    refused = clerk.post(address, {"reason": ""})
-    assert refused.status_code == 422
+    rejected = clerk.post(url, {"reason": ""})
+    assert rejected.status_code == 422
     assert Meeting.objects.get().state == MeetingState.SCHEDULED
 
-    assert f"Recorded as inquorate: {meeting}." in officers.text(clerk.post(address, {"reason": "Snow"}, follow=True))
+    assert f"Recorded as inquorate: {meeting}." in officers.text(clerk.post(url, {"reason": "Snow"}, follow=True))
     assert Meeting.objects.get().state == MeetingState.INQUORATE
 
 
-def test_attendance_is_saved_row_by_row_and_the_quorum_is_said(clerk, meeting, members):
-    address = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
+def test_saving_attendance_shows_quorum(clerk, meeting, members):
+    url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
 
-    response = clerk.post(address, attendance(members, asha="present", bola="apologies"), follow=True)
+    response = clerk.post(url, attendance(members, asha="present", bola="apologies"), follow=True)
 
     states = {each.membership.person.name: each.state for each in Attendance.objects.all()}
     assert states == {"Asha Nurse": "present", "Bola Head": "apologies", "Cal Parent": "absent"}
@@ -144,38 +143,36 @@ def test_attendance_is_saved_row_by_row_and_the_quorum_is_said(clerk, meeting, m
 
 
 def test_saving_attendance_again_writes_only_what_changed(clerk, meeting, members):
-    address = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
+    url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
     sent = attendance(members, asha="present", bola="present")
-    clerk.post(address, sent)
+    clerk.post(url, sent)
     before = officers.entries()
 
     as_shown = sent | {f"initial-member-{each.pk}-state": sent[f"member-{each.pk}-state"] for each in members}
-    clerk.post(address, as_shown | {f"member-{members[2].pk}-state": "present"})
+    clerk.post(url, as_shown | {f"member-{members[2].pk}-state": "present"})
 
     assert officers.entries() == before + 1
 
 
 def test_two_clerks_do_not_undo_each_other(clerk, meeting, members):
-    address = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
-    clerk.post(address, attendance(members, asha="present"))
+    url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
+    clerk.post(url, attendance(members, asha="present"))
 
-    clerk.post(address, attendance(members, bola="present"))  # from a page opened before
+    clerk.post(url, attendance(members, bola="present"))  # from a page opened before
 
     assert Attendance.objects.filter(state="present").count() == 2
 
 
 @pytest.mark.slow
-def test_who_says_otherwise_of_a_member_than_somebody_else_is_told_and_keeps_what_they_typed(
-    cast, clerk, meeting, members
-):
-    address = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
+def test_conflicting_attendance_is_rejected_and_input_preserved(cast, clerk, meeting, members):
+    url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
     unsaid = {f"initial-member-{each.pk}-state": "" for each in members}
     attendance_actions.record_attendance(
         meeting=meeting, membership=members[1], state=Attendance.State.APOLOGIES, by=cast.clerk
     )
     sent = attendance(members, asha="present", bola="present") | unsaid
 
-    response = clerk.post(address, sent)
+    response = clerk.post(url, sent)
 
     assert response.status_code == 422
     assert f"Bola Head: already recorded by {cast.clerk} at" in officers.text(response)
@@ -183,7 +180,7 @@ def test_who_says_otherwise_of_a_member_than_somebody_else_is_told_and_keeps_wha
     told = {name: value[0] for name, value in response.context["attendance"][0].data.lists()}
     assert told[f"member-{members[1].pk}-state"] == "present"
 
-    clerk.post(address, told)
+    clerk.post(url, told)
 
     assert Attendance.objects.get(membership=members[1]).state == "present"
 
@@ -206,9 +203,8 @@ def test_the_agenda_is_drafted_from_the_work_programme_on_the_page_of_the_meetin
 
 
 @pytest.mark.slow
-def test_a_new_agenda_begins_with_what_the_body_takes_at_every_meeting(cast, clerk, submission):
-    """One press: what it takes time and again is chosen already, and stands there to be put right. A meeting about an edition
-    alone does not come between."""
+def test_new_agenda_preselects_standing_items(cast, clerk, submission):
+    """A special meeting about one edition is ignored when finding the standing items."""
     first, last, special, new = (
         schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=days), by=cast.clerk)
         for days in (10, 20, 25, 30)
@@ -218,13 +214,13 @@ def test_a_new_agenda_begins_with_what_the_body_takes_at_every_meeting(cast, cle
     for meeting, titles in ((first, usual), (last, [usual[0], "A burst pipe", usual[1]])):
         for title in titles:
             agenda.list_item(meeting=meeting, title=title, presented_by="Chair", by=cast.clerk)
-    address = reverse("governance_admin:act", args=["meeting", new.pk, "take-again"])
+    url = reverse("governance_admin:act", args=["meeting", new.pk, "take-again"])
     shown = clerk.get(page(new))
     (offered,) = shown.context["take_again"]
-    assert f'action="{address}"' in officers.text(shown)
+    assert f'action="{url}"' in officers.text(shown)
     assert "Item 2: A burst pipe" in officers.text(shown)
 
-    clerk.post(address, {"agenda_items": offered.form.initial["agenda_items"]})
+    clerk.post(url, {"agenda_items": offered.form.initial["agenda_items"]})
 
     listed = new.agenda.order_by("number")
     assert [(each.title, each.presented_by) for each in listed] == [(title, "Chair") for title in usual]
@@ -245,33 +241,33 @@ def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cas
 
 @pytest.mark.slow
 def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
-    address = reverse("governance_admin:meeting-items", args=[meeting.pk])
+    url = reverse("governance_admin:meeting-items", args=[meeting.pk])
 
-    clerk.post(address, {"title": "Budget", "access": "open"})
-    again = officers.text(clerk.post(address, {"title": "Budget", "access": "open"}, follow=True))
+    clerk.post(url, {"title": "Budget", "access": "open"})
+    again = officers.text(clerk.post(url, {"title": "Budget", "access": "open"}, follow=True))
 
     assert meeting.agenda.filter(title="Budget").count() == 1
     assert "“Budget” is already on this agenda as item 2." in again
 
 
 @pytest.mark.slow
-def test_the_page_of_a_past_meeting_asks_for_no_papers_before_it(clerk, meeting):
+def test_past_meeting_shows_no_papers_deadline(clerk, meeting):
     assert "The papers were due" not in officers.text(clerk.get(page(meeting)))
 
 
 @pytest.mark.slow
-def test_who_records_a_decision_after_the_minutes_were_written_is_told_beside_them(cast, clerk, item):
+def test_later_decision_prompts_minutes_update(cast, clerk, item):
     minutes_actions.write_minutes(meeting=item.meeting, text="It was not agreed.", by=cast.clerk)
     told = "Update the minutes, which were written before the decision on item 1 was recorded."
     assert told not in officers.text(clerk.get(page(item.meeting)))
 
-    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item))
+    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 
     assert told in officers.text(clerk.get(page(item.meeting)))
 
 
 @pytest.mark.slow
-def test_once_too_few_are_saved_as_there_only_what_they_can_do_is_offered(cast, clerk, item, members):
+def test_inquorate_item_offers_limited_outcomes(cast, clerk, item, members):
     sent = {f"item-{item.pk}-taken_at": "15:00", "save": "yes", f"item-{item.pk}-interest-new-left_room": "on"}
     for membership in members[1:]:
         attendance_actions.record_attendance(
@@ -298,11 +294,11 @@ def test_impossible_times_are_refused_and_nothing_is_lost(clerk, meeting, member
     assert not Attendance.objects.exists()
 
 
-def test_the_quorum_is_worked_out_for_what_is_being_typed(clerk, meeting, members):
-    address = reverse("governance_admin:meeting-quorum", args=[meeting.pk])
+def test_quorum_preview_uses_unsaved_attendance(clerk, meeting, members):
+    url = reverse("governance_admin:meeting-quorum", args=[meeting.pk])
 
-    few = clerk.get(address, attendance(members, bola="present", cal="present")).json()
-    enough = clerk.get(address, attendance(members, asha="present", cal="present")).json()
+    few = clerk.get(url, attendance(members, bola="present", cal="present")).json()
+    enough = clerk.get(url, attendance(members, asha="present", cal="present")).json()
 
     assert "No NHS representative was present." in few["sentences"]
     assert "The meeting was quorate." in enough["sentences"]
@@ -314,7 +310,7 @@ def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submissi
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
 
     shown = officers.text(clerk.get(page(meeting)))
-    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, taken_at="", outcome="noted"))
+    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, taken_at="", outcome="noted"))
 
     assert not Decision.objects.exists()
     assert Meeting.objects.get().state == MeetingState.SCHEDULED
@@ -323,7 +319,7 @@ def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submissi
 
 @pytest.mark.slow
 def test_the_clerk_is_told_of_a_chair_whose_account_has_no_role(clerk, item):
-    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item), follow=True)
+    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
 
     assert "does not have access to the governance screens" in officers.text(recorded)
 
@@ -332,7 +328,7 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     chair = officers.signed_in(cast.chair)
     assert "That it be approved." in officers.text(clerk.get(page(item.meeting)))
 
-    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item), follow=True)
+    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
     decision = Decision.objects.get()
     assert "The chair can confirm it now" in officers.text(recorded)
     assert f"{decision.outcome}, {decision.quorum['present']}" == "approved, 3"
@@ -348,7 +344,7 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
         dated=cast.chair.appointments.get(body=cast.board), on=timezone.localdate() - timedelta(days=1), by=BY
     )
 
-    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item), follow=True)
+    recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
 
     shown = officers.text(recorded)
     assert Decision.objects.exists()
@@ -358,32 +354,32 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
 
 @pytest.mark.slow
 def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
-    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item))
+    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 
     shown = officers.text(clerk.get(page(item.meeting)))
-    refused = clerk.post(reverse("governance_admin:decision-confirm", args=[Decision.objects.get().pk]), follow=True)
+    rejected = clerk.post(reverse("governance_admin:decision-confirm", args=[Decision.objects.get().pk]), follow=True)
 
     assert "must be confirmed by someone other than the person who recorded it" in shown
-    assert "Only the chair" in officers.text(refused)
+    assert "Only the chair" in officers.text(rejected)
     assert not Decision.objects.settled().exists()
 
 
 @pytest.mark.slow
-def test_an_interest_of_the_wrong_member_is_struck_out_for_the_clerk_and_gone_for_everyone_else(clerk, item, members):
+def test_voided_interest_is_shown_struck_out(clerk, item, members):
     clerk.post(
         reverse("governance_admin:item", args=[item.pk]),
         {f"item-{item.pk}-interest-new-membership": members[0].pk, f"item-{item.pk}-interest-new-left_room": "on"},
     )
     entered = Interest.objects.get()
-    address = reverse("governance_admin:act", args=["interest", entered.pk, "take-back"])
+    url = reverse("governance_admin:act", args=["interest", entered.pk, "take-back"])
     before = officers.text(clerk.get(page(item.meeting)))
 
-    clerk.post(address, {"reason": "Entered for the wrong member."})
+    clerk.post(url, {"reason": "Entered for the wrong member."})
 
     after = officers.text(clerk.get(page(item.meeting)))
-    assert address in before
+    assert url in before
     assert "declared an interest and left the room for this item." in before
-    assert address not in after
+    assert url not in after
     assert "declared an interest" not in after
     assert f"<del>{entered.membership}</del>" in after
     assert "Entered for the wrong member." in officers.text(
@@ -393,7 +389,7 @@ def test_an_interest_of_the_wrong_member_is_struck_out_for_the_clerk_and_gone_fo
 
 @pytest.mark.slow
 def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members):
-    sent = decision_on(item) | {
+    sent = decision_data(item) | {
         f"item-{item.pk}-interest-new-membership": members[0].pk,
         f"item-{item.pk}-interest-new-nature": "Works there",
     }
@@ -409,8 +405,8 @@ def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members)
 
 
 @pytest.mark.slow
-def test_saving_who_was_there_keeps_what_was_typed_of_the_decision(clerk, item):
-    sent = decision_on(item, reasons="Families asked for it.") | {"save": "yes"}
+def test_saving_attendance_preserves_decision_input(clerk, item):
+    sent = decision_data(item, reasons="Families asked for it.") | {"save": "yes"}
     del sent["record"]
 
     response = clerk.post(reverse("governance_admin:item", args=[item.pk]), sent)
@@ -423,8 +419,8 @@ def test_saving_who_was_there_keeps_what_was_typed_of_the_decision(clerk, item):
     assert not Decision.objects.exists()
 
 
-def test_a_decision_without_words_is_refused_and_the_rest_is_kept(clerk, item):
-    sent = decision_on(item, wording=" ", reasons="Families asked for it.")
+def test_blank_wording_is_rejected_and_input_preserved(clerk, item):
+    sent = decision_data(item, wording=" ", reasons="Families asked for it.")
 
     response = clerk.post(reverse("governance_admin:item", args=[item.pk]), sent)
 
@@ -435,7 +431,7 @@ def test_a_decision_without_words_is_refused_and_the_rest_is_kept(clerk, item):
 
 
 @pytest.mark.slow
-def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cast, clerk, item):
+def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
     record_decision(
         agenda_item=item,
         submission=item.submission,
@@ -446,7 +442,9 @@ def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cas
     )
     clock = timezone.localtime(Decision.objects.get().recorded_at)
 
-    response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, wording="As I heard it."))
+    response = clerk.post(
+        reverse("governance_admin:item", args=[item.pk]), decision_data(item, wording="As I heard it.")
+    )
 
     shown = officers.text(response)
     assert f"already recorded a decision on this item at {clock:%H:%M}: approved" in shown
@@ -455,20 +453,20 @@ def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cas
 
 
 @pytest.mark.slow
-def test_the_recorder_puts_right_what_is_not_confirmed_yet(clerk, item):
-    address = reverse("governance_admin:item", args=[item.pk])
-    clerk.post(address, decision_on(item))
+def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
+    url = reverse("governance_admin:item", args=[item.pk])
+    clerk.post(url, decision_data(item))
     first = Decision.objects.get()
 
     shown = officers.text(clerk.get(page(item.meeting)))
-    clerk.post(address, decision_on(item, outcome="noted") | {"replaces": str(first.pk)})
+    clerk.post(url, decision_data(item, outcome="noted") | {"replaces": str(first.pk)})
 
     assert f'name="replaces" value="{first.pk}"' in shown
     assert Decision.objects.standing().get().outcome == "noted"
     assert Decision.objects.count() == 2
 
 
-def test_who_only_reads_sees_everything_and_no_button(item):
+def test_auditor_sees_no_buttons(item):
     auditor = officers.of_role("Auditor")
 
     shown = officers.text(auditor.get(page(item.meeting)))
@@ -479,19 +477,19 @@ def test_who_only_reads_sees_everything_and_no_button(item):
 
 
 @pytest.mark.slow
-def test_nothing_that_is_typed_breaks_the_page(clerk, item):
-    for typed in ({"taken_at": "25:99"}, {"outcome": "sold"}, {"outcome": ""}, {"minute_number": "9" * 99}):
-        response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, **typed))
+def test_invalid_decision_input_returns_422(clerk, item):
+    for data in ({"taken_at": "25:99"}, {"outcome": "sold"}, {"outcome": ""}, {"minute_number": "9" * 99}):
+        response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, **data))
 
-        assert response.status_code == 422, typed
-        assert not Decision.objects.exists(), typed
+        assert response.status_code == 422, data
+        assert not Decision.objects.exists(), data
 
 
 @pytest.mark.slow
-def test_a_made_up_number_of_an_earlier_decision_is_harmless(clerk, item):
+def test_invalid_replaces_id_is_handled(clerk, item):
     for replaces in ("x", "0", "99999999999999999999", "-1"):
         with databases.standing():
-            sent = decision_on(item) | {"replaces": replaces}
+            sent = decision_data(item) | {"replaces": replaces}
             response = clerk.post(reverse("governance_admin:item", args=[item.pk]), sent)
 
             assert response.status_code in (302, 422), replaces
@@ -499,27 +497,27 @@ def test_a_made_up_number_of_an_earlier_decision_is_harmless(clerk, item):
 
 @pytest.mark.slow
 def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
-    address = reverse("governance_admin:item", args=[item.pk])
-    sent = decision_on(item, wording="Resolved: that it be approved as amended.")
+    url = reverse("governance_admin:item", args=[item.pk])
+    sent = decision_data(item, wording="Resolved: that it be approved as amended.")
 
-    signed_out = Client().post(address, sent)
+    signed_out = Client().post(url, sent)
     assert signed_out.status_code == 403
     assert "Resolved: that it be approved as amended." in officers.text(signed_out)
     assert not Decision.objects.exists()
 
     again = dict(re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)">', signed_out.content.decode()))
-    officers.signed_in(cast.clerk).post(address, again)
+    officers.signed_in(cast.clerk).post(url, again)
     assert Decision.objects.get().wording == "Resolved: that it be approved as amended."
 
 
 @pytest.mark.parametrize(("origin", "is_kept"), [("http://testserver", True), ("https://elsewhere.example", False)])
-def test_a_page_that_was_open_while_one_signed_in_again_keeps_its_text(cast, item, origin, is_kept):
-    """Signing in gives the forms another token; a foreign page gets no form of ours filled in."""
+def test_stale_csrf_token_preserves_input_for_same_origin(cast, item, origin, is_kept):
+    """Signing in rotates the CSRF token. Input from another origin must not be echoed."""
     clerk = officers.signed_in(cast.clerk, enforce_csrf_checks=True)
 
     response = clerk.post(
         reverse("governance_admin:item", args=[item.pk]),
-        decision_on(item, wording="As I heard it."),
+        decision_data(item, wording="As I heard it."),
         HTTP_ORIGIN=origin,
     )
 

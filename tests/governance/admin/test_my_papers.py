@@ -1,4 +1,4 @@
-"""What a member of a body, or whoever it asked to do something, finds in the admin."""
+"""The admin view for board members, action owners and responders."""
 
 import pytest
 from django.urls import reverse
@@ -15,38 +15,38 @@ from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
-ADDRESS = reverse("governance_admin:own-papers")
+URL = reverse("governance_admin:own-papers")
 
 
-def test_an_owner_says_how_far_their_own_action_is_and_that_of_nobody_else(cast):
+def test_owner_can_update_only_their_own_action(cast):
     own = action_items.assign_action(body=cast.board, text="Ask the schools", owner=cast.lead, by=cast.clerk)
     other = action_items.assign_action(body=cast.board, text="Ask the NHS", owner=cast.chair, by=cast.clerk)
     owner = officers.signed_in(cast.lead, role="Board member")
 
-    shown = officers.text(owner.get(ADDRESS))
-    owner.post(ADDRESS, {"action": own.pk, "progress": "Two have answered."})
-    refused = owner.post(ADDRESS, {"action": other.pk, "progress": "Done."})
+    shown = officers.text(owner.get(URL))
+    owner.post(URL, {"action": own.pk, "progress": "Two have answered."})
+    rejected = owner.post(URL, {"action": other.pk, "progress": "Done."})
 
     assert "Ask the schools" in shown
     assert "Ask the NHS" not in shown
     own.refresh_from_db()
     other.refresh_from_db()
-    assert (own.progress, other.progress, refused.status_code) == ("Two have answered.", "", 404)
+    assert (own.progress, other.progress, rejected.status_code) == ("Two have answered.", "", 404)
 
 
-def test_who_has_no_seat_finds_what_they_were_asked_to_do_and_no_word_of_papers(cast):
+def test_owner_without_seat_sees_actions_but_no_papers(cast):
     person = making.person("Ola Owner", signs_in=True)
     owner = officers.signed_in(person, role="Action owner")
-    nothing = officers.text(owner.get(ADDRESS))
+    nothing = officers.text(owner.get(URL))
     action = action_items.assign_action(body=cast.board, text="Ask the schools", owner=person, by=cast.clerk)
 
-    shown = officers.text(owner.get(ADDRESS))
+    shown = officers.text(owner.get(URL))
     first_page = officers.text(owner.get(reverse("wagtailadmin_home")))
-    owner.post(ADDRESS, {"action": action.pk, "progress": "Two have answered."})
+    owner.post(URL, {"action": action.pk, "progress": "Two have answered."})
 
     assert "You have no outstanding actions." in nothing
     assert "Ask the schools" in shown
-    assert ADDRESS in first_page
+    assert URL in first_page
     assert "Ask the schools" in first_page
     for text in (nothing, shown):
         assert "Your actions" in text
@@ -56,7 +56,7 @@ def test_who_has_no_seat_finds_what_they_were_asked_to_do_and_no_word_of_papers(
     assert action.progress == "Two have answered."
 
 
-def test_a_responder_gives_the_answer_of_the_body_they_answer_for_and_of_no_other(db):
+def test_responder_answers_only_for_their_own_body(db):
     scrutiny = making.board("Scrutiny", kind=LegalKind.SCRUTINY)
     executive, other = making.cabinet(), making.cabinet("Another Cabinet")
     item, today = making.item(scrutiny), timezone.localdate()
@@ -75,18 +75,18 @@ def test_a_responder_gives_the_answer_of_the_body_they_answer_for_and_of_no_othe
     responder = officers.signed_in(answers, role="Responder")
     answer = {"answer": "From May.", "answered_on": today.isoformat()}
 
-    shown = officers.text(responder.get(ADDRESS))
+    shown = officers.text(responder.get(URL))
     assert "Publish waiting times, Cabinet." in shown
     assert "Another Cabinet" not in shown
-    assert responder.post(ADDRESS, {"action": asked.pk} | answer).status_code == 302
-    assert responder.post(ADDRESS, {"action": not_theirs.pk} | answer).status_code == 404
+    assert responder.post(URL, {"action": asked.pk} | answer).status_code == 302
+    assert responder.post(URL, {"action": not_theirs.pk} | answer).status_code == 404
 
     asked.refresh_from_db()
     assert (asked.answer, asked.answered_on) == ("From May.", today)
-    assert "You have no outstanding actions." in officers.text(responder.get(ADDRESS))
+    assert "You have no outstanding actions." in officers.text(responder.get(URL))
 
 
-def test_what_is_asked_in_private_is_read_by_who_is_to_do_it_or_answers_for_the_body(db):
+def test_owner_and_responder_can_read_exempt_action(db):
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
     item, today = making.item(scrutiny), timezone.localdate()
     owner, answers = (making.person(name, signs_in=True) for name in ("Ola Owner", "Rhys Responder"))
@@ -104,11 +104,11 @@ def test_what_is_asked_in_private_is_read_by_who_is_to_do_it_or_answers_for_the_
         by=scrutiny.clerk,
     )
 
-    assert "Ring Larkspur" in officers.text(officers.signed_in(owner, role="Action owner").get(ADDRESS))
-    assert "Pay Larkspur" in officers.text(officers.signed_in(answers, role="Responder").get(ADDRESS))
+    assert "Ring Larkspur" in officers.text(officers.signed_in(owner, role="Action owner").get(URL))
+    assert "Pay Larkspur" in officers.text(officers.signed_in(answers, role="Responder").get(URL))
 
 
-def test_an_answer_that_was_given_meanwhile_is_not_written_over_unread(db):
+def test_concurrent_answer_is_not_overwritten(db):
     scrutiny, executive, today = (
         making.board("Scrutiny", kind=LegalKind.SCRUTINY),
         making.cabinet(),
@@ -119,11 +119,11 @@ def test_an_answer_that_was_given_meanwhile_is_not_written_over_unread(db):
     answers = making.person("Rhys Responder", signs_in=True)
     appointments.appoint(person=answers, body=executive.body, post=Post.RESPONDER, valid_from=today, by=making.BY)
     responder = officers.signed_in(answers, role="Responder")
-    opened = responder.get(ADDRESS).context["actions"][0]["seen"].value()
+    opened = responder.get(URL).context["actions"][0]["seen"].value()
     recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
 
     sent = responder.post(
-        ADDRESS, {"action": asked.pk, "answer": "From June.", "answered_on": today.isoformat(), "seen": opened}
+        URL, {"action": asked.pk, "answer": "From June.", "answered_on": today.isoformat(), "seen": opened}
     )
 
     asked.refresh_from_db()
@@ -132,13 +132,13 @@ def test_an_answer_that_was_given_meanwhile_is_not_written_over_unread(db):
     assert "From June.</textarea>" in officers.text(sent)
 
 
-def test_what_they_typed_of_an_action_that_was_closed_meanwhile_is_still_there(cast):
+def test_input_is_preserved_when_action_was_closed(cast):
     action = action_items.assign_action(body=cast.board, text="Ask the schools", owner=cast.lead, by=cast.clerk)
     action.state = MeetingAction.State.DONE
     chain.save_with_entry(action, action="action.done", by=cast.clerk)
 
     sent = officers.signed_in(cast.lead, role="Board member").post(
-        ADDRESS, {"action": action.pk, "progress": "Two have answered."}
+        URL, {"action": action.pk, "progress": "Two have answered."}
     )
 
     assert sent.status_code == 422
@@ -146,7 +146,7 @@ def test_what_they_typed_of_an_action_that_was_closed_meanwhile_is_still_there(c
     assert "Two have answered.</textarea>" in officers.text(sent)
 
 
-def test_a_notice_in_the_place_of_what_they_said_is_not_theirs_to_save(cast, monitoring):
+def test_redaction_notice_is_not_prefilled_in_form(cast, monitoring):
     owner = making.person("Ola Owner", signs_in=True)
     action = action_items.assign_action(body=cast.board, text="Ask the schools", owner=owner, by=cast.clerk)
     action_items.report_progress(action=action, progress="Ana’s mother has answered.", by=owner)
@@ -154,6 +154,6 @@ def test_a_notice_in_the_place_of_what_they_said_is_not_theirs_to_save(cast, mon
         subject=action, part="progress", ground=Withholding.Ground.PERSONAL, note="She asked.", by=monitoring
     )
 
-    page = officers.text(officers.signed_in(owner, role="Board member").get(ADDRESS))
+    page = officers.text(officers.signed_in(owner, role="Board member").get(URL))
 
     assert page.split("<textarea")[1].split(">")[1].strip() == "</textarea"

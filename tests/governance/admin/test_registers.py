@@ -1,4 +1,4 @@
-"""The registers, the page of any row of the record, and what the monitoring officer withholds from there."""
+"""The registers, the record detail view, redaction and subject access search."""
 
 import csv
 from datetime import date
@@ -34,7 +34,7 @@ def standing(once_a_module):
 
 @pytest.fixture
 def monitoring(cast):
-    """A browser in which the monitoring officer is signed in."""
+    """A client signed in as the monitoring officer."""
     person = making.person("Mona Officer", signs_in=True)
     appointments.appoint(
         person=person, body=None, post=Post.MONITORING_OFFICER, valid_from=making.LONG_AGO, by=making.BY
@@ -43,36 +43,38 @@ def monitoring(cast):
     return officers._client(person.user)
 
 
-def address(word: str) -> str:
+def register_url(word: str) -> str:
     return reverse(f"governance_admin:register-{word}")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("register", REGISTERS, ids=lambda each: each.word)
-def test_every_register_is_listed_filtered_and_taken_away(cast, decision, register):
+def test_every_register_lists_filters_and_exports(cast, decision, register):
     auditor = officers.of_role("Auditor")
 
-    listed = auditor.get(address(register.word))
-    filtered = auditor.get(address(register.word), dict.fromkeys(register.filters, "x"))
-    table = b"".join(auditor.get(address(register.word), {"export": "csv"}).streaming_content).decode()
-    sheet = load_workbook(BytesIO(b"".join(auditor.get(address(register.word), {"export": "xlsx"}).streaming_content)))
+    listed = auditor.get(register_url(register.word))
+    filtered = auditor.get(register_url(register.word), dict.fromkeys(register.filters, "x"))
+    table = b"".join(auditor.get(register_url(register.word), {"export": "csv"}).streaming_content).decode()
+    sheet = load_workbook(
+        BytesIO(b"".join(auditor.get(register_url(register.word), {"export": "xlsx"}).streaming_content))
+    )
 
     assert listed.status_code == filtered.status_code == 200
     assert next(csv.reader(StringIO(table))) == list(register.columns.values())
     assert [cell.value for cell in next(sheet.active.iter_rows())] == list(register.columns.values())
-    assert address(register.word) in officers.text(auditor.get(reverse("governance_admin:registers")))
+    assert register_url(register.word) in officers.text(auditor.get(reverse("governance_admin:registers")))
 
 
-def test_an_excel_file_holds_what_was_pasted_with_signs_that_nobody_sees(cast):
+def test_excel_export_strips_control_characters(cast):
     work_programme.plan_item(body=cast.board, title="School\x0bmeals", by=cast.clerk)
 
-    answer = officers.of_role("Auditor").get(address("work-programme"), {"export": "xlsx"})
+    answer = officers.of_role("Auditor").get(register_url("work-programme"), {"export": "xlsx"})
 
     sheet = load_workbook(BytesIO(b"".join(answer.streaming_content)))
     assert "School meals" in [cell.value for cell in sheet.active["A"]]
 
 
-def test_the_register_of_reviews_says_how_each_edition_stands_the_next_due_first(cast):
+def test_review_register_shows_status_in_due_order(cast):
     for name, review_by in (("evaluation", date(2030, 1, 1)), ("plan", None), ("strategy", date(2020, 1, 1))):
         document = editions.create_document(
             title=name, slug=name, kind=Document.Kind.STRATEGY, overseen_by=cast.board, by=approval_rounds.BY
@@ -89,7 +91,7 @@ def test_the_register_of_reviews_says_how_each_edition_stands_the_next_due_first
         edition.review_by = review_by
         chain.save_with_entry(edition, action="edition.review_set", by=approval_rounds.BY)
 
-    read = officers.text(officers.of_role("Auditor").get(address("reviews")))
+    read = officers.text(officers.of_role("Auditor").get(register_url("reviews")))
 
     assert "In force, its end date passed in 2022, its review was due on 1 January 2020." in read
     titles = [f"The {name} of 2019" for name in ("strategy", "plan", "evaluation")]
@@ -97,7 +99,7 @@ def test_the_register_of_reviews_says_how_each_edition_stands_the_next_due_first
 
 
 def test_a_register_is_filtered_without_any_script(cast):
-    page = BeautifulSoup(officers.of_role("Auditor").get(address("actions")).content, "html.parser")
+    page = BeautifulSoup(officers.of_role("Auditor").get(register_url("actions")).content, "html.parser")
 
     form = page.select_one('form[aria-label="Filter the register"]')
     assert form["method"] == "get"
@@ -111,16 +113,18 @@ def test_a_register_is_filtered_by_its_body(cast):
         action_items.assign_action(body=body, text=f"Write to {body}", owner=cast.lead, by=cast.clerk)
     auditor = officers.of_role("Auditor")
 
-    found = officers.text(auditor.get(address("actions"), {"body": cast.board.pk}))
+    found = officers.text(auditor.get(register_url("actions"), {"body": cast.board.pk}))
 
     assert "Write to SEND Board" in found
     assert "Write to Health and Wellbeing Board" not in found
 
 
-def test_a_cell_that_a_spreadsheet_would_run_is_only_read(cast):
+def test_csv_export_escapes_formulas(cast):
     action_items.assign_action(body=cast.board, text="=HYPERLINK(0)", owner=cast.lead, by=cast.clerk)
 
-    table = b"".join(officers.of_role("Auditor").get(address("actions"), {"export": "csv"}).streaming_content).decode()
+    table = b"".join(
+        officers.of_role("Auditor").get(register_url("actions"), {"export": "csv"}).streaming_content
+    ).decode()
 
     assert list(csv.reader(StringIO(table)))[1][0] == "'=HYPERLINK(0)"
 
@@ -128,7 +132,7 @@ def test_a_cell_that_a_spreadsheet_would_run_is_only_read(cast):
 def test_the_clerk_adds_to_the_work_programme_and_drops_from_it(cast):
     clerk = officers.signed_in(cast.clerk)
     add = reverse("governance_admin:act", args=["body", cast.board.pk, "work"])
-    assert add in officers.text(clerk.get(address("work-programme")))
+    assert add in officers.text(clerk.get(register_url("work-programme")))
 
     clerk.post(add, {"title": "Transport for under-fives", "purpose": "discuss"})
     planned = WorkItem.objects.get()
@@ -138,7 +142,7 @@ def test_the_clerk_adds_to_the_work_programme_and_drops_from_it(cast):
     assert "Remove from the work programme" in shown
     planned.refresh_from_db()
     assert planned.state == WorkItem.State.DROPPED
-    assert add not in officers.text(officers.of_role("Auditor").get(address("work-programme")))
+    assert add not in officers.text(officers.of_role("Auditor").get(register_url("work-programme")))
 
 
 @pytest.mark.slow
@@ -153,7 +157,7 @@ def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     assert auditor.get(reverse("governance_admin:record", args=["user", 1])).status_code == 404
 
 
-def test_the_monitoring_officer_withholds_from_a_reference_and_gives_back(cast, decision, monitoring, client):
+def test_monitoring_officer_withholds_by_reference_and_lifts(cast, decision, monitoring, client):
     asked = monitoring.get(reverse("governance_admin:withhold"), {"reference": f"decision:{decision.pk}"})
     assert decision.wording in officers.text(client.get(decision.get_absolute_url()))
 
@@ -163,14 +167,14 @@ def test_the_monitoring_officer_withholds_from_a_reference_and_gives_back(cast, 
     assert decision.wording not in officers.text(client.get(decision.get_absolute_url()))
     shown = officers.text(monitoring.get(reverse("governance_admin:record", args=["decision", decision.pk])))
     assert "Part withheld on" in shown
-    assert "Redactions" in officers.text(monitoring.get(address("withheld")))
+    assert "Redactions" in officers.text(monitoring.get(register_url("withheld")))
 
     lift = reverse("governance_admin:act", args=["withholding", withheld.pk, "lift"])
     monitoring.post(lift, {"reason": "It named nobody."})
     assert decision.wording in officers.text(client.get(decision.get_absolute_url()))
 
 
-def test_who_withholds_a_decision_reads_that_its_text_keeps_its_title(decision, monitoring):
+def test_withhold_form_warns_that_edition_title_remains(decision, monitoring):
     edition = decision.submission.passage.edition
 
     page = officers.text(monitoring.get(reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])))
@@ -179,7 +183,7 @@ def test_who_withholds_a_decision_reads_that_its_text_keeps_its_title(decision, 
     assert f"redact edition:{edition.pk} too" in page
 
 
-def test_a_reference_to_nothing_says_what_one_looks_like(cast, monitoring):
+def test_invalid_reference_is_handled(cast, monitoring):
     for reference in ("decision:999", "person:1", "x", "\x00"):
         shown = monitoring.get(reverse("governance_admin:withhold"), {"reference": reference})
         assert shown.status_code == 200
@@ -187,15 +191,15 @@ def test_a_reference_to_nothing_says_what_one_looks_like(cast, monitoring):
 
 def test_nobody_else_withholds(cast, decision):
     clerk = officers.signed_in(cast.clerk)
-    there = reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])
+    url = reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])
 
-    assert "Only the current monitoring officer or a deputy" in officers.text(clerk.get(there))
-    clerk.post(there, {"ground": "personal"})
+    assert "Only the current monitoring officer or a deputy" in officers.text(clerk.get(url))
+    clerk.post(url, {"ground": "personal"})
 
     assert not Withholding.objects.exists()
 
 
-def test_the_entries_that_a_filter_finds_are_taken_away(cast, decision):
+def test_filtered_ledger_entries_are_exported(cast, decision):
     auditor = officers.of_role("Auditor")
     asked = {"record": f"decision:{decision.pk}"}
 
@@ -206,14 +210,14 @@ def test_the_entries_that_a_filter_finds_are_taken_away(cast, decision):
     assert "Rowan Clerk recorded a decision" in as_csv
 
 
-def test_the_data_protection_officer_takes_away_what_is_held_about_a_name(cast, decision, monitoring):
-    address = reverse("governance_admin:disclosure")
+def test_subject_access_search_and_export(cast, decision, monitoring):
+    url = reverse("governance_admin:disclosure")
     action_items.assign_action(body=cast.board, text="Write to Sam Jones", owner=cast.lead, by=cast.clerk)
 
-    shown = officers.text(monitoring.get(address, {"name": "sam jones"}))
-    as_json = monitoring.get(address, {"name": "Rowan Lead", "body": cast.board.pk, "as": "json"}).json()
-    as_csv = monitoring.get(address, {"name": "sam jones", "as": "csv"}).content.decode()
-    before = officers.text(monitoring.get(address, {"name": "sam jones", "until": "2020-01-01"}))
+    shown = officers.text(monitoring.get(url, {"name": "sam jones"}))
+    as_json = monitoring.get(url, {"name": "Rowan Lead", "body": cast.board.pk, "as": "json"}).json()
+    as_csv = monitoring.get(url, {"name": "sam jones", "as": "csv"}).content.decode()
+    before = officers.text(monitoring.get(url, {"name": "sam jones", "until": "2020-01-01"}))
 
     assert "Write to Sam Jones" in shown
     assert {"appointment", "meetingaction"} <= {each["subject"].partition(":")[0] for each in as_json["held"]}
@@ -221,7 +225,7 @@ def test_the_data_protection_officer_takes_away_what_is_held_about_a_name(cast, 
     assert "No matching records." in before
 
 
-def test_nobody_else_takes_that_away(cast):
+def test_subject_access_export_is_restricted(cast):
     shown = officers.signed_in(cast.clerk).get(reverse("governance_admin:disclosure"), {"name": "Rowan", "as": "csv"})
 
     assert "Only the data protection officer" in officers.text(shown)

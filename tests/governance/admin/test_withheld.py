@@ -1,4 +1,4 @@
-"""What was withheld is read in the admin by whom its body lets read what it takes in private."""
+"""Withheld text is readable in the admin only by users who can read the body's exempt items."""
 
 import pytest
 from django.urls import reverse
@@ -19,23 +19,23 @@ from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerReading
 from tests import answers
 from tests.factories import governance as making
-from tests.governance.admin.test_exempt_items import leaking, stranger
+from tests.governance.admin.test_exempt_items import find_leaking_urls, outsider_client
 from tests.governance.support import marked_text, officers
 
 pytestmark = pytest.mark.django_db
 
-SAID = marked_text.SECRET
+SECRET = marked_text.SECRET
 
 
 @pytest.fixture(scope="module")
 def standing(once_a_module):
-    """An item of an agenda; every text of it and around it holds the words, and is withheld."""
+    """An agenda item and its related rows, all containing the marker text and all withheld."""
     send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     rows = [*marked_text.everything(send), *marked_text.to_come(send)]
     item = AgendaItem.objects.get(submission__isnull=False)
     Page.objects.get(pk=item.submission.passage.edition.page_id).move(StrategiesPage.objects.get(), "last-child")
     for row in rows:
-        note = f"As {SAID} this asked."
+        note = f"As {SECRET} this asked."
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, note=note, by=monitoring)
     return {"send": send, "monitoring": monitoring, "withheld": item}
 
@@ -46,29 +46,29 @@ def withheld(beginning) -> AgendaItem:
 
 
 @pytest.mark.slow
-def test_it_is_read_at_no_address_by_who_acts_for_another_body(withheld):
-    assert leaking(stranger("Governance officer"), withheld, SAID) == []
+def test_withheld_text_is_hidden_from_other_boards(withheld):
+    assert find_leaking_urls(outsider_client("Governance officer"), withheld, SECRET) == []
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "monitoring officer", "auditor"])
-def test_who_may_read_what_is_private_there_reads_it(send, withheld, monitoring, who):
+def test_authorised_officers_can_read_withheld_text(send, withheld, monitoring, who):
     client = {
         "clerk": lambda: officers.signed_in(send.clerk, role="Governance officer"),
         "monitoring officer": lambda: officers.signed_in(monitoring, role="Governance officer"),
         "auditor": lambda: officers.of_role("Auditor"),
     }[who]()
 
-    for address in (
+    for url in (
         reverse("governance_admin:meeting", args=[withheld.meeting_id]),
         reverse("governance_admin:record", args=["decision", Decision.objects.get().pk]),
     ):
-        assert SAID in answers.response_text(client.get(address))
+        assert SECRET in answers.response_text(client.get(url))
 
 
 def test_others_read_that_a_part_is_withheld_and_on_which_ground(withheld):
     page = officers.text(
-        stranger("Governance officer").get(reverse("governance_admin:meeting", args=[withheld.meeting_id]))
+        outsider_client("Governance officer").get(reverse("governance_admin:meeting", args=[withheld.meeting_id]))
     )
 
     assert "Part withheld on" in page
@@ -76,14 +76,14 @@ def test_others_read_that_a_part_is_withheld_and_on_which_ground(withheld):
 
 
 @pytest.mark.parametrize("found", ["list", "search"])
-def test_who_may_not_read_a_title_does_not_read_it_among_the_pages(withheld, found):
+def test_withheld_title_is_hidden_in_page_listings(withheld, found):
     page = withheld.submission.passage.edition.page
     searched = f"{reverse('wagtailadmin_pages:search')}?q=pin+title"
-    address = reverse("wagtailadmin_explore", args=[page.get_parent().pk]) if found == "list" else searched
+    url = reverse("wagtailadmin_explore", args=[page.get_parent().pk]) if found == "list" else searched
 
-    shown = answers.response_text(officers.of_role("Editor").get(address))
+    shown = answers.response_text(officers.of_role("Editor").get(url))
 
-    assert SAID not in shown
+    assert SECRET not in shown
 
 
 @pytest.mark.slow
@@ -93,14 +93,14 @@ def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send,
     person = reverse("governance_admin:record", args=["person", seat.person_id])
 
     theirs = officers.signed_in(send.clerk, role="Governance officer").get(person)
-    others = stranger("Governance officer")
+    others = outsider_client("Governance officer")
 
     assert "Bo Ray-Jones" in officers.text(theirs)
     assert "Bo Ray-Jones" not in officers.text(others.get(person))
     assert "Bo Ray-Jones" not in answers.response_text(others.get("/admin/governance/people/?q=Bo+Ray"))
 
 
-def test_what_ones_own_body_wrote_is_read_as_it_is_whatever_it_repeats(send, wellbeing, monitoring):
+def test_own_bodys_text_is_not_masked(send, wellbeing, monitoring):
     seat = making.member(send.body, Seat.COUNCILLOR, "Bo Ray-Jones")
     meeting = making.item(wellbeing).meeting
     minutes_actions.write_minutes(meeting=meeting, text="Bo Ray-Jones spoke.", by=wellbeing.clerk)
@@ -112,9 +112,9 @@ def test_what_ones_own_body_wrote_is_read_as_it_is_whatever_it_repeats(send, wel
         assert Minutes.objects.get(meeting=meeting).text == "A councillor spoke."
 
 
-def test_what_the_clerk_reads_whole_is_still_printed_as_the_public_reads_it(send, withheld):
+def test_printed_minutes_are_redacted_for_the_clerk_too(send, withheld):
     clerk = officers.signed_in(send.clerk, role="Governance officer")
 
     printed = clerk.get(reverse("governance_admin:printed", args=[withheld.meeting_id, "minutes"]))
 
-    assert SAID not in answers.response_text(printed)
+    assert SECRET not in answers.response_text(printed)

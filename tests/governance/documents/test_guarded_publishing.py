@@ -1,5 +1,7 @@
-"""No road but the boards' decisions makes a text public: not the editor, bulk actions, the schedule, the
-API, a shell or a superuser. Each road is refused or harmless, and the public sees the same bytes."""
+"""Only board decisions publish a governed page.
+
+The editor, bulk actions, scheduling, the API, the shell and superusers are either denied or change nothing public.
+"""
 
 from datetime import timedelta
 
@@ -30,7 +32,6 @@ pytestmark = pytest.mark.django_db
     ids=["on its route", "adopted, then edited"],
 )
 def standing(request, django_db_setup, django_db_blocker):
-    """The page, and the browser of a superuser, as every test here finds them."""
     with django_db_blocker.unblock(), databases.standing():
         yield {"governed": request.param(), "root": governed_page.superuser()}
 
@@ -39,11 +40,11 @@ def standing(request, django_db_setup, django_db_blocker):
 
 
 def test_the_editors_button_does_not_publish(governed, root):
-    address = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
+    url = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
     before = governed.page.live
 
-    shown = root.get(address).content.decode()
-    response = root.post(address, governed_page.editor_form(governed.page, **{"action-publish": "1"}))
+    shown = root.get(url).content.decode()
+    response = root.post(url, governed_page.editor_form(governed.page, **{"action-publish": "1"}))
 
     assert 'name="action-publish"' not in shown
     assert response.status_code in (200, 302)
@@ -52,10 +53,10 @@ def test_the_editors_button_does_not_publish(governed, root):
 
 
 def test_an_editor_cannot_change_a_page_on_its_route(governed, root):
-    address = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
+    url = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
     before = governed.draft
 
-    root.post(address, governed_page.editor_form(governed.page))
+    root.post(url, governed_page.editor_form(governed.page))
 
     assert (governed.draft == before) == (governed.edition.state == EditionState.IN_GOVERNANCE)
     assert governed.unchanged()
@@ -64,23 +65,23 @@ def test_an_editor_cannot_change_a_page_on_its_route(governed, root):
 @pytest.mark.slow
 def test_a_new_page_cannot_be_created_live(governed, root):
     shelf = StrategiesPage.objects.get()
-    address = reverse("wagtailadmin_pages:add", args=["cms", "strategypage", shelf.pk])
+    url = reverse("wagtailadmin_pages:add", args=["cms", "strategypage", shelf.pk])
     new = StrategyPage(title="Another", slug="another")
 
-    root.post(address, governed_page.editor_form(new, **{"action-publish": "1"}))
+    root.post(url, governed_page.editor_form(new, **{"action-publish": "1"}))
 
     assert not StrategyPage.objects.filter(slug="another", live=True).exists()
     assert governed.unchanged()
 
 
 @pytest.mark.slow
-def test_w10_no_bulk_action_touches_it(governed, root):
+def test_bulk_actions_do_not_affect_page(governed, root):
     before = governed.page
 
     for bulk in ("publish", "unpublish", "delete", "move"):
-        address = reverse("wagtail_bulk_action", args=["wagtailcore", "page", bulk])
+        url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", bulk])
         root.post(
-            f"{address}?id={before.pk}",
+            f"{url}?id={before.pk}",
             {"include_descendants": "on", "chooser": HomePage.objects.get().pk, "type_to_confirm": "x"},
         )
         assert (governed.page.live, governed.page.path) == (before.live, before.path), bulk
@@ -89,12 +90,12 @@ def test_w10_no_bulk_action_touches_it(governed, root):
 
 
 @pytest.mark.slow
-def test_no_bulk_action_on_the_pages_above_touches_it(governed, root):
+def test_bulk_actions_on_parent_do_not_affect_page(governed, root):
     before = governed.page.live
 
     for bulk in ("publish", "unpublish"):
-        address = reverse("wagtail_bulk_action", args=["wagtailcore", "page", bulk])
-        root.post(f"{address}?id={StrategiesPage.objects.get().pk}", {"include_descendants": "on"})
+        url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", bulk])
+        root.post(f"{url}?id={StrategiesPage.objects.get().pk}", {"include_descendants": "on"})
         assert governed.page.live == before, bulk
 
     assert governed.unchanged()
@@ -146,7 +147,7 @@ def test_an_editor_may_copy_the_text_into_a_new_draft(governed, root):
 # The schedule
 
 
-def test_w22_a_schedule_does_not_publish_and_does_not_stop_other_pages(governed):
+def test_schedule_is_ignored_and_other_pages_still_publish(governed):
     past = timezone.now() - timedelta(minutes=5)
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Opening hours", slug="hours", live=False))
     Revision.objects.filter(pk=other.save_revision().pk).update(approved_go_live_at=past + timedelta(minutes=1))
@@ -163,7 +164,7 @@ def test_w22_a_schedule_does_not_publish_and_does_not_stop_other_pages(governed)
 
 
 @pytest.mark.slow
-def test_an_expiry_takes_nothing_from_the_public(governed):
+def test_expiry_does_not_change_public_text(governed):
     Page.objects.filter(pk=governed.page.pk).update(live=True, expire_at=timezone.now() - timedelta(minutes=5))
 
     call_command("publish_scheduled")
@@ -193,7 +194,7 @@ def api(governed, settings):
 
 
 @pytest.mark.slow
-def test_w10_a_superuser_cannot_publish_unpublish_or_delete_through_the_api(governed, api):
+def test_api_denies_publish_unpublish_and_delete(governed, api):
     before = governed.page.live
 
     for action in ("publish", "unpublish", "delete"):
@@ -222,7 +223,7 @@ def test_a_superuser_cannot_publish_an_edit_through_the_api(governed, api):
 
 
 @pytest.mark.slow
-def test_w14_an_old_draft_brought_back_through_the_api_is_a_draft(governed, api):
+def test_api_revert_does_not_publish(governed, api):
     api("post", "actions/revert/", {"revision_id": governed.page.revisions.earliest("pk").pk})
 
     assert governed.unchanged()
@@ -251,7 +252,7 @@ def test_a_revision_published_from_a_shell_is_refused(governed):
 
 
 @pytest.mark.slow
-def test_skipping_permission_checks_does_not_skip_the_record(governed):
+def test_skipping_permission_checks_still_requires_approval(governed):
     with pytest.raises(PermissionDenied):
         governed.page.publish(governed.draft, skip_permission_checks=True)
 
@@ -296,19 +297,19 @@ def test_unpublishing_from_a_shell_is_refused_and_the_base_page_harmless(governe
 
 @pytest.mark.slow
 def test_moving_it_in_a_shell_changes_nothing(governed):
-    address = governed.edition.get_absolute_url()
+    url = governed.edition.get_absolute_url()
     Page.objects.filter(pk=governed.page.pk).update(live=True)
 
     governed.page.move(HomePage.objects.get(), pos="last-child")
 
     status, _ = governed_page.read(f"/{governed.page.slug}/")
     assert status == (404 if governed.edition.state == EditionState.IN_GOVERNANCE else 302)
-    assert governed_page.read(address) == governed.seen[address]
+    assert governed_page.read(url) == governed.seen[url]
     assert governed.unchanged()
 
 
 @pytest.mark.slow
-def test_w11_deleting_the_page_is_refused(governed):
+def test_deleting_the_page_is_refused(governed):
     with pytest.raises(ProtectedError):
         Page.objects.get(pk=governed.page.pk).delete()
 
@@ -323,11 +324,11 @@ def test_deleting_the_pages_above_is_refused(governed):
     assert governed.unchanged()
 
 
-# Copies of every kind
+# Copies, aliases and translations
 
 
 def _copies(governed):
-    """A live copy and a live alias outside the shelf, as code can make them."""
+    """Yield a live copy and a live alias outside the index page, created in code."""
     home, page = HomePage.objects.get(), governed.page
     Page.objects.filter(pk=page.pk).update(live=True)
     page = governed.page
@@ -378,7 +379,7 @@ def test_a_translation_shows_nothing_of_its_own(governed):
 
 
 @pytest.mark.slow
-def test_the_sitemap_and_the_pages_address_lead_to_the_edition_only(governed):
+def test_sitemap_and_page_url_point_to_edition(governed):
     page = governed.page
     entries = page.get_sitemap_urls()
 

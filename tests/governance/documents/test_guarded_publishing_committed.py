@@ -1,4 +1,4 @@
-"""The same with real commits: what Wagtail does after a commit opens no road either."""
+"""Publishing checks with real commits, so that Wagtail's on-commit hooks run."""
 
 from datetime import timedelta
 
@@ -14,7 +14,7 @@ from tests.governance.support.approval_rounds import adopt, boards, draft, page_
 pytestmark = pytest.mark.slow
 
 
-def test_what_is_adopted_is_public_after_the_commit(committed):
+def test_adopted_text_is_public_after_commit(committed):
     cast = boards()
 
     edition = adopt(cast, draft(cast, governed_page.DECIDED))
@@ -23,13 +23,13 @@ def test_what_is_adopted_is_public_after_the_commit(committed):
     assert page_of(edition).live
 
 
-def test_a_refusal_leaves_nothing_half_done(committed):
+def test_denied_publish_is_rolled_back(committed):
     governed = governed_page.on_its_route()
     state = governed.page.current_workflow_state
 
-    for refused in (governed.draft.publish, state.finish):
+    for rejected in (governed.draft.publish, state.finish):
         with pytest.raises(PermissionDenied):
-            refused()
+            rejected()
 
     state.refresh_from_db()
     assert state.status == "in_progress"

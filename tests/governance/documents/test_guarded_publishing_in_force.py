@@ -1,4 +1,4 @@
-"""Whatever becomes of the revisions, people and files behind a text in force, the public reads it as it was adopted."""
+"""The adopted text stays public and unchanged whatever happens to its revisions, users and files."""
 
 import pytest
 from django.core.management import call_command
@@ -22,14 +22,14 @@ def standing(once_a_module):
     return {"governed": governed_page.adopted_then_edited()}
 
 
-def test_w03_purged_revisions_take_nothing_from_the_public(governed):
+def test_purging_revisions_keeps_public_text(governed):
     call_command("purge_revisions")
 
     assert Revision.objects.filter(pk=Pin.objects.get().revision_id).exists()
     assert governed.unchanged()
 
 
-def test_w15_a_deleted_author_takes_nothing_from_the_public(governed):
+def test_deleting_author_keeps_public_text(governed):
     governed.cast.lead.user.delete()
 
     assert governed.unchanged()
@@ -93,7 +93,7 @@ def test_a_pinned_file_that_was_changed_in_the_store_is_not_served(governed):
         stored.write_bytes(kept)
 
 
-def test_w15_who_recorded_and_confirmed_is_known_when_their_accounts_are_gone(governed):
+def test_recorder_and_confirmer_survive_account_deletion(governed):
     cast = governed.cast
 
     for person in (cast.clerk, cast.chair, cast.lead):
@@ -106,7 +106,7 @@ def test_w15_who_recorded_and_confirmed_is_known_when_their_accounts_are_gone(go
     assert integrity.verify().is_whole
 
 
-def test_w17_publishing_the_adopted_text_again_makes_no_second_record(governed):
+def test_republishing_adopted_text_is_idempotent(governed):
     before = governed.page.pinned_content()
 
     for _ in range(2):
@@ -118,7 +118,7 @@ def test_w17_publishing_the_adopted_text_again_makes_no_second_record(governed):
     assert integrity.verify().differences == ()
 
 
-def test_w21_without_wagtails_log_the_record_still_proves_everything(governed):
+def test_ledger_does_not_depend_on_wagtail_log(governed):
     entries = LedgerEntry.objects.count()
     assert PageLogEntry.objects.exists()
 

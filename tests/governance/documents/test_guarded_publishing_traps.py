@@ -1,5 +1,4 @@
-"""Ways in which Wagtail's workflow and revisions would lose a board's decision, as listed in
-docs/governance.md. The others stand beside the road to publishing that they open."""
+"""Wagtail workflow and revision behaviour that could otherwise lose or bypass a board's decision."""
 
 import subprocess
 import sys
@@ -45,7 +44,7 @@ def _workflow(governed):
 
 
 def _workflow_form(workflow, *, without):
-    """What the admin posts when one of the tasks of a workflow is taken out."""
+    """Return the POST data that removes one task from a workflow."""
     tasks = list(WorkflowTask.objects.filter(workflow=workflow).order_by("sort_order"))
     posted = {
         "name": workflow.name,
@@ -60,7 +59,7 @@ def _workflow_form(workflow, *, without):
     return posted | {"pages-TOTAL_FORMS": 0, "pages-INITIAL_FORMS": 0}
 
 
-def test_w05_a_board_taken_out_of_the_workflow_is_still_asked(governed):
+def test_board_removed_from_workflow_must_still_decide(governed):
     workflow = _workflow(governed)
 
     response = governed_page.superuser().post(
@@ -78,7 +77,7 @@ def test_w05_a_board_taken_out_of_the_workflow_is_still_asked(governed):
     assert governed_page.read(governed.edition.get_absolute_url())[0] == 404
 
 
-def test_w06_a_text_rewritten_after_a_refusal_needs_both_boards_again(governed):
+def test_text_rewritten_after_referral_needs_both_boards(governed):
     decide(governed.cast, governed.edition)
     decide(governed.cast, governed.edition, Outcome.REFERRED_BACK)
     _rewrite(governed.edition, governed_page.SLIPPED_IN)
@@ -94,7 +93,7 @@ def test_w06_a_text_rewritten_after_a_refusal_needs_both_boards_again(governed):
     assert governed_page.read(governed.edition.get_absolute_url())[0] == 404
 
 
-def test_w07_asking_for_approval_anew_on_each_edit_changes_nothing(governed, settings):
+def test_reapproval_on_edit_setting_has_no_effect(governed, settings):
     settings.WAGTAIL_WORKFLOW_REQUIRE_REAPPROVAL_ON_EDIT = True
     decide(governed.cast, governed.edition)
     _rewrite(governed.edition, governed_page.SLIPPED_IN)
@@ -111,7 +110,7 @@ def test_w07_asking_for_approval_anew_on_each_edit_changes_nothing(governed, set
     ]
 
 
-def test_w12_the_last_decision_publishes_though_nobody_holds_the_right_to(governed):
+def test_final_confirmation_publishes_without_publish_permission(governed):
     cast, edition = governed.cast, governed.edition
     decide(cast, edition)
     last = decide(cast, edition, confirmed=False)
@@ -127,7 +126,7 @@ def test_w12_the_last_decision_publishes_though_nobody_holds_the_right_to(govern
     assert governed_page.DECIDED.encode() in governed_page.read(edition.get_absolute_url())[1]
 
 
-def test_w14_the_next_board_has_the_approved_text_before_it_after_a_revert(governed):
+def test_next_board_gets_approved_text_after_revert(governed):
     page = governed.page
     _rewrite(governed.edition, governed_page.SLIPPED_IN)
     later = page_of(governed.edition).latest_revision
@@ -141,7 +140,7 @@ def test_w14_the_next_board_has_the_approved_text_before_it_after_a_revert(gover
     assert page.current_workflow_state.current_task_state.revision_id == first.pin.revision_id
 
 
-def test_w17_no_governed_page_keeps_part_of_its_text_in_rows_of_their_own():
+def test_governed_pages_have_no_child_relations():
     of_wagtail = set(get_all_child_relations(Page))
 
     own = {
@@ -154,7 +153,7 @@ def test_w17_no_governed_page_keeps_part_of_its_text_in_rows_of_their_own():
     assert {name for name, children in own.items() if children} == set()
 
 
-def test_w18_what_finishes_a_workflow_loads_before_wagtails_models():
+def test_finish_action_imports_no_models():
     loaded = subprocess.run(
         [sys.executable, "-c", "import governance.documents.publishing, sys; print(*sys.modules)"],
         cwd=ROOT,
@@ -167,7 +166,7 @@ def test_w18_what_finishes_a_workflow_loads_before_wagtails_models():
     assert not [name for name in loaded if name.startswith(("wagtail", "governance.models"))]
 
 
-def test_w19_a_superuser_is_locked_out_like_everybody_else(governed):
+def test_lock_applies_to_superusers(governed):
     client = governed_page.superuser()
     superuser = governed_page.get_user_model().objects.get(email="root@example.org")
     task = governed.page.current_workflow_task
@@ -184,7 +183,7 @@ def test_w19_a_superuser_is_locked_out_like_everybody_else(governed):
     assert governed.unchanged()
 
 
-def test_w23_a_task_taken_for_its_base_decides_nothing(governed):
+def test_base_task_cannot_approve(governed):
     superuser = governed_page.get_user_model().objects.create_superuser("root@example.org")
     decide(governed.cast, governed.edition)
     governed.seen = governed_page.what_the_public_sees(governed.edition)
@@ -202,8 +201,8 @@ def test_w23_a_task_taken_for_its_base_decides_nothing(governed):
     assert governed.unchanged()
 
 
-def test_w02_a_draft_saved_over_its_own_revision_is_not_the_text_that_was_pinned(governed):
-    """Autosave rewrites its author's revision in place, so the pin keeps one of its own."""
+def test_overwriting_draft_revision_keeps_snapshot(governed):
+    """Autosave overwrites its author's revision, so the snapshot has its own."""
     page, pin = governed.page, governed.edition.pins.get()
     authors = page.revisions.earliest("pk")
 
@@ -215,7 +214,7 @@ def test_w02_a_draft_saved_over_its_own_revision_is_not_the_text_that_was_pinned
     assert integrity.verify().is_whole
 
 
-def test_w03_a_purge_in_the_middle_of_the_route_takes_no_pinned_revision(governed):
+def test_purge_during_approval_keeps_snapshot_revision(governed):
     pinned = Submission.objects.get().pin.revision_id
     decide(governed.cast, governed.edition)
 
@@ -226,7 +225,7 @@ def test_w03_a_purge_in_the_middle_of_the_route_takes_no_pinned_revision(governe
     assert governed.page.live_revision_id == pinned
 
 
-def test_w08_who_comes_second_is_told_what_was_recorded_and_nothing_changes(db):
+def test_second_decision_on_item_is_rejected(db):
     forum = making.board("Forum")
     item = making.item(forum)
     making.record(forum, item, Outcome.APPROVED)

@@ -1,5 +1,4 @@
-"""Whatever happens to Wagtail's workflow, its revisions or its files, no text becomes public and none that
-is public changes."""
+"""Tampering with Wagtail's workflow, revisions or files neither publishes text nor changes public text."""
 
 import pytest
 from django.core.exceptions import PermissionDenied
@@ -23,7 +22,7 @@ def standing(once_a_module):
 
 @pytest.fixture
 def at_the_last_board(governed):
-    """Where one more step would finish the workflow."""
+    """The page at the last stage, where one more approval would finish the workflow."""
     decide(governed.cast, governed.edition)
     governed.seen = governed_page.what_the_public_sees(governed.edition)
     return governed
@@ -33,7 +32,7 @@ def _state(governed):
     return governed.page.current_workflow_state
 
 
-def _hidden(governed):
+def _is_still_unpublished(governed):
     return (
         governed.unchanged()
         and not governed.page.live
@@ -49,7 +48,7 @@ def test_a_task_finished_by_hand_publishes_nothing(at_the_last_board):
     with pytest.raises(PermissionDenied):
         _state(at_the_last_board).current_task_state.approve()
 
-    assert _hidden(at_the_last_board)
+    assert _is_still_unpublished(at_the_last_board)
 
 
 @pytest.mark.slow
@@ -58,7 +57,7 @@ def test_a_task_finished_by_hand_on_the_way_publishes_nothing(governed):
     with pytest.raises(PermissionDenied):
         _state(governed).current_task_state.approve()
 
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 def test_a_workflow_finished_by_hand_publishes_nothing(governed):
@@ -66,11 +65,11 @@ def test_a_workflow_finished_by_hand_publishes_nothing(governed):
         _state(governed).finish()
 
     assert _state(governed).status == WorkflowState.STATUS_IN_PROGRESS
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 @pytest.mark.slow
-def test_w04_a_task_that_is_waited_for_cannot_be_deactivated(at_the_last_board, root):
+def test_current_task_cannot_be_deactivated(at_the_last_board, root):
     task = _state(at_the_last_board).current_task_state.task
 
     response = root.post(reverse("wagtailadmin_workflows:disable_task", args=[task.pk]))
@@ -78,17 +77,17 @@ def test_w04_a_task_that_is_waited_for_cannot_be_deactivated(at_the_last_board, 
     task.refresh_from_db()
     assert task.active
     assert response.status_code != 200
-    assert _hidden(at_the_last_board)
+    assert _is_still_unpublished(at_the_last_board)
 
 
 @pytest.mark.slow
-def test_w04_deactivating_the_only_task_publishes_nothing(at_the_last_board):
+def test_deactivating_the_only_task_publishes_nothing(at_the_last_board):
     base = Task.objects.get(pk=_state(at_the_last_board).current_task_state.task_id)
 
     with pytest.raises(PermissionDenied):
         base.deactivate()
 
-    assert _hidden(at_the_last_board)
+    assert _is_still_unpublished(at_the_last_board)
 
 
 @pytest.mark.slow
@@ -98,7 +97,7 @@ def test_a_deleted_task_publishes_nothing(at_the_last_board):
     with pytest.raises(PermissionDenied):
         _state(at_the_last_board).update()
 
-    assert _hidden(at_the_last_board)
+    assert _is_still_unpublished(at_the_last_board)
 
 
 @pytest.mark.slow
@@ -110,7 +109,7 @@ def test_an_emptied_workflow_publishes_nothing(at_the_last_board):
     with pytest.raises(PermissionDenied):
         _state(at_the_last_board).update()
 
-    assert _hidden(at_the_last_board)
+    assert _is_still_unpublished(at_the_last_board)
 
 
 @pytest.mark.slow
@@ -119,7 +118,7 @@ def test_a_deactivated_workflow_publishes_nothing(governed, root):
 
     root.post(reverse("wagtailadmin_workflows:disable", args=[workflow.pk]))
 
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
     assert governed.page.get_lock().for_user(None)
 
 
@@ -132,7 +131,7 @@ def test_a_workflow_of_wagtails_own_publishes_nothing(governed):
     with pytest.raises(PermissionDenied):
         empty.start(governed.page, user=None)
 
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 def test_the_editor_offers_no_way_to_submit_or_cancel(governed, root):
@@ -143,7 +142,7 @@ def test_the_editor_offers_no_way_to_submit_or_cancel(governed, root):
 
 
 @pytest.mark.slow
-def test_w13_whoever_asked_for_it_cannot_cancel_the_workflow(governed, root):
+def test_requester_cannot_cancel_workflow(governed, root):
     lead = governed.cast.lead.user
     lead.is_superuser = True
     lead.save()
@@ -151,16 +150,16 @@ def test_w13_whoever_asked_for_it_cannot_cancel_the_workflow(governed, root):
     Page.objects.filter(pk=governed.page.pk).update(owner=lead)
     root.force_login(lead)
 
-    address = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
-    root.post(address, governed_page.editor_form(governed.page, **{"action-cancel-workflow": "1"}))
+    url = reverse("wagtailadmin_pages:edit", args=[governed.page.pk])
+    root.post(url, governed_page.editor_form(governed.page, **{"action-cancel-workflow": "1"}))
 
     assert _state(governed).status == WorkflowState.STATUS_IN_PROGRESS
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 @pytest.mark.slow
-def test_w09_an_action_asked_for_on_another_page_decides_nothing(governed, root):
-    """Wagtail does not check that the task belongs to the page of the address."""
+def test_workflow_action_via_another_page_has_no_effect(governed, root):
+    """Wagtail does not check that the task belongs to the page in the URL."""
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours"))
     other.save_revision()
     ordinary = Workflow.objects.create(name="Ordinary")
@@ -176,7 +175,7 @@ def test_w09_an_action_asked_for_on_another_page_decides_nothing(governed, root)
 
     board.refresh_from_db()
     assert board.status == TaskState.STATUS_IN_PROGRESS
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 @pytest.mark.slow
@@ -193,7 +192,7 @@ def test_an_ordinary_page_still_goes_through_wagtails_workflow(governed):
 
 
 @pytest.mark.slow
-def test_nobody_edits_while_boards_decide_whatever_becomes_of_the_workflow(governed):
+def test_page_stays_locked_after_workflow_is_cancelled(governed):
     lock = governed.page.get_lock()
     _state(governed).cancel()
     Page.objects.filter(pk=governed.page.pk).update(locked=False)
@@ -216,22 +215,22 @@ def test_an_edited_revision_is_refused(governed):
     with pytest.raises(DatabaseError), transaction.atomic():
         pinned.save()
 
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 @pytest.mark.slow
-def test_w02_autosave_does_not_write_into_the_pinned_revision(governed):
+def test_autosave_cannot_overwrite_snapshot_revision(governed):
     page = governed.page
     page.body = body_of(governed_page.SLIPPED_IN)
 
     with pytest.raises((DatabaseError, PermissionDenied)), transaction.atomic():
         page.save_revision(user=governed.cast.lead.user, overwrite_revision=governed.draft)
 
-    assert _hidden(governed)
+    assert _is_still_unpublished(governed)
 
 
 @pytest.mark.slow
-def test_w01_what_is_edited_on_the_way_is_not_what_is_published(governed):
+def test_edits_during_approval_are_not_published(governed):
     page = governed.page
     page.body = body_of(governed_page.SLIPPED_IN)
     page.save_revision()

@@ -1,5 +1,4 @@
-"""What the boards' decisions make public, whatever was set in the draft before; and that rows saved past the ledger make
-nothing public."""
+"""Board decisions publish an edition, ignoring any schedule in the draft. Rows that bypass the ledger do not."""
 
 from datetime import timedelta
 
@@ -56,10 +55,10 @@ def test_a_page_without_an_edition_is_never_published():
     assert Edition.objects.count() == 1
 
 
-# A day set in the draft
+# Scheduled drafts
 
 
-def test_w22_a_schedule_set_before_the_route_started_is_taken_away():
+def test_submitting_clears_publishing_schedule():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
     Revision.objects.filter(object_id=edition.page_id).update(approved_go_live_at=timezone.now() + timedelta(minutes=5))
@@ -72,7 +71,7 @@ def test_w22_a_schedule_set_before_the_route_started_is_taken_away():
 
 
 @pytest.mark.slow
-def test_the_adopted_text_goes_live_although_a_day_was_set_in_its_draft():
+def test_adopted_text_goes_live_despite_go_live_date():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
     page = page_of(edition)
@@ -85,18 +84,18 @@ def test_the_adopted_text_goes_live_although_a_day_was_set_in_its_draft():
     assert governed_page.read(edition.get_absolute_url())[0] == 200
 
 
-# The record's own rows, past the ledger
+# Rows saved without a ledger entry
 
 
 def _shorten_the_route(edition):
-    """As if the first board were the only one."""
+    """Remove every stage but the first."""
     passage = edition.passages.get()
     passage.stages = passage.stages[:1]
     making.slip_in(passage)
 
 
 def _move_the_decision_on(edition):
-    """The first board's decision stands for the second's, which is taken off the route."""
+    """Make the first board's decision look like the second board's."""
     passage = edition.passages.get()
     passage.stages = [passage.stages[1]]
     making.slip_in(passage)
@@ -108,8 +107,8 @@ def _move_the_decision_on(edition):
     making.slip_in(first)
 
 
-def _exchange_the_pin(edition):
-    """The boards are said to have decided on a later draft."""
+def _swap_snapshot(edition):
+    """Point the submissions at a later draft."""
     page = page_of(edition)
     page.body = body_of(governed_page.SLIPPED_IN)
     page.save_revision()
@@ -120,13 +119,13 @@ def _exchange_the_pin(edition):
 
 
 @pytest.mark.slow
-def test_rows_saved_past_the_ledger_publish_nothing():
+def test_rows_that_bypass_ledger_publish_nothing():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
     submit(cast, edition)
     decide(cast, edition)
 
-    for tamper in (None, _shorten_the_route, _move_the_decision_on, _exchange_the_pin):
+    for tamper in (None, _shorten_the_route, _move_the_decision_on, _swap_snapshot):
         with databases.standing():
             if tamper:
                 tamper(edition)
@@ -140,7 +139,7 @@ def test_rows_saved_past_the_ledger_publish_nothing():
 
 
 @pytest.mark.slow
-def test_a_state_saved_past_the_ledger_does_not_bring_a_text_into_force_early():
+def test_state_that_bypasses_ledger_does_not_publish_early():
     cast = boards(effective_after_days=30)
     edition = adopt(cast, draft(cast, governed_page.DECIDED))
     assert governed_page.read(edition.get_absolute_url())[0] == 404
@@ -151,7 +150,7 @@ def test_a_state_saved_past_the_ledger_does_not_bring_a_text_into_force_early():
     assert governed_page.read(edition.get_absolute_url())[0] == 404
 
 
-def test_an_edition_without_text_is_not_made_public_past_the_ledger():
+def test_edition_without_snapshot_needs_ledger_entry_to_be_public():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
 

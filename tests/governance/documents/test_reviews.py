@@ -1,4 +1,4 @@
-"""By when an edition is looked at again, and what is said of one that ran past its end."""
+"""Review dates, and the status of an edition that is past its end date."""
 
 from datetime import date, timedelta
 
@@ -36,7 +36,7 @@ def in_force(beginning):
     return beginning["in_force"]
 
 
-def test_in_force_it_gets_its_day_from_its_document(in_force):
+def test_review_date_follows_review_cycle(in_force):
     today = timezone.localdate()
 
     assert in_force.review_by == review_dates.next_review(in_force)
@@ -58,12 +58,12 @@ def test_a_month_too_short_ends_on_its_last_day(began, months, by):
     assert review_dates.next_review(edition) == by
 
 
-def test_without_a_rule_or_a_day_there_is_none():
+def test_no_review_date_without_cycle_or_effective_date():
     assert review_dates.next_review(Edition(document=Document(), effective_on=date(2025, 1, 1))) is None
     assert review_dates.next_review(Edition(document=Document(review_months=12))) is None
 
 
-def test_the_review_begins_by_itself_in_good_time_and_once(in_force):
+def test_due_review_starts_automatically_once(in_force):
     assert reviews.begin_due_reviews(by=NIGHTLY) == []
     lead = in_force.document.overseen_by.appointments.get(post="lead_officer").person
     reviews.set_review(edition=in_force, review_by=timezone.localdate() + timedelta(days=90), by=lead)
@@ -75,7 +75,7 @@ def test_the_review_begins_by_itself_in_good_time_and_once(in_force):
     assert (in_force.state, in_force.under_review_since) == (EditionState.IN_FORCE, timezone.localdate())
 
 
-def test_the_lead_officer_begins_it_earlier(in_force, send):
+def test_lead_officer_can_start_review_early(in_force, send):
     refused("not_lead_officer", reviews.begin_review, edition=in_force, by=send.clerk)
 
     begun = reviews.begin_review(edition=in_force, by=send.lead)
@@ -98,7 +98,7 @@ def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, sen
         assert reviews.begin_due_reviews(by=NIGHTLY) == [ended]
 
 
-def test_its_day_is_one_to_come(in_force, send):
+def test_review_date_cannot_be_in_the_past(in_force, send):
     yesterday = timezone.localdate() - timedelta(days=1)
 
     refused("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send.lead)
@@ -128,7 +128,7 @@ def test_its_day_is_one_to_come(in_force, send):
         ({"state": EditionState.DRAFTING}, "Drafting."),
     ],
 )
-def test_how_it_stands_is_said_plainly(fields, sentence):
+def test_status_sentence(fields, sentence):
     edition = Edition(**{"state": EditionState.IN_FORCE} | fields)
 
     assert edition.standing_on(date(2025, 3, 13)) == sentence

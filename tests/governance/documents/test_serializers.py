@@ -1,4 +1,4 @@
-"""What is pinned of a page: its text in values that stay the same while the text does, and nothing else."""
+"""A page's snapshot content depends only on its text."""
 
 import json
 
@@ -56,7 +56,7 @@ def test_the_pinned_content_is_the_text_in_plain_values(page):
     assert content["body"][4]["value"]["sha256"] == page.attachments()[0].sha256
 
 
-def test_the_same_text_is_the_same_however_often_it_is_saved(page):
+def test_content_is_stable_across_saves(page):
     before = canonical(page.pinned_content())
 
     page.save_revision()
@@ -67,14 +67,14 @@ def test_the_same_text_is_the_same_however_often_it_is_saved(page):
     assert canonical(StrategyPage.objects.get(pk=page.pk).pinned_content()) == before
 
 
-def test_the_same_words_on_another_page_are_the_same_text(page):
+def test_copied_page_has_same_content(page):
     copy = page.copy(update_attrs={"slug": "copy"})
 
     assert canonical(copy.pinned_content()) == canonical(page.pinned_content())
 
 
 @pytest.mark.parametrize("field", ["title", "summary"])
-def test_a_changed_field_is_another_text(page, field):
+def test_changed_field_changes_content(page, field):
     before = canonical(page.pinned_content())
 
     setattr(page, field, "Something else")
@@ -91,7 +91,7 @@ def test_the_readable_text_has_headings_lists_and_tables(page):
     assert f'href="#{page.attachments()[0].anchor}"' in html
 
 
-def test_nothing_that_runs_is_in_the_readable_text(page):
+def test_readable_html_is_sanitised(page):
     page.body = [("paragraph", '<p onclick="x()">Words<script>x()</script><a href="javascript:x()">link</a></p>')]
 
     html = page.readable_html()
@@ -115,7 +115,7 @@ def test_a_file_is_attached_once_however_often_it_is_referred_to(page):
     assert page.attachments()[0].media_type == "text/plain"
 
 
-def test_a_file_whose_bytes_are_gone_cannot_be_attached_but_does_not_stop_comparing(page):
+def test_missing_file_cannot_be_attached_but_can_be_compared(page):
     file = document()
     page.body = [("attachment", file)]
     file.file.storage.delete(file.file.name)
@@ -133,7 +133,7 @@ def test_every_governed_page_names_its_pinned_fields():
 @pytest.mark.parametrize(
     ("fields", "schema"), [((), 1), (("summary",), 1), (("title",), 0), (("title", "no_such_field"), 1)]
 )
-def test_a_governed_page_that_does_not_is_an_error(monkeypatch, fields, schema):
+def test_invalid_pinned_fields_fail_system_check(monkeypatch, fields, schema):
     monkeypatch.setattr(StrategyPage, "pinned_fields", fields)
     monkeypatch.setattr(StrategyPage, "pinned_schema", schema)
 

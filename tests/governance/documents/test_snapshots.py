@@ -1,4 +1,4 @@
-"""A pin is the exact text: fields, readable text, files, authors; nothing that happens later moves it."""
+"""A snapshot holds an edition's fields, HTML, files and authors, and later changes do not affect it."""
 
 import hashlib
 import json
@@ -43,7 +43,7 @@ def test_it_holds_the_declared_fields_and_the_readable_text(edition, send):
     assert pin.pinned_by == send.lead
 
 
-def test_the_fingerprint_can_be_computed_by_anyone_from_what_was_pinned(edition, send):
+def test_fingerprint_is_reproducible(edition, send):
     pin = snapshots.pin_edition(edition=edition, by=send.lead)
 
     assert pin.fingerprint == digest(
@@ -56,7 +56,7 @@ def test_the_fingerprint_can_be_computed_by_anyone_from_what_was_pinned(edition,
     )
 
 
-def test_w20_the_same_text_has_the_same_fingerprint_and_another_text_another(edition, send):
+def test_fingerprint_depends_only_on_text(edition, send):
     first = snapshots.pin_edition(edition=edition, by=send.lead)
     same = snapshots.pin_edition(edition=edition, by=send.lead)
     write(edition, "Every child is heard!", author=send.lead)
@@ -65,7 +65,7 @@ def test_w20_the_same_text_has_the_same_fingerprint_and_another_text_another(edi
     assert first.fingerprint == same.fingerprint != other.fingerprint
 
 
-def test_its_revision_belongs_to_nobody_so_that_no_autosave_writes_into_it(edition, send):
+def test_snapshot_revision_has_no_user(edition, send):
     draft = edition.page.latest_revision
 
     pin = snapshots.pin_edition(edition=edition, by=send.lead)
@@ -118,9 +118,7 @@ def test_everyone_who_wrote_any_of_it_is_an_author(edition, send, wellbeing):
     assert set(pin.authors.all()) == {send.lead, wellbeing.lead}
 
 
-def test_who_wrote_an_earlier_pin_is_an_author_of_the_next_even_when_the_revision_is_gone(
-    edition, send, wellbeing, route
-):
+def test_authors_carry_over_when_revisions_are_purged(edition, send, wellbeing, route):
     edition.page.revisions.all().update(user=wellbeing.lead.user)
     submit(edition, route, send)
     decide(send, edition, "referred_back")
@@ -130,7 +128,7 @@ def test_who_wrote_an_earlier_pin_is_an_author_of_the_next_even_when_the_revisio
     assert set(submit(edition, route, send).pin.authors.all()) == {send.lead, wellbeing.lead}
 
 
-def test_it_must_be_known_who_wrote_the_text(edition, send):
+def test_unknown_author_is_rejected(edition, send):
     stranger = person("Stranger", signs_in=True)
     write(edition, "Words of a stranger.", author=stranger)
     user, stranger.user = stranger.user, None
@@ -161,7 +159,7 @@ class TestStore:
         assert storage.path(sha256).stat().st_mode & 0o222 == 0
         assert [each.name for each in storage.path(sha256).parent.iterdir() if each.name == sha256] == [sha256]
 
-    def test_changed_bytes_are_not_intact_and_are_mended_by_storing_again(self):
+    def test_storing_again_repairs_a_corrupt_file(self):
         sha256 = storage.store(b"more bytes")
         storage.path(sha256).chmod(0o644)
         storage.path(sha256).write_bytes(b"less")
@@ -201,21 +199,21 @@ HEADING = ("heading", "What we will do")
         ("Strategy", [("paragraph", "<p> </p>")], "There is no text yet."),
     ],
 )
-def test_an_unfinished_text_is_refused_in_words(edition, send, title, blocks, reason):
+def test_incomplete_draft_is_rejected_with_location(edition, send, title, blocks, reason):
     page = Page.objects.get(pk=edition.page_id).specific
     page.title, page.summary, page.body = title, "", blocks
     page.save_revision(user=send.lead.user, clean=False)
 
-    refusals = snapshots.validate_snapshot(edition=edition)
+    errors = snapshots.validate_snapshot(edition=edition)
 
-    assert len(refusals) == 1
-    assert refusals[0].startswith(reason)
+    assert len(errors) == 1
+    assert errors[0].startswith(reason)
     with pytest.raises(ActionError):
         snapshots.pin_edition(edition=edition, by=send.lead)
     assert not Pin.objects.exists()
 
 
-def test_a_page_that_no_board_decides_on_is_refused_in_words(edition, send):
+def test_ungoverned_page_is_rejected(edition, send):
     page = StandardPage(title="News", slug="news")
     Page.get_first_root_node().add_child(instance=page)
     page.save_revision(user=send.lead.user)
@@ -224,7 +222,7 @@ def test_a_page_that_no_board_decides_on_is_refused_in_words(edition, send):
     assert snapshots.validate_snapshot(edition=edition) == ["“News” is not a type of page that boards approve."]
 
 
-def test_a_text_is_named_by_the_hour_of_the_people():
+def test_snapshot_name_uses_local_time():
     pin = Pin(title="The plan", pinned_at=datetime(2026, 7, 1, 15, 2, tzinfo=UTC))
 
     assert str(pin) == "The plan, version of 1 July 2026 at 16:02"

@@ -1,4 +1,4 @@
-"""What changed between two texts is shown as text: paragraphs, and the words in them."""
+"""Paragraph and word diffs between snapshots."""
 
 import pytest
 from hypothesis import given
@@ -36,20 +36,20 @@ def test_a_changed_paragraph_shows_its_words():
     assert changed.text == "Every young child is heard."
 
 
-def test_another_paragraph_is_added_and_not_a_change_of_one():
+def test_new_paragraph_is_shown_as_added():
     found = between(["Every child is heard."], ["Every child is heard.", "Schools have money for it."])
 
     assert [(each.change, each.text) for each in found.changed] == [(Change.ADDED, "Schools have money for it.")]
     assert found.sentence == "1 paragraph changed."
 
 
-def test_a_paragraph_that_went_is_shown_as_it_was():
+def test_removed_paragraph_keeps_its_text():
     (gone,) = between(["Every child is heard.", "There is money."], ["Every child is heard."]).changed
 
     assert (gone.change, gone.text) == (Change.REMOVED, "There is money.")
 
 
-def test_what_is_built_otherwise_with_the_same_words_says_so():
+def test_structural_change_is_reported():
     before, after = pinned("One."), pinned("One.")
     after.fingerprint = "another"
 
@@ -60,7 +60,7 @@ TEXTS = st.lists(st.lists(st.sampled_from(["a", "b", "c", "d"]), min_size=1, max
 
 
 @given(before=TEXTS, after=TEXTS)
-def test_each_text_can_be_read_out_of_the_difference(before, after):
+def test_both_texts_can_be_rebuilt_from_diff(before, after):
     found = between(before, after).paragraphs
 
     def read(without):
@@ -88,9 +88,7 @@ def test_a_body_is_shown_what_changed_since_its_own_last_decision(send, wellbein
     assert text_diff.since_own_decision(wellbeing.body, later) is None
 
 
-def test_what_was_put_off_hides_nothing_that_changed_since_the_body_decided(
-    send, wellbeing, route, edition, submission
-):
+def test_deferral_is_not_the_diff_baseline(send, wellbeing, route, edition, submission):
     decide(send, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
     write(edition, "Every child is heard now.", author=send.lead)

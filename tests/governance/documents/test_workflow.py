@@ -1,4 +1,4 @@
-"""Wagtail's workflow follows the record: it shows progress and locks the page, and decides nothing."""
+"""The Wagtail workflow mirrors the approval status: it shows progress and locks the page."""
 
 import pytest
 from django.core.exceptions import PermissionDenied
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(scope="module")
 def standing(once_a_module):
-    """An edition before the first of two boards."""
+    """An edition submitted to the first of two boards."""
     cast = boards()
     edition = draft(cast)
     submit(cast, edition)
@@ -33,12 +33,12 @@ def _state(edition):
     return WorkflowState.objects.filter(object_id=str(edition.page_id)).latest("pk")
 
 
-def _waits_at(edition):
+def _current_task_name(edition):
     return _state(edition).current_task_state.task.name
 
 
 def test_a_submitted_edition_waits_at_the_first_board(edition):
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"
     assert _state(edition).current_task_state.revision_id == edition.pins.get().revision_id
     assert [task.name for task in _state(edition).all_tasks_with_status()] == [
         "SEND Board",
@@ -46,19 +46,19 @@ def test_a_submitted_edition_waits_at_the_first_board(edition):
     ]
 
 
-def test_a_confirmed_decision_moves_the_wheels_to_the_next_board(cast, edition):
+def test_confirmed_decision_advances_workflow(cast, edition):
     decide(cast, edition)
 
-    assert _waits_at(edition) == "Health and Wellbeing Board"
+    assert _current_task_name(edition) == "Health and Wellbeing Board"
 
 
 def test_an_unconfirmed_decision_moves_nothing(cast, edition):
     decide(cast, edition, confirmed=False)
 
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"
 
 
-def test_the_wheels_end_approved_when_the_edition_is_adopted(cast, edition):
+def test_workflow_is_approved_on_adoption(cast, edition):
     decide(cast, edition)
     decide(cast, edition)
 
@@ -68,14 +68,14 @@ def test_the_wheels_end_approved_when_the_edition_is_adopted(cast, edition):
     assert not _state(edition).workflow.active
 
 
-def test_the_wheels_end_cancelled_when_the_edition_is_sent_back(cast, edition):
+def test_workflow_is_cancelled_on_referral(cast, edition):
     decide(cast, edition, Outcome.REFERRED_BACK)
 
     assert _state(edition).status == WorkflowState.STATUS_CANCELLED
     assert page_of(edition).get_lock() is None
 
 
-def test_the_wheels_end_cancelled_when_the_edition_is_withdrawn(cast, edition):
+def test_workflow_is_cancelled_on_withdrawal(cast, edition):
     submit_actions.withdraw_edition(edition=edition, reason="A new law.", by=cast.lead)
 
     assert _state(edition).status == WorkflowState.STATUS_CANCELLED
@@ -88,10 +88,10 @@ def test_a_second_passage_starts_at_the_first_board(cast, edition):
 
     submit(cast, edition)
 
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"
 
 
-def test_following_twice_is_following_once(cast, edition):
+def test_sync_is_idempotent(cast, edition):
     passage = Passage.objects.get()
     before = list(TaskState.objects.values_list("pk", "status"))
 
@@ -102,7 +102,7 @@ def test_following_twice_is_following_once(cast, edition):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("harm", ["cancelled", "emptied", "ahead", "task_deleted", "workflow_deleted", "switched_off"])
-def test_the_wheels_are_put_right_whatever_was_done_to_them(cast, edition, harm):
+def test_sync_repairs_manual_changes(cast, edition, harm):
     state = _state(edition)
     match harm:
         case "cancelled":
@@ -119,10 +119,10 @@ def test_the_wheels_are_put_right_whatever_was_done_to_them(cast, edition, harm)
             BoardStageTask.objects.update(active=False)
 
     workflow.sync_workflow(Passage.objects.get().edition)
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"
 
     decide(cast, edition)
-    assert _waits_at(edition) == "Health and Wellbeing Board"
+    assert _current_task_name(edition) == "Health and Wellbeing Board"
 
 
 def test_a_task_cannot_be_switched_off_while_an_edition_waits_there(edition):
@@ -137,7 +137,7 @@ def test_a_task_can_be_switched_off_when_nothing_waits_there(edition):
 
 
 @pytest.mark.slow
-def test_w16_a_body_that_is_visited_twice_has_a_task_a_visit(cast):
+def test_body_with_two_stages_has_two_tasks(cast):
     to_endorse = RouteStage.Purpose.ENDORSE
     again = RouteStage(route=cast.route, number=3, body=cast.board, purpose=to_endorse, accepts=[Outcome.APPROVED])
     registers.enter(row=again, by=BY)
@@ -147,14 +147,14 @@ def test_w16_a_body_that_is_visited_twice_has_a_task_a_visit(cast):
     decide(cast, edition)
     decide(cast, edition)
 
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"
     assert BoardStageTask.objects.filter(body=cast.board).count() == 2
 
 
-def test_an_edition_without_a_page_has_no_wheels(edition):
+def test_sync_ignores_edition_without_page(edition):
     passage = Passage.objects.get()
     passage.edition.page_id = None
 
     workflow.sync_workflow(passage.edition)
 
-    assert _waits_at(edition) == "SEND Board"
+    assert _current_task_name(edition) == "SEND Board"

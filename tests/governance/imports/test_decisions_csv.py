@@ -1,4 +1,4 @@
-"""Past decisions from a table: what can be read is taken in, what cannot is named, nothing is rewritten."""
+"""Importing past decisions from CSV."""
 
 import io
 from datetime import date
@@ -11,7 +11,7 @@ from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.imports.actions import decisions_csv
-from governance.imports.actions.decisions_csv import ImportResult, import_decisions, read, read_file, parse_row
+from governance.imports.actions.decisions_csv import ImportResult, import_decisions, parse_row, read, read_file
 from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
@@ -32,26 +32,26 @@ def standing(one_board):
 
 @pytest.fixture
 def table(tmp_path):
-    def written(text):
+    def write_csv(text):
         file = tmp_path / "decisions.csv"
         file.write_text(text, encoding="utf-8")
         return file
 
-    return written
+    return write_csv
 
 
-def test_past_decisions_come_in_with_their_source_and_an_honest_recording_date(send, table):
-    done = import_decisions(table=read_file(table(TABLE)), by=BY)
+def test_import_stores_source_and_actual_recording_date(send, table):
+    result = import_decisions(table=read_file(table(TABLE)), by=BY)
 
     budget = Decision.objects.get(title="Dedicated Schools Grant 2019/20")
-    assert str(done) == "2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
+    assert str(result) == "2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
     assert (budget.basis, budget.outcome, str(budget.decided_on)) == ("imported", Outcome.APPROVED, "2019-06-18")
     assert budget.source == MINUTES
     assert timezone.localdate(budget.recorded_at) == timezone.localdate()
     assert not integrity.verify().problems
 
 
-def test_a_table_is_read_as_people_and_spreadsheets_write_it(table):
+def test_spreadsheet_separators_and_date_formats_are_accepted(table):
     written = "Body;Outcome;Source;Decided on\n; ;;\nSEND Board;Approved;a paper;{}\n"
 
     for day in ("18 June 2019", "18.06.2019", "18-Jun-2019", "2019-06-18"):
@@ -59,7 +59,7 @@ def test_a_table_is_read_as_people_and_spreadsheets_write_it(table):
         assert (row["body"], decisions_csv.parse_date(row["decided_on"])) == ("SEND Board", date(2019, 6, 18))
 
 
-def test_twice_is_once(send, table):
+def test_import_is_idempotent(send, table):
     import_decisions(table=read_file(table(TABLE)), by=BY)
 
     again = import_decisions(table=read_file(table(TABLE)), by=BY)
@@ -74,23 +74,23 @@ def test_three_bad_rows_are_named_and_the_others_kept(send, table):
         "SEND Board,Budget,Maybe,2019-06-18,2,,paper\n"
         "SEND Board,Budget,Approved,31/02/2019,3,,paper\n"
     )
-    said: list[str] = []
+    messages: list[str] = []
 
-    done = import_decisions(table=read_file(table(TABLE + bad)), by=BY, say=said.append)
+    result = import_decisions(table=read_file(table(TABLE + bad)), by=BY, say=messages.append)
 
-    assert done == ImportResult(added=2, refused=3)
-    assert [line.split(":")[:2] for line in said] == [
+    assert result == ImportResult(added=2, refused=3)
+    assert [line.split(":")[:2] for line in messages] == [
         ["refused line 4", " body"],
         ["refused line 5", " outcome"],
         ["refused line 6", " decided_on"],
     ]
 
 
-def test_a_decision_on_a_day_to_come_is_refused(send, table):
-    said: list[str] = []
-    import_decisions(table=read_file(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=said.append)
+def test_future_date_is_rejected(send, table):
+    messages: list[str] = []
+    import_decisions(table=read_file(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=messages.append)
 
-    assert said == ["refused line 3: The date cannot be in the future."]
+    assert messages == ["refused line 3: The date cannot be in the future."]
 
 
 def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
@@ -104,26 +104,28 @@ def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
         f"SEND Board,Fees,Approved,2019-06-18,,{MINUTES}\n"
         "SEND Board,Visit,Approved,2019-06-18,2019-06-18,paper\n"
     )
-    said: list[str] = []
+    messages: list[str] = []
 
-    done = import_decisions(table=read_file(table(text)), by=BY, say=said.append)
+    result = import_decisions(table=read_file(table(text)), by=BY, say=messages.append)
 
-    assert (done.added, done.refused) == (1, 2)
-    assert said[0].startswith("refused line 2: The decision is dated 17 June 2019, before its meeting on 18 June 2019.")
-    assert said[1].startswith("refused line 3: The decision is dated 18 June 2019, before its meeting on")
+    assert (result.added, result.refused) == (1, 2)
+    assert messages[0].startswith(
+        "refused line 2: The decision is dated 17 June 2019, before its meeting on 18 June 2019."
+    )
+    assert messages[1].startswith("refused line 3: The decision is dated 18 June 2019, before its meeting on")
 
 
-def test_what_the_record_holds_is_never_rewritten(send, table):
+def test_existing_decision_is_not_overwritten(send, table):
     import_decisions(table=read_file(table(TABLE)), by=BY)
-    said: list[str] = []
+    messages: list[str] = []
 
-    done = import_decisions(table=read_file(table(TABLE.replace("noted", "rejected"))), by=BY, say=said.append)
+    result = import_decisions(table=read_file(table(TABLE.replace("noted", "rejected"))), by=BY, say=messages.append)
 
-    assert done == ImportResult(unchanged=1, refused=1)
-    assert "in the record otherwise already (noted" in said[0]
+    assert result == ImportResult(unchanged=1, refused=1)
+    assert "in the record otherwise already (noted" in messages[0]
 
 
-def test_a_paper_of_then_names_the_body_as_it_was_called(send, table):
+def test_body_is_found_by_former_name(send, table):
     send.body.name = "Inclusion Board"
     registers.enter(row=send.body, by=BY)
 
@@ -132,13 +134,13 @@ def test_a_paper_of_then_names_the_body_as_it_was_called(send, table):
 
 
 def test_a_dry_run_leaves_nothing_behind(send, table):
-    done = import_decisions(table=read_file(table(TABLE)), by=BY, dry_run=True)
+    result = import_decisions(table=read_file(table(TABLE)), by=BY, dry_run=True)
 
-    assert done.added == 2
+    assert result.added == 2
     assert not Decision.objects.exists()
 
 
-def test_an_edition_is_found_by_its_title_or_address(send, edition):
+def test_edition_is_found_by_title_or_slug(send, edition):
     row = {"body": "send board", "outcome": "Approved", "source": "paper", "document": edition.document.title}
 
     assert parse_row(row | {"edition": edition.slug}).edition == edition
@@ -156,7 +158,7 @@ def test_an_edition_is_found_by_its_title_or_address(send, edition):
         (b'body,outcome,source\nBoard,approved,"' + b"x" * 100_001 + b'"\n', "In line 2 a cell holds far too much"),
     ],
 )
-def test_a_file_that_is_no_table_is_refused_in_words(tmp_path, text, because):
+def test_unreadable_file_is_rejected(tmp_path, text, because):
     file = tmp_path / "decisions.csv"
     file.write_bytes(text)
 
@@ -164,7 +166,7 @@ def test_a_file_that_is_no_table_is_refused_in_words(tmp_path, text, because):
         list(read_file(file))
 
 
-def test_the_command_ends_with_the_contracts_line_and_status(send, table, capsys):
+def test_command_prints_counts_and_exits_with_1(send, table, capsys):
     with pytest.raises(SystemExit) as stopped:
         call_command("import_decisions", str(table(TABLE + "Nobody,Budget,Approved,,,,paper\n")))
 
@@ -197,18 +199,18 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
         ("SEND Board,Budget,Approved,2019-06-18,3,,javascript:alert(1)", "a URL that starts with https://"),
     ],
 )
-def test_a_row_that_cannot_be_right_is_refused_with_what_to_do_and_the_rest_is_kept(send, table, row, because):
-    said: list[str] = []
+def test_invalid_row_is_rejected_and_others_imported(send, table, row, because):
+    messages: list[str] = []
 
-    done = import_decisions(table=read_file(table(f"{TABLE}{row}\n")), by=BY, say=said.append)
+    result = import_decisions(table=read_file(table(f"{TABLE}{row}\n")), by=BY, say=messages.append)
 
-    assert (done.added, done.refused) == (2, 1)
-    assert said[0].startswith("refused line 4: ")
-    assert because in said[0]
+    assert (result.added, result.refused) == (2, 1)
+    assert messages[0].startswith("refused line 4: ")
+    assert because in messages[0]
 
 
-def test_a_row_with_more_cells_than_headings_and_one_with_a_day_and_none_are_refused_by_their_lines(send, table):
-    said: list[str] = []
+def test_extra_cells_and_two_dates_are_rejected(send, table):
+    messages: list[str] = []
     lines = (
         "Body,Outcome,Source,Title,Decided_on,Date_stated\n"
         "SEND Board,noted,paper,Budget,2019-06-18,,to save, and more\n"
@@ -217,16 +219,18 @@ def test_a_row_with_more_cells_than_headings_and_one_with_a_day_and_none_are_ref
         "SEND Board,noted,paper,Report,,June 2019,,\n"
     )
 
-    done = import_decisions(table=read_file(table(lines)), by=BY, say=said.append)
+    result = import_decisions(table=read_file(table(lines)), by=BY, say=messages.append)
 
-    assert (done.added, done.refused) == (1, 2)
-    assert said[0].startswith("refused line 2: It has more cells than the first line has headings: “to save, and more”")
-    assert said[1].startswith("refused line 4: decided_on and date_stated are both filled in")
+    assert (result.added, result.refused) == (1, 2)
+    assert messages[0].startswith(
+        "refused line 2: It has more cells than the first line has headings: “to save, and more”"
+    )
+    assert messages[1].startswith("refused line 4: decided_on and date_stated are both filled in")
 
 
 @pytest.mark.parametrize("broken", ["\x00", "\ud800"])
 @pytest.mark.parametrize("column", ["Wording", "A column of our own"])
-def test_a_character_that_no_text_has_is_refused_by_its_row_and_nothing_comes_in(send, broken, column):
+def test_invalid_character_rejects_the_file(send, broken, column):
     lines = f"Body,Outcome,Source,Title,{column}\nSEND Board,noted,paper,One,\nSEND Board,noted,paper,Two,a{broken}b\n"
 
     with pytest.raises(UnreadableInputError, match="Line 3 holds a character that no text has"):
@@ -235,35 +239,34 @@ def test_a_character_that_no_text_has_is_refused_by_its_row_and_nothing_comes_in
     assert not Decision.objects.exists()
 
 
-def many(count):
-    """A table of that many decisions, the third of which names no board."""
+def make_rows(count):
+    """Return `count` rows. The third has an unknown body."""
     lines = [f"SEND Board,Item {number},Approved,2019-06-18,{number},,paper" for number in range(1, count + 1)]
     if count > 2:
         lines[2] = lines[2].replace("SEND", "No Such")
     return list(read(io.StringIO("Body,Title,Outcome,Decided_on,Minute_number,Wording,Source\n" + "\n".join(lines))))
 
 
-def test_an_import_that_is_broken_off_leaves_whole_batches_and_is_run_again_without_doubling(send, monkeypatch):
+def test_interrupted_import_can_be_resumed(send, monkeypatch):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
-    said: list[str] = []
+    messages: list[str] = []
 
-    def broken_off(table):
+    def interrupt(table):
         yield from table[:6]
         raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        import_decisions(table=many(10), by=BY, say=said.append, progress=broken_off)
+        import_decisions(table=make_rows(10), by=BY, say=messages.append, progress=interrupt)
 
     assert Decision.objects.count() == 3  # the first four rows without the third
-    assert [line.split(":")[0] for line in said] == ["refused line 4"]
-    again = import_decisions(table=many(10), by=BY)
+    assert [line.split(":")[0] for line in messages] == ["refused line 4"]
+    again = import_decisions(table=make_rows(10), by=BY)
     assert (again.added, again.unchanged, again.refused) == (6, 3, 1)
     assert Decision.objects.count() == 9
     assert not integrity.verify().problems
 
 
-def test_others_write_between_two_batches(send, monkeypatch):
-    """The one who writes now is not kept waiting until the last row of a long table."""
+def test_other_writes_can_happen_between_batches(send, monkeypatch):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
     written = []
 
@@ -271,29 +274,29 @@ def test_others_write_between_two_batches(send, monkeypatch):
         for number, row in enumerate(table):
             if number and not number % 4:
                 written.append(LedgerEntry.objects.count())
-                item(send)  # somebody else's meeting
+                item(send)  # an unrelated write
             yield row
 
-    done = import_decisions(table=many(10), by=BY, progress=watched)
+    result = import_decisions(table=make_rows(10), by=BY, progress=watched)
 
     assert len(written) == 2
-    assert done.added == 9
+    assert result.added == 9
     assert not integrity.verify().problems
 
 
 @pytest.mark.parametrize("dry_run", [True, False])
-def test_a_table_that_says_the_same_twice_is_tried_as_it_is_taken_in(send, monkeypatch, dry_run):
+def test_duplicate_rows_are_handled_alike_in_dry_run(send, monkeypatch, dry_run):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 1)
-    table = many(2)
-    said: list[str] = []
+    table = make_rows(2)
+    messages: list[str] = []
 
-    done = import_decisions(
+    result = import_decisions(
         table=[*table, table[0], table[1] | {"outcome": "Noted", decisions_csv.LINE: "5"}],
         by=BY,
-        say=said.append,
+        say=messages.append,
         dry_run=dry_run,
     )
 
-    assert (done.added, done.unchanged, done.refused) == (2, 1, 1)
-    assert said == ["refused line 5: Line 3 says otherwise of the same decision. Keep the one that is right."]
+    assert (result.added, result.unchanged, result.refused) == (2, 1, 1)
+    assert messages == ["refused line 5: Line 3 says otherwise of the same decision. Keep the one that is right."]
     assert Decision.objects.count() == (0 if dry_run else 2)

@@ -1,4 +1,4 @@
-"""What a source says, no more: no text, dates as stated, and “not stated” where it is silent."""
+"""Historic editions and decisions record only what their source states."""
 
 from datetime import date
 
@@ -44,7 +44,7 @@ def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
     assert not found.text_is_held
 
 
-def test_minutes_corrected_to_another_word_that_grants_it_leave_the_edition_in_force(old, send):
+def test_correction_to_another_granting_outcome_keeps_edition_in_force(old, send):
     read = historic.record_imported_decision(edition=old, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY)
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": read, "reasons": "The minutes said approved."}
 
@@ -63,7 +63,10 @@ def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
     )
 
     assert (board.date_stated, health.date_stated) == ("June 2024", "not stated")
-    assert [step.title for step in public_selectors.get_route_steps(old)] == ["SEND Board", "Health and Wellbeing Board"]
+    assert [step.title for step in public_selectors.get_route_steps(old)] == [
+        "SEND Board",
+        "Health and Wellbeing Board",
+    ]
     assert {step.state for step in public_selectors.get_route_steps(old)} == {"done"}
     assert public_selectors.public_record(health) == {
         "id": health.pk,
@@ -84,24 +87,28 @@ def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
     }
 
 
-def test_what_was_typed_otherwise_than_the_source_says_is_put_right_and_both_stay(client, old, send):
+def test_correction_replaces_decision_and_keeps_both(client, old, send):
     told = {"source": PAPER, "date_stated": "June 2024"}
     wrong = historic.record_imported_decision(
         edition=old, body=send.body, outcome=Outcome.APPROVED, by=send.clerk, **told
     )
 
-    right = historic.correct_imported_decision(decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told)
+    right = historic.correct_imported_decision(
+        decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told
+    )
 
     assert Decision.objects.count() == 2
     assert [step.detail for step in public_selectors.get_route_steps(old)] == ["Noted"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
-    assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send.clerk)) == ["already_corrected"]
+    assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send.clerk)) == [
+        "already_corrected"
+    ]
     assert historic.validate_correct_imported_decision(decision=right, by=send.lead)
     assert integrity.verify().is_whole
 
 
-def test_what_is_withheld_does_not_come_back_by_being_put_right(send, monitoring):
+def test_withheld_decision_cannot_be_corrected(send, monitoring):
     decision = historic.record_imported_decision(
         body=send.body, title="A lease", outcome=Outcome.APPROVED, source=PAPER, by=send.clerk
     )
@@ -111,7 +118,7 @@ def test_what_is_withheld_does_not_come_back_by_being_put_right(send, monitoring
     assert "withheld or erased" in historic.validate_correct_imported_decision(decision=decision, by=send.clerk)[0]
 
 
-def test_the_record_it_comes_from_is_one_click_away(client, send):
+def test_decision_page_links_to_source(client, send):
     decision = historic.record_imported_decision(
         body=send.body, title="A lease", outcome=Outcome.APPROVED, source="https://example.org/minutes/7", by=BY
     )
@@ -119,7 +126,7 @@ def test_the_record_it_comes_from_is_one_click_away(client, send):
     assert 'href="https://example.org/minutes/7"' in client.get(decision.get_absolute_url()).content.decode()
 
 
-def test_recorded_at_is_the_clock_whatever_the_day_was(old, send):
+def test_recorded_at_is_the_import_time(old, send):
     decision = historic.record_imported_decision(
         edition=old, body=send.body, outcome=Outcome.APPROVED, decided_on=date(2019, 7, 1), source=PAPER, by=BY
     )
@@ -143,7 +150,7 @@ def test_a_decision_is_refused(old, send, changed, because):
     assert not Decision.objects.exists()
 
 
-def test_an_edition_on_its_route_here_takes_no_imported_decision(submission, edition, send):
+def test_edition_in_approval_rejects_imported_decision(submission, edition, send):
     with raises_code(ActionError, "edition_in_approval"):
         historic.record_imported_decision(
             edition=edition, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY

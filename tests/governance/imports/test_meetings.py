@@ -1,4 +1,4 @@
-"""Meetings from Modern.gov: what its web service says comes in, what a person must judge is left and named."""
+"""Importing meetings from Modern.gov."""
 
 import contextlib
 
@@ -57,18 +57,18 @@ def elsewhere(db):
     )
 
 
-def taken_in(body, text=GET_MEETING, **how):
+def run_import(body, text=GET_MEETING, **how):
     return import_meeting(published=moderngov.read(text), body=body, by=BY, **how)
 
 
-def test_a_meeting_comes_in_with_its_items_and_what_was_resolved(elsewhere):
-    said: list[str] = []
+def test_import_creates_meeting_items_and_decisions(elsewhere):
+    messages: list[str] = []
 
-    done = taken_in(elsewhere, say=said.append)
+    result = run_import(elsewhere, say=messages.append)
 
     meeting = Meeting.objects.get()
     noted = Decision.objects.get()
-    assert (done.items, done.decisions) == (3, 1)
+    assert (result.items, result.decisions) == (3, 1)
     assert (meeting.state, meeting.place) == (MeetingState.REPORTED, "Diamond Room 2")
     assert f"{timezone.localtime(meeting.starts_at):%d %B %Y %H:%M}" == "18 June 2024 14:00"
     assert meeting.official_record_url == "https://moderngov.example.org/ieListDocuments.aspx?CId=12&MId=345"
@@ -86,46 +86,46 @@ def test_a_meeting_comes_in_with_its_items_and_what_was_resolved(elsewhere):
     assert not integrity.verify().problems
 
 
-def test_what_is_not_clear_is_left_to_the_clerk_and_named(elsewhere):
-    said: list[str] = []
+def test_unclear_rows_are_reported(elsewhere):
+    messages: list[str] = []
 
-    taken_in(elsewhere, say=said.append)
+    run_import(elsewhere, say=messages.append)
 
-    assert any(line.startswith("Item 2, Budget: the outcome is not clear") for line in said)
-    assert any(line.startswith("Councillor B Nobody: not a member on that date") for line in said)
+    assert any(line.startswith("Item 2, Budget: the outcome is not clear") for line in messages)
+    assert any(line.startswith("Councillor B Nobody: not a member on that date") for line in messages)
 
 
-def test_who_came_is_matched_to_the_seats_of_that_day(elsewhere):
+def test_attendees_are_matched_to_current_members(elsewhere):
     member(elsewhere, Seat.COUNCILLOR, "Ann Lee")
 
-    taken_in(elsewhere)
+    run_import(elsewhere)
 
     assert Attendance.objects.get().state == Attendance.State.PRESENT
 
 
-def test_a_dry_run_says_the_same_and_leaves_nothing(elsewhere):
-    assert taken_in(elsewhere, dry_run=True).decisions == 1
+def test_dry_run_counts_but_saves_nothing(elsewhere):
+    assert run_import(elsewhere, dry_run=True).decisions == 1
     assert not Meeting.objects.exists()
     assert not Decision.objects.exists()
 
 
-def test_twice_is_refused_and_changes_nothing(elsewhere):
-    taken_in(elsewhere)
+def test_second_import_is_rejected(elsewhere):
+    run_import(elsewhere)
 
     with raises_code(ActionError, "already_imported"):
-        taken_in(elsewhere)
+        run_import(elsewhere)
 
     assert Meeting.objects.count() == 1
 
 
 def test_a_body_whose_record_is_here_imports_no_meetings(send):
     with raises_code(ActionError, "record_kept_here"):
-        taken_in(send.body)
+        run_import(send.body)
 
 
 def test_another_committees_meeting_is_refused(elsewhere):
     with raises_code(ActionError, "wrong_committee"):
-        taken_in(elsewhere, GET_MEETING.replace(b"<committeeid>12<", b"<committeeid>99<"))
+        run_import(elsewhere, GET_MEETING.replace(b"<committeeid>12<", b"<committeeid>99<"))
 
 
 def test_only_the_clerk_or_a_command_imports(elsewhere):
@@ -155,7 +155,7 @@ def test_only_the_clerk_or_a_command_imports(elsewhere):
         ("The officer will notify members.", None),
     ],
 )
-def test_an_outcome_is_read_only_where_the_words_leave_no_doubt(resolution, outcome):
+def test_outcome_is_parsed_only_when_unambiguous(resolution, outcome):
     assert moderngov.outcome_of(resolution) == outcome
 
 
@@ -171,19 +171,19 @@ def test_an_outcome_is_read_only_where_the_words_leave_no_doubt(resolution, outc
         (b"\xff\xfe", "not Modern.gov’s XML: it is not written in UTF-8"),
     ],
 )
-def test_what_is_no_meeting_is_refused_in_words(text, because):
+def test_invalid_xml_is_rejected(text, because):
     with pytest.raises(UnreadableInputError, match=because):
         moderngov.read(text)
 
 
 @given(st.binary(max_size=200))
-def test_no_bytes_bring_it_down(noise):
+def test_arbitrary_bytes_do_not_crash_parser(noise):
     for text in (noise, GET_MEETING[:700] + noise, GET_MEETING.replace(b"2.00 pm", noise)):
         with contextlib.suppress(UnreadableInputError):
             moderngov.read(text)
 
 
-def test_the_command_says_what_it_took_in(elsewhere, tmp_path, capsys):
+def test_command_prints_summary(elsewhere, tmp_path, capsys):
     file = tmp_path / "meeting.xml"
     file.write_bytes(GET_MEETING)
 
@@ -196,19 +196,19 @@ def test_the_command_says_what_it_took_in(elsewhere, tmp_path, capsys):
 
 @pytest.mark.parametrize(("body", "status"), [("No Such Board", 2), ("Health and Wellbeing Board", 2)])
 def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere, tmp_path, body, status):
-    with pytest.raises(CommandError) as refused:
+    with pytest.raises(CommandError) as rejected:
         call_command("import_meeting", str(tmp_path / "none.xml"), body=body)
 
-    assert refused.value.returncode == status
+    assert rejected.value.returncode == status
 
 
 @pytest.mark.parametrize("year", ["0001", "9999"])
-def test_a_year_in_which_no_meeting_was_is_refused_in_words(year):
+def test_implausible_year_is_rejected(year):
     with pytest.raises(UnreadableInputError, match="put the year right in the file"):
         moderngov.read(GET_MEETING.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
-def test_a_number_that_no_meeting_has_is_refused_in_words():
+def test_overlong_meeting_id_is_rejected():
     number = str(moderngov.read(GET_MEETING).id).encode()
 
     with pytest.raises(UnreadableInputError, match="There is no meeting in it"):
@@ -216,9 +216,9 @@ def test_a_number_that_no_meeting_has_is_refused_in_words():
 
 
 @pytest.mark.parametrize("part", [b"<agendaitem/>", b'<attendee name="Ann Lee"/>'])
-def test_a_meeting_with_more_in_it_than_a_meeting_has_is_refused_in_words(elsewhere, part):
+def test_oversized_meeting_is_rejected(elsewhere, part):
     with raises_code(ActionError, "too_large"):
-        taken_in(
+        run_import(
             elsewhere,
             b"<meeting><meetingid>1</meetingid><meetingdate>18/06/2024</meetingdate>" + 501 * part + b"</meeting>",
         )
@@ -227,8 +227,8 @@ def test_a_meeting_with_more_in_it_than_a_meeting_has_is_refused_in_words(elsewh
 
 
 @pytest.mark.parametrize("reference", [b"&#0;", b"&#xD800;", b"&#57343;"])
-def test_a_reference_to_no_character_comes_in_as_a_browser_shows_it(elsewhere, reference):
-    taken_in(elsewhere, GET_MEETING.replace(b"the report&nbsp;be", b"the report " + reference + b"be"))
+def test_invalid_character_reference_is_replaced(elsewhere, reference):
+    run_import(elsewhere, GET_MEETING.replace(b"the report&nbsp;be", b"the report " + reference + b"be"))
 
     assert "the report" in Decision.objects.get().wording
     assert "\N{REPLACEMENT CHARACTER}" in Decision.objects.get().wording

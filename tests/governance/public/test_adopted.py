@@ -1,4 +1,4 @@
-"""What the public sees of an adopted edition and of what was decided on it."""
+"""Public pages for an adopted edition and its decisions."""
 
 from datetime import timedelta
 
@@ -14,13 +14,13 @@ from tests.governance.support.public_pages import text_at
 pytestmark = pytest.mark.django_db
 
 
-WORDS = "Every child is heard."
+TEXT = "Every child is heard."
 
 
 @pytest.fixture(scope="module")
 def standing(once_a_module):
     cast = boards()
-    return {"cast": cast, "adopted": adopt(cast, draft(cast, WORDS, attachment=document()))}
+    return {"cast": cast, "adopted": adopt(cast, draft(cast, TEXT, attachment=document()))}
 
 
 @pytest.fixture
@@ -28,10 +28,10 @@ def adopted(beginning):
     return beginning["adopted"]
 
 
-def test_an_adopted_edition_is_public_at_its_address(client, adopted):
+def test_adopted_edition_is_public(client, adopted):
     text = text_at(client, "/strategies/send-strategy/2026/")
 
-    assert WORDS in text
+    assert TEXT in text
     assert "<h1" in text
     assert Pin.objects.get().fingerprint in text
 
@@ -42,7 +42,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
 
     text = text_at(client, "/strategies/send-strategy/2026/")
 
-    assert WORDS in text
+    assert TEXT in text
     assert "no longer in force" in text
     assert "It was in force from" in text
     assert "/strategies/send-strategy/2030/" in text
@@ -50,7 +50,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
 
 
 @pytest.mark.slow
-def test_an_old_approval_leads_to_the_edition_that_took_the_place_of_what_it_approved(client, cast, adopted):
+def test_old_approval_links_to_replacement_edition(client, cast, adopted):
     approval = Decision.objects.get(body__slug="send-board")
     assert "Replaced by a later edition" not in text_at(client, approval.get_absolute_url())
 
@@ -95,7 +95,7 @@ def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adop
 def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
     decision = Decision.objects.first()
 
-    assert WORDS in text_at(client, f"/decisions/{decision.pk}/text/")
+    assert TEXT in text_at(client, f"/decisions/{decision.pk}/text/")
 
 
 @pytest.mark.slow
@@ -106,7 +106,7 @@ def test_a_decision_says_when_something_else_is_published_now(client, cast, adop
     assert "Compared with what is published now: it differs" in text_at(client, f"/decisions/{decision.pk}/")
 
 
-def test_the_register_as_data_has_the_agreed_shape(client, adopted):
+def test_register_json_schema(client, adopted):
     register = client.get("/decisions.json").json()
 
     assert (register["total"], register["page"], register["pages"]) == (2, 1, 1)
@@ -116,7 +116,7 @@ def test_the_register_as_data_has_the_agreed_shape(client, adopted):
     assert register["decisions"][0]["adopted"] is True
 
 
-def test_a_decision_as_data_has_the_agreed_shape(client, adopted):
+def test_decision_json_schema(client, adopted):
     record = client.get(f"/decisions/{Decision.objects.first().pk}.json").json()
 
     assert {"wording", "basis", "quorum", "since"} <= set(record)
@@ -141,7 +141,7 @@ def test_a_decision_as_data_has_the_agreed_shape(client, adopted):
         (f"year={timezone.localdate().year}", 2),
     ],
 )
-def test_the_register_is_filtered_and_survives_any_question(client, adopted, query, found):
+def test_register_filters_and_handles_bad_query_strings(client, adopted, query, found):
     assert client.get(f"/decisions.json?{query}").json()["total"] == found
     assert client.get(f"/decisions/?{query}").status_code == 200
 
@@ -160,7 +160,7 @@ def test_the_register_is_filtered_and_survives_any_question(client, adopted, que
         "/strategies/send-strategy/2026/more/",
     ],
 )
-def test_an_address_that_leads_nowhere_is_plainly_not_found(client, adopted, address):
+def test_unknown_url_returns_404(client, adopted, address):
     assert client.get(address).status_code == 404
 
 
@@ -174,9 +174,9 @@ def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
 
 
 @pytest.mark.slow
-def test_a_decision_that_the_ledger_does_not_know_is_nowhere(client, cast, adopted):
-    addresses = ["/decisions/", "/decisions.json", adopted.get_absolute_url(), adopted.document.get_absolute_url()]
-    before = [text_at(client, address) for address in addresses]
+def test_decision_without_ledger_entry_is_hidden(client, cast, adopted):
+    urls = ["/decisions/", "/decisions.json", adopted.get_absolute_url(), adopted.document.get_absolute_url()]
+    before = [text_at(client, url) for url in urls]
     known = Decision.objects.order_by("pk").last()
     forged = Decision(
         body=known.body,
@@ -191,6 +191,6 @@ def test_a_decision_that_the_ledger_does_not_know_is_nowhere(client, cast, adopt
     )
     making.slip_in(forged)
 
-    assert [text_at(client, address) for address in addresses] == before
+    assert [text_at(client, url) for url in urls] == before
     for rest in ("/", "/text/", ".json"):
         assert client.get(f"/decisions/{forged.pk}{rest}").status_code == 404

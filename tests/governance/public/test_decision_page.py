@@ -1,4 +1,4 @@
-"""What the page of a decision shows beyond its words: conditions, votes, interests, what became of it."""
+"""The public decision page: conditions, papers, votes, interests and later changes."""
 
 from datetime import timedelta
 
@@ -31,7 +31,7 @@ def page_of(client, decision, rest=""):
     return " ".join(response.content.decode().split())
 
 
-def test_conditions_stand_in_the_heading_and_in_a_list(client, send, item):
+def test_conditions_appear_in_heading_and_list(client, send, item):
     due = timezone.localdate() + timedelta(days=30)
     condition = NewCondition(text="Finance sign-off", owner_title="Head of Finance", due_on=due, suspensive=True)
 
@@ -43,7 +43,7 @@ def test_conditions_stand_in_the_heading_and_in_a_list(client, send, item):
 
 
 @pytest.mark.slow
-def test_a_body_that_is_renamed_decided_under_the_name_that_it_had(client, send, item):
+def test_decision_shows_bodys_name_at_the_time(client, send, item):
     decision = making.record(send, item)
     send.body.name = "Inclusion Board"
     registers.enter(row=send.body, by=making.BY)
@@ -55,7 +55,7 @@ def test_a_body_that_is_renamed_decided_under_the_name_that_it_had(client, send,
     assert client.get(f"/decisions/{decision.pk}.json").json()["body"] == "SEND Board"
 
 
-def test_a_decision_on_a_report_leads_to_the_papers_that_the_body_had(client, send, settings, tmp_path):
+def test_decision_links_to_its_papers(client, send, settings, tmp_path):
     settings.DATA_DIR = tmp_path
     listed = making.item(send)
     report = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
@@ -82,8 +82,8 @@ def test_a_decision_on_a_report_leads_to_the_papers_that_the_body_had(client, se
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("published_first", "named"), [(True, 1), (False, 2)])
-def test_a_paper_corrected_after_the_meeting_is_not_what_the_body_had(client, send, published_first, named):
-    """Where nothing of it was out before, as of a meeting entered afterwards, the correction puts a slip right."""
+def test_decision_lists_the_paper_version_the_body_saw(client, send, published_first, named):
+    """If no version was published before the meeting, the corrected paper is listed."""
     meeting = schedule.schedule_meeting(
         body=send.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send.clerk
     )
@@ -107,7 +107,7 @@ def test_a_paper_corrected_after_the_meeting_is_not_what_the_body_had(client, se
     assert [each["number"] for each in told] == [named]
 
 
-def test_the_downloaded_record_gives_the_very_text_that_was_decided(client, send, edition, tmp_path, capsys):
+def test_downloaded_record_contains_the_decided_text(client, send, edition, tmp_path, capsys):
     decision = making.decide(send, edition)
     checkpoints.issue()
     record, text = tmp_path / "record.json", tmp_path / "text.html"
@@ -143,7 +143,7 @@ def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
     assert not text.exists()
 
 
-def test_votes_stand_with_who_decided(client, send):
+def test_votes_are_shown(client, send):
     members = [making.member(send.body, Seat.COUNCILLOR, f"Member {name}") for name in ("Ash", "Bay", "Elm")]
     listed = making.item(send)
     making.attend(listed, send.clerk, *members)
@@ -153,7 +153,7 @@ def test_votes_stand_with_who_decided(client, send):
     assert "2 for, 1 against, 0 abstained." in page
 
 
-def test_an_interest_names_nobody_who_is_known_by_the_seat(client, send):
+def test_interest_does_not_name_anonymous_member(client, send):
     member = making.member(send.body, Seat.PARENT_CARER, "Rowan Ash")
     assert member.public_form == Membership.PublicForm.SEAT
     listed = making.item(send)

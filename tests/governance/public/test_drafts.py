@@ -1,4 +1,4 @@
-"""What the public sees of editions and decisions on their way: the record, never a page's row."""
+"""Public pages for editions that are not yet in force, and for unconfirmed or imported decisions."""
 
 from datetime import date, timedelta
 
@@ -20,19 +20,19 @@ from tests.governance.support.public_pages import text_at
 
 pytestmark = pytest.mark.django_db
 
-WORDS = "Every child is heard."
+TEXT = "Every child is heard."
 
 
 def test_a_draft_has_no_public_page_and_no_title(client, cast):
-    draft(cast, WORDS)
+    draft(cast, TEXT)
 
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
     assert client.get("/strategies/send-strategy/").status_code == 404
     assert "Strategy 2026" not in text_at(client, "/strategies/")
 
 
-def test_an_edition_on_its_route_shows_where_it_stands_but_not_its_text(client, cast):
-    edition = draft(cast, WORDS)
+def test_submitted_edition_shows_status_but_not_text(client, cast):
+    edition = draft(cast, TEXT)
     submit(cast, edition)
     decide(cast, edition)
 
@@ -40,14 +40,14 @@ def test_an_edition_on_its_route_shows_where_it_stands_but_not_its_text(client, 
 
     assert "On its route: Strategy 2026" in text
     assert "Health and Wellbeing Board" in text
-    assert WORDS not in text
+    assert TEXT not in text
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
 
 
 @pytest.mark.slow
-def test_an_edition_adopted_for_a_later_day_waits_for_it_and_is_public_then_without_any_job(client):
+def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
     cast = boards(effective_after_days=10)
-    edition = adopt(cast, draft(cast, WORDS))
+    edition = adopt(cast, draft(cast, TEXT))
 
     assert edition.state == EditionState.ADOPTED
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
@@ -81,7 +81,7 @@ def test_an_edition_without_text_says_so(client, cast):
 
 
 def test_a_file_of_a_draft_is_not_served(client, cast):
-    edition = draft(cast, WORDS, attachment=document())
+    edition = draft(cast, TEXT, attachment=document())
     submit(cast, edition)
     file = Pin.objects.get().files.get()
 
@@ -89,7 +89,7 @@ def test_a_file_of_a_draft_is_not_served(client, cast):
 
 
 def test_a_decision_is_a_draft_until_it_is_confirmed(client, cast):
-    edition = draft(cast, WORDS)
+    edition = draft(cast, TEXT)
     submit(cast, edition)
     decision = decide(cast, edition, confirmed=False)
 
@@ -131,8 +131,8 @@ def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
     assert '<option value="2024"' in text_at(client, "/decisions/")
 
 
-def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
-    edition = draft(cast, WORDS)
+def test_exempt_decision_and_text_are_hidden(client, cast):
+    edition = draft(cast, TEXT)
     submission = submit(cast, edition)
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
@@ -151,10 +151,10 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
     confirm.confirm_decision(decision=decision, by=cast.chair)
 
     assert client.get(f"/decisions/{decision.pk}/text/").status_code == 404
-    for address in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions.json"):
-        text = client.get(address).content.decode()
+    for url in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions.json"):
+        text = client.get(url).content.decode()
         assert "Secret words" not in text
-        assert WORDS not in text
+        assert TEXT not in text
         assert edition.title not in text
     assert client.get("/decisions.json").json()["total"] == 0
     assert "Secret words" not in text_at(client, "/decisions/")
@@ -162,7 +162,7 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
 
 @pytest.mark.slow
 def test_an_invented_edition_is_marked(client, cast):
-    edition = draft(cast, WORDS)
+    edition = draft(cast, TEXT)
     edition.provenance = Edition.Provenance.INVENTED
     chain.save_with_entry(edition, action="edition.marked", by=BY)
     adopt(cast, edition)
@@ -174,7 +174,7 @@ def test_an_invented_edition_is_marked(client, cast):
 
 @pytest.mark.slow
 def test_the_page_of_a_decision_is_there_before_its_edition_is_public(client, cast):
-    edition = draft(cast, WORDS)
+    edition = draft(cast, TEXT)
     submit(cast, edition)
     decide(cast, edition)
 

@@ -1,4 +1,4 @@
-"""Boards, meetings and papers as anyone reads them: papers from the day they are published, nothing private."""
+"""Public pages for boards, meetings and papers."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -19,7 +19,7 @@ from tests.governance.support.public_pages import text_at
 
 pytestmark = pytest.mark.django_db
 
-WORDS = "Every child is heard."
+TEXT = "Every child is heard."
 
 
 @pytest.fixture(scope="module")
@@ -28,8 +28,8 @@ def standing(under_way):
 
 
 @pytest.fixture
-def ahead(send, submission):
-    """A meeting in three weeks with the submission on its agenda, and its pinned text as a paper."""
+def upcoming_meeting(send, submission):
+    """A meeting in three weeks with the submission on its agenda."""
     meeting = schedule.schedule_meeting(
         body=send.body, starts_at=timezone.now() + timedelta(days=21), place="Council House", by=send.clerk
     )
@@ -37,17 +37,17 @@ def ahead(send, submission):
     return meeting
 
 
-def published(meeting, clerk):
+def publish_papers(meeting, clerk):
     return papers.publish_papers(meeting=meeting, by=clerk)
 
 
-def test_the_boards_are_reached_from_strategies_and_decisions(client, ahead):
+def test_the_boards_are_reached_from_strategies_and_decisions(client, upcoming_meeting):
     assert "/bodies/" in text_at(client, "/strategies/")
     assert "/bodies/send-board/" in text_at(client, "/bodies/")
-    assert f"/meetings/{ahead.pk}/" in text_at(client, "/bodies/send-board/")
+    assert f"/meetings/{upcoming_meeting.pk}/" in text_at(client, "/bodies/send-board/")
 
 
-def test_every_meeting_of_a_board_is_found_by_its_year_however_many_came_after_it(client, send, wellbeing):
+def test_meeting_list_is_paginated_and_filtered_by_year(client, send, wellbeing):
     first = datetime(2020, 1, 15, 10, tzinfo=UTC)
     held = [
         chain.save_with_entry(
@@ -81,66 +81,68 @@ def test_a_body_says_its_quorum_in_words(client, send):
     assert "An NHS representative" in health
 
 
-def test_the_agenda_is_not_public_before_its_papers(client, ahead):
-    text = text_at(client, f"/meetings/{ahead.pk}/")
+def test_the_agenda_is_not_public_before_its_papers(client, upcoming_meeting):
+    text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
     assert "Council House" in text
     assert "The agenda is not published yet" in text
     assert "The strategy" not in text
-    assert client.get(f"/meetings/{ahead.pk}/papers/1/").status_code == 404
-    assert client.get(f"/meetings/{ahead.pk}/agenda/").status_code == 404
+    assert client.get(f"/meetings/{upcoming_meeting.pk}/papers/1/").status_code == 404
+    assert client.get(f"/meetings/{upcoming_meeting.pk}/agenda/").status_code == 404
 
 
-def test_the_public_reads_a_draft_before_it_is_decided(client, ahead, send):
-    published(ahead, send.clerk)
+def test_the_public_reads_a_draft_before_it_is_decided(client, upcoming_meeting, send):
+    publish_papers(upcoming_meeting, send.clerk)
 
-    assert "1. The strategy" in text_at(client, f"/meetings/{ahead.pk}/")
-    paper = text_at(client, f"/meetings/{ahead.pk}/papers/1/")
-    assert WORDS in paper
+    assert "1. The strategy" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
+    paper = text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/1/")
+    assert TEXT in paper
     assert "Draft for decision" in paper
 
 
-def test_what_is_off_its_route_is_said_to_be_withdrawn_on_the_agenda_that_is_out(client, ahead, send, submission):
-    published(ahead, send.clerk)
+def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, send, submission):
+    publish_papers(upcoming_meeting, send.clerk)
     with chain.write_transaction():
         advance.close_passage(passage=submission.passage, by=send.clerk, why="Rescinded by the body before.")
 
-    assert "not before this meeting any more" in text_at(client, f"/meetings/{ahead.pk}/")
-    assert "This item has been withdrawn" in text_at(client, f"/meetings/{ahead.pk}/agenda/")
-    paper = text_at(client, f"/meetings/{ahead.pk}/papers/1/")
+    assert "not before this meeting any more" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
+    assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/agenda/")
+    paper = text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/1/")
     assert "Withdrawn" in paper
     assert "Draft for decision" not in paper
 
 
-def test_a_paper_says_what_it_is_for_and_later_what_became_of_that(client, ahead, send):
-    to_note = agenda.list_item(meeting=ahead, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk)
+def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send):
+    to_note = agenda.list_item(
+        meeting=upcoming_meeting, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk
+    )
     kept = file_actions.keep_file(name="progress.txt", data=b"Half of it is done.", by=send.clerk)
     papers.attach_paper(agenda_item=to_note, file=kept, title="Progress", by=send.clerk)
-    published(ahead, send.clerk)
+    publish_papers(upcoming_meeting, send.clerk)
 
-    def said():
-        return [text_at(client, f"/meetings/{ahead.pk}/papers/{number}/") for number in (1, 2)]
+    def get_paper_pages():
+        return [text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/{number}/") for number in (1, 2)]
 
-    draft, report = said()
+    draft, report = get_paper_pages()
     assert "Draft for decision" in draft
     assert "To note" in report
-    with making.clock(ahead.starts_at + timedelta(days=1)):
-        assert all("Was for the meeting of" in page for page in said())
-    schedule.cancel_meeting(meeting=ahead, reason="Snow.", by=send.clerk)
-    assert all("This meeting did not take place" in page for page in said())
+    with making.clock(upcoming_meeting.starts_at + timedelta(days=1)):
+        assert all("Was for the meeting of" in page for page in get_paper_pages())
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send.clerk)
+    assert all("This meeting did not take place" in page for page in get_paper_pages())
 
 
-def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, ahead, send):
-    item = ahead.agenda.get()
+def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, upcoming_meeting, send):
+    item = upcoming_meeting.agenda.get()
     kept = file_actions.keep_file(name="budget.txt", data=b"Ten pounds.", by=send.clerk)
     papers.attach_paper(agenda_item=item, file=kept, title="Budget", by=send.clerk)
-    published(ahead, send.clerk)
+    publish_papers(upcoming_meeting, send.clerk)
 
-    assert "budget.txt" in text_at(client, f"/meetings/{ahead.pk}/papers/2/")
-    response = client.get(f"/meetings/{ahead.pk}/papers/2/budget.txt")
+    assert "budget.txt" in text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/2/")
+    response = client.get(f"/meetings/{upcoming_meeting.pk}/papers/2/budget.txt")
 
     assert b"".join(response.streaming_content) == b"Ten pounds."
-    assert client.get(f"/meetings/{ahead.pk}/papers/2/other.txt").status_code == 404
+    assert client.get(f"/meetings/{upcoming_meeting.pk}/papers/2/other.txt").status_code == 404
 
 
 @pytest.mark.parametrize("kind", ["agenda", "pack", "minutes", "notice"])
@@ -168,53 +170,53 @@ def _closed(item):
     return item
 
 
-def test_a_private_paper_is_at_no_address(client, ahead, send):
-    published(ahead, send.clerk)
+def test_private_paper_is_not_served(client, upcoming_meeting, send):
+    publish_papers(upcoming_meeting, send.clerk)
     paper = Paper.objects.get()
     paper.access = Access.NOT_FOR_PUBLICATION
     chain.save_with_entry(paper, action="paper.closed", by=BY)
 
-    assert client.get(f"/meetings/{ahead.pk}/papers/1/").status_code == 404
-    assert WORDS not in client.get(f"/meetings/{ahead.pk}/pack/").content.decode()
+    assert client.get(f"/meetings/{upcoming_meeting.pk}/papers/1/").status_code == 404
+    assert TEXT not in client.get(f"/meetings/{upcoming_meeting.pk}/pack/").content.decode()
 
 
-def test_a_meeting_of_which_nobody_said_whether_it_was_held_is_not_scheduled_any_more(client, ahead):
-    with making.clock(ahead.starts_at + timedelta(days=2)):
+def test_past_meeting_not_marked_held_shows_not_recorded(client, upcoming_meeting):
+    with making.clock(upcoming_meeting.starts_at + timedelta(days=2)):
         board = officers.words(client.get("/bodies/send-board/"))
-        meeting = text_at(client, f"/meetings/{ahead.pk}/")
+        meeting = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
-    assert f"Earlier meetings {timezone.localdate(ahead.starts_at):%-d %B %Y} Not recorded yet" in board
+    assert f"Earlier meetings {timezone.localdate(upcoming_meeting.starts_at):%-d %B %Y} Not recorded yet" in board
     assert "It is not recorded yet whether it took place, or what was decided." in meeting
 
 
-def test_a_called_off_meeting_says_that_it_decided_nothing(client, ahead, send):
-    schedule.cancel_meeting(meeting=ahead, reason="Snow", by=send.clerk)
+def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, send):
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
 
-    assert "did not take place" in text_at(client, f"/meetings/{ahead.pk}/")
+    assert "did not take place" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
 
 @pytest.mark.parametrize("state", [MeetingState.CANCELLED, MeetingState.POSTPONED])
-def test_calling_a_meeting_off_publishes_no_draft_agenda(client, ahead, send, state):
+def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meeting, send, state):
     if state == MeetingState.CANCELLED:
-        schedule.cancel_meeting(meeting=ahead, reason="Snow", by=send.clerk)
+        schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
     else:
-        then = ahead.starts_at + timedelta(days=7)
-        schedule.postpone_meeting(meeting=ahead, starts_at=then, reason="Snow", by=send.clerk)
+        then = upcoming_meeting.starts_at + timedelta(days=7)
+        schedule.postpone_meeting(meeting=upcoming_meeting, starts_at=then, reason="Snow", by=send.clerk)
 
-    text = text_at(client, f"/meetings/{ahead.pk}/")
+    text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
     assert "Its agenda was not published" in text
     assert "The strategy" not in text
 
 
-def test_the_agenda_that_was_out_stays_public_when_its_meeting_is_called_off(client, ahead, send):
-    published(ahead, send.clerk)
-    schedule.cancel_meeting(meeting=ahead, reason="Snow", by=send.clerk)
+def test_published_agenda_stays_public_after_cancellation(client, upcoming_meeting, send):
+    publish_papers(upcoming_meeting, send.clerk)
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
 
-    assert "1. The strategy" in text_at(client, f"/meetings/{ahead.pk}/")
+    assert "1. The strategy" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
 
-def test_the_forward_plan_shows_what_notice_was_given_of(client, send):
+def test_forward_plan_lists_noticed_decisions(client, send):
     planned = PlannedDecision(
         body=send.body,
         title="Commission short breaks",
@@ -233,5 +235,5 @@ def test_the_forward_plan_shows_what_notice_was_given_of(client, send):
 @pytest.mark.parametrize(
     "address", ["/meetings/999/", "/bodies/nobody/", "/meetings/999/papers/1/", "/meetings/999/agenda.pdf"]
 )
-def test_what_is_not_there_is_a_plain_404(client, db, address):
+def test_unknown_url_returns_404(client, db, address):
     assert client.get(address).status_code == 404

@@ -1,4 +1,4 @@
-"""What readers and other programs are told."""
+"""Selectors for the public pages and the JSON API."""
 
 from datetime import time, timedelta
 
@@ -28,7 +28,7 @@ def states(edition):
 
 
 @pytest.mark.slow
-def test_a_route_is_told_step_by_step(send, wellbeing, edition, submission):
+def test_route_step_states_follow_decisions(send, wellbeing, edition, submission):
     assert states(edition) == [("SEND Board", "here"), ("Health and Wellbeing Board", "ahead"), ("In force", "ahead")]
 
     decide(send, edition)
@@ -38,7 +38,7 @@ def test_a_route_is_told_step_by_step(send, wellbeing, edition, submission):
     assert [state for _, state in states(edition)] == ["done", "done", "done"]
 
 
-def test_a_step_says_when_and_what(send, edition, submission):
+def test_route_step_has_date_and_detail(send, edition, submission):
     assert public_selectors.get_route_steps(edition)[0].detail == "Waits for a meeting"
 
     listed = item(send, submission)
@@ -85,7 +85,7 @@ def test_the_edition_in_force_comes_with_its_text(send, wellbeing, edition):
 
 
 @pytest.mark.slow
-def test_an_adopted_edition_takes_over_on_its_day_even_before_anyone_notes_it(send, wellbeing, edition):
+def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send, wellbeing, edition):
     decide(send, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
 
@@ -103,7 +103,7 @@ def test_a_decision_in_the_register(send, edition, submission):
         "meeting_date": TODAY().isoformat(),
         "outcome": "approved",
         "adopted": False,
-        "page_url": "/strategies/send-strategy/",  # the edition has no page yet that anyone may see
+        "page_url": "/strategies/send-strategy/",  # the edition has no public page yet
         "fingerprint": submission.pin.fingerprint,
         "record": LedgerEntry.objects.get(subject=f"decision:{decision.pk}").hash,
         "notice": ["Draft, not yet confirmed."],
@@ -111,7 +111,7 @@ def test_a_decision_in_the_register(send, edition, submission):
 
 
 @pytest.mark.slow
-def test_the_record_tells_what_came_since(send, wellbeing, edition, submission):
+def test_record_lists_later_events(send, wellbeing, edition, submission):
     first = decide(send, edition)
     decide(wellbeing, edition)
     record_now = public_selectors.public_record(type(first).objects.get(pk=first.pk))
@@ -126,7 +126,7 @@ def test_the_record_tells_what_came_since(send, wellbeing, edition, submission):
     assert record_now["notice"] == []
 
 
-def test_the_record_warns_of_what_is_draft_and_late(send, edition, submission):
+def test_record_has_draft_and_late_notices(send, edition, submission):
     listed = item(send, submission, days_ago=30)
 
     notices = public_selectors.public_record(record(send, listed))["notice"]
@@ -135,7 +135,7 @@ def test_the_record_warns_of_what_is_draft_and_late(send, edition, submission):
     assert "after it was decided on" in notices[2]
 
 
-def test_a_text_of_the_same_day_is_named_when_it_came_after_its_item_was_taken(send, route):
+def test_record_warns_of_snapshot_taken_after_item(send, route):
     with clock(timezone.localtime().replace(hour=20, minute=30)):
         listed = item(send, making.submit(making.draft(send, slug="2030"), route, send))
         attendance.record_item_time(agenda_item=listed, taken_at=time(9, 5), by=send.clerk)
@@ -168,7 +168,7 @@ def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submissi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hour", [0, 23])
-def test_the_day_is_londons(send, edition, submission, hour):
+def test_meeting_date_uses_london_time(send, edition, submission, hour):
     with clock(timezone.localtime().replace(hour=hour, minute=30)):
         listed = item(send, submission)
         decision = record(send, listed)
@@ -177,7 +177,7 @@ def test_the_day_is_londons(send, edition, submission, hour):
     assert public_selectors.public_summaries([decision])[0]["meeting_date"] == decision.decided_on.isoformat()
 
 
-def test_a_row_that_the_ledger_does_not_know_is_in_no_register(send):
+def test_decision_without_ledger_entry_is_not_in_register(send):
     decision = record(send, item(send))
     forged = making.slip_in(
         Decision(
@@ -195,7 +195,7 @@ def test_a_row_that_the_ledger_does_not_know_is_in_no_register(send):
         public_selectors.get_entry_hash(forged)
 
 
-def test_the_register_as_data_and_the_page_of_a_body_say_what_is_a_draft(client, send):
+def test_unconfirmed_decision_is_marked_as_draft(client, send):
     drafted = record(send, item(send))
 
     assert "Draft, not yet confirmed" in client.get(f"/bodies/{send.body.slug}/").content.decode()

@@ -1,4 +1,4 @@
-"""An address is made of a title: where the title is withheld or erased, nothing public says it in its address either."""
+"""A slug made from a title is hidden when the title is withheld or erased."""
 
 import pytest
 from django.contrib.auth.models import AnonymousUser
@@ -19,12 +19,12 @@ from tests.governance.data_protection.test_erase import erased, where, withheld
 pytestmark = pytest.mark.django_db
 
 TITLE, NAMED = "The placement of Sam Jones", "the-placement-of-sam-jones"
-OLD = f"/strategies/{NAMED}/"
+OLD_URL = f"/strategies/{NAMED}/"
 
 
 @pytest.fixture
 def edition(send) -> Edition:
-    """An edition in force of a document whose title and address name somebody."""
+    """An edition in force whose document's title and slug name a person."""
     adopted = making.adopted(send, slug="2027")
     document = adopted.document
     document.title, document.slug = TITLE, NAMED
@@ -32,11 +32,11 @@ def edition(send) -> Edition:
     return Edition.objects.get(pk=adopted.pk)
 
 
-def public(client, edition) -> dict[str, str]:
-    """By address, what the public reads where the document is named."""
+def get_public_pages(client, edition) -> dict[str, str]:
+    """Return the content of each public page that mentions the document, by URL."""
     decision = edition.pins.get().decisions.get()
     document = Document.objects.get().pk
-    found = [
+    urls = [
         "/strategies/",
         "/sitemap.xml",
         "/decisions.json",
@@ -45,27 +45,27 @@ def public(client, edition) -> dict[str, str]:
         f"/strategies/document-{document}/2027/",
         *(f"/decisions/{decision.pk}{end}" for end in ("/", ".json", "/text/")),
     ]
-    return {each: answer.content.decode() for each in found if (answer := client.get(each)).status_code == 200}
+    return {url: response.content.decode() for url in urls if (response := client.get(url)).status_code == 200}
 
 
-def test_a_withheld_title_takes_its_address_along(client, monitoring, edition):
-    assert client.get(f"{OLD}2027/").status_code == 200
+def test_withholding_title_also_hides_slug(client, monitoring, edition):
+    assert client.get(f"{OLD_URL}2027/").status_code == 200
     assert client.get(f"/strategies/document-{edition.document_id}/").status_code == 404
 
     withheld(edition.document, monitoring, part="title")
 
-    said = public(client, edition)
+    said = get_public_pages(client, edition)
     assert f"/strategies/document-{edition.document_id}/2027/" in said
-    assert [address for address, text in said.items() if "sam-jones" in text or "Sam Jones" in text] == []
+    assert [url for url, text in said.items() if "sam-jones" in text or "Sam Jones" in text] == []
     assert f"/strategies/document-{edition.document_id}/" in said["/strategies/"]
 
 
 @pytest.mark.slow
-def test_the_address_before_says_only_that_it_is_gone(client, monitoring, edition):
+def test_old_url_returns_410(client, monitoring, edition):
     withheld(edition.document, monitoring)
 
-    for address in (OLD, f"{OLD}2027/"):
-        answer = client.get(address)
+    for url in (OLD_URL, f"{OLD_URL}2027/"):
+        answer = client.get(url)
         page = answer.content.decode()
         assert answer.status_code == 410
         assert "no longer used" in page
@@ -74,36 +74,36 @@ def test_the_address_before_says_only_that_it_is_gone(client, monitoring, editio
 
 
 @pytest.mark.slow
-def test_an_address_alone_can_be_withheld_and_given_back(client, monitoring, edition):
+def test_slug_alone_can_be_withheld_and_restored(client, monitoring, edition):
     made = withheld(edition.document, monitoring, part="slug")
-    assert client.get(OLD).status_code == 410
+    assert client.get(OLD_URL).status_code == 410
     assert TITLE in client.get(f"/strategies/document-{edition.document_id}/").content.decode()
 
     redaction_actions.lift(withholding=made, why="They agreed.", by=monitoring)
 
-    assert client.get(OLD).status_code == 200
+    assert client.get(OLD_URL).status_code == 200
     assert client.get(f"/strategies/document-{edition.document_id}/").status_code == 404
 
 
 @pytest.mark.slow
-def test_an_address_that_is_made_of_a_withheld_name_goes_with_the_name(client, monitoring, send, edition):
+def test_slug_containing_withheld_name_is_hidden(client, monitoring, send, edition):
     seat = making.member(send.body, Seat.COUNCILLOR, "Sam Jones")
 
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
 
     assert Membership.objects.get(pk=seat.pk).public_form == Membership.PublicForm.SEAT
-    assert client.get(OLD).status_code == 410
+    assert client.get(OLD_URL).status_code == 410
 
 
 @pytest.mark.slow
-def test_an_address_of_figures_alone_names_nobody_and_stays(client, monitoring, edition):
+def test_numeric_slug_is_kept(client, monitoring, edition):
     withheld(edition, monitoring, part="title")
 
-    assert client.get(f"{OLD}2027/").status_code == 200
+    assert client.get(f"{OLD_URL}2027/").status_code == 200
 
 
 @pytest.mark.slow
-def test_the_officers_screens_lead_to_the_address_that_works(client, monitoring, send, edition):
+def test_edition_url_works_for_every_reader(client, monitoring, send, edition):
     withheld(edition.document, monitoring, part="title")
 
     for reader in (send.clerk.user, monitoring.user, AnonymousUser()):
@@ -111,7 +111,7 @@ def test_the_officers_screens_lead_to_the_address_that_works(client, monitoring,
             assert client.get(Edition.objects.get().get_absolute_url()).status_code == 200
 
 
-def test_erasing_a_title_leaves_its_address_nowhere(client, monitoring, protection, send):
+def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, send):
     edition = making.draft(send, slug="2027")
     page = edition.page.specific
     page.title, page.slug = f"{TITLE}, 2027", f"{NAMED}-2027"
@@ -133,13 +133,13 @@ def test_erasing_a_title_leaves_its_address_nowhere(client, monitoring, protecti
     assert document.slug == f"document-{document.pk}"
     assert where("sam-jones") == []
     assert where("Sam Jones") == []
-    assert client.get(OLD).status_code == 404
+    assert client.get(OLD_URL).status_code == 404
     assert client.get(f"/strategies/document-{document.pk}/").status_code == 200
     assert integrity.verify().is_whole
 
 
 @pytest.mark.slow
-def test_erasing_a_title_deletes_what_leads_to_or_from_its_page_and_leaves_its_neighbours(monitoring, protection, send):
+def test_erasing_title_deletes_only_related_redirects(monitoring, protection, send):
     edition = making.draft(send, slug="2027", titled=TITLE)
     home = Site.objects.get(is_default_site=True).root_page
     page = edition.page.specific

@@ -1,4 +1,4 @@
-"""What is withheld is at no public address, whichever text of the record it is, and its copies are not either."""
+"""Withheld text, and copies of it, appear at no public URL."""
 
 import pytest
 from django.apps import apps
@@ -62,7 +62,7 @@ def test_every_text_of_the_record_can_be_withheld_or_is_named_as_never_public():
     assert unnamed == set()
 
 
-def test_no_name_in_the_lists_is_of_a_column_that_is_gone():
+def test_redaction_lists_name_only_existing_columns():
     for kind in {*WORDS, *NEVER_PUBLIC}:
         model = apps.get_model("governance", kind)
         assert {*WORDS.get(kind, ()), *NEVER_PUBLIC.get(kind, ())} <= set(texts(model)), kind
@@ -79,7 +79,7 @@ def to_come(send):
 
 
 @pytest.mark.slow
-def test_whatever_is_withheld_is_at_no_public_address(client, officer, everything, to_come):
+def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come):
     rows = [*everything, *to_come]
     before = read(client)
     planted_words = {
@@ -98,27 +98,27 @@ def test_whatever_is_withheld_is_at_no_public_address(client, officer, everythin
     assert {name: where(after, words) for name, words in planted_words.items() if where(after, words)} == {}
     assert where(after, "Sam Jones in") == []
     assert where(after, "sam-jones-in") == []
-    assert any(address.startswith("/strategies/document-") for address in after)
+    assert any(url.startswith("/strategies/document-") for url in after)
     assert where(after, "Part withheld on")
     assert integrity.verify().problems == ()
-    # The lawful part is still there: that there was a decision, by whom and when.
+    # The fact of the decision, its body and its date stay public.
     decision = Decision.objects.get()
     assert decision.body.name in after[f"/decisions/{decision.pk}/"]
     assert timezone.localdate().strftime("%-d %B %Y") in after[f"/decisions/{decision.pk}/"]
 
 
 @pytest.mark.slow
-def test_no_copy_of_the_record_is_shown_again_without_asking(client, everything, to_come):
+def test_public_pages_are_not_served_from_cache(client, everything, to_come):
     told = {}
-    for address in [*addresses(), "/strategies/no-such-document/"]:
-        answer = client.get(address)
-        answers.response_text(answer)  # to its end, so that its file is closed
-        told[address] = answer.headers.get("Cache-Control")
+    for url in [*addresses(), "/strategies/no-such-document/"]:
+        answer = client.get(url)
+        answers.response_text(answer)  # reading to the end closes the file
+        told[url] = answer.headers.get("Cache-Control")
 
-    assert {address: said for address, said in told.items() if said not in ("no-cache", "no-store")} == {}
+    assert {url: said for url, said in told.items() if said not in ("no-cache", "no-store")} == {}
 
 
-def test_words_that_the_minutes_repeat_are_not_read_there_either(client, officer, send, item):
+def test_withheld_wording_is_masked_in_minutes(client, officer, send, item):
     making.attend(item, send.clerk, *send.members)
     wording = "That Sam Jones of Elm Street be placed."
     decision = making.settle(send, making.record(send, item, wording=wording))
@@ -143,7 +143,7 @@ def test_the_same_words_in_another_meeting_stay(client, officer, send):
     assert "That the report be noted." in client.get(f"/decisions/{second.pk}/").content.decode()
 
 
-def test_a_withheld_name_is_read_as_the_seat_in_texts_and_at_every_board(client, officer, send, wellbeing, item):
+def test_withheld_name_is_replaced_by_seat_everywhere(client, officer, send, wellbeing, item):
     seat = making.member(send.body, Seat.COUNCILLOR, "Ann Lee-Smith")
     other = chain.save_with_entry(
         Membership(
@@ -166,8 +166,8 @@ def test_a_withheld_name_is_read_as_the_seat_in_texts_and_at_every_board(client,
     assert "A councillor agreed." in said
 
 
-# How the same name is typed by different hands.
-TYPED = {
+# Ways of typing each character of a name.
+VARIANTS = {
     " ": (" ", "  ", "\u00a0", "\u202f", "\t", "\n", "&nbsp;"),
     "-": ("-", "‑", "–"),
     "'": ("'", "’", "‘", "ʼ"),
@@ -178,17 +178,17 @@ TYPED = {
 NAME = "Zoé O'Neil-Smith André"
 
 
-@given(st.tuples(*(st.sampled_from(TYPED.get(each, (each, each.upper(), each.lower()))) for each in NAME)))
-def test_a_withheld_name_is_not_read_however_it_is_typed(hands):
-    typed = "".join(hands)
+@given(st.tuples(*(st.sampled_from(VARIANTS.get(each, (each, each.upper(), each.lower()))) for each in NAME)))
+def test_withheld_name_is_masked_in_every_variant(hands):
+    data = "".join(hands)
     (copy,) = copies_of(NAME, notice="a councillor")
 
-    assert copy.is_in(f"Then {typed}, again.")
-    assert copy.taken_out_of(f"Then {typed}, again; {typed}") == "Then a councillor, again; a councillor"
+    assert copy.is_in(f"Then {data}, again.")
+    assert copy.taken_out_of(f"Then {data}, again; {data}") == "Then a councillor, again; a councillor"
 
 
 @given(st.text())
-def test_a_text_without_the_withheld_words_stays_to_the_letter(text):
+def test_other_text_is_unchanged_by_masking(text):
     (copy,) = copies_of("Ann Lee-Smith", notice="a councillor")
 
     assert copy.taken_out_of(text) == text
@@ -196,14 +196,14 @@ def test_a_text_without_the_withheld_words_stays_to_the_letter(text):
 
 
 @given(st.text(st.characters() | st.sampled_from(" \n\u00a0\u0301\u200bé’–ﬁ"), min_size=1))
-def test_words_are_found_again_as_they_were_typed(text):
+def test_matches_are_returned_as_typed(text):
     (copy,) = copies_of("Ann Lee-Smith", notice="")
 
     assert copy.typed_in(f"{text} ANN\n LEE‑Smith; {text}") == ["ANN\n LEE‑Smith"]
     assert copy.typed_in(text) == []
 
 
-def test_longer_words_are_not_cut_for_a_withheld_name_in_them():
+def test_name_masking_respects_word_boundaries():
     (copy,) = copies_of("Ann Lee", notice="a councillor", is_name=True)
 
     assert copy.taken_out_of("Joann Lee and Ann Leeson met Ann Lee.") == "Joann Lee and Ann Leeson met a councillor."
@@ -213,18 +213,18 @@ def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, 
     paper, kept = to_come
     again = file_actions.keep_file(name="again.txt", data=b"Sam Jones in bytes", by=send.clerk)
     meeting = paper.meeting
-    address = f"/meetings/{meeting.pk}/papers/2/again.txt"
+    url = f"/meetings/{meeting.pk}/papers/2/again.txt"
     item = paper.agenda_item
     chain.save_with_entry(
         Paper(meeting=meeting, number=2, agenda_item=item, title="Again", file=again, published_at=timezone.now()),
         action="paper.attached",
         by=BY,
     )
-    assert client.get(address).status_code == 200
+    assert client.get(url).status_code == 200
 
     redaction_actions.withhold(subject=kept, ground=PERSONAL, by=officer)
 
-    assert client.get(address).status_code == 404
+    assert client.get(url).status_code == 404
 
 
 def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld(client, officer, send, tmp_path):
@@ -242,7 +242,7 @@ def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld
 
 
 @pytest.mark.slow
-def test_what_is_withheld_is_asked_for_once_a_page(client, officer, send):
+def test_redactions_are_queried_once_per_request(client, officer, send):
     for day in range(1, 6):
         making.record(send, making.item(send, days_ago=day), wording=f"That number {day} be noted.")
     redaction_actions.withhold(subject=Decision.objects.first(), ground=PERSONAL, by=officer)
@@ -253,7 +253,7 @@ def test_what_is_withheld_is_asked_for_once_a_page(client, officer, send):
     assert len([each for each in asked if "governance_withholding" in each["sql"]]) == 1
 
 
-def test_a_row_as_the_public_reads_it_is_never_saved(officer, send):
+def test_redacted_instance_cannot_be_saved(officer, send):
     decision = making.record(send, making.item(send))
     redaction_actions.withhold(subject=decision.agenda_item, ground=PERSONAL, by=officer)
 
@@ -264,7 +264,7 @@ def test_a_row_as_the_public_reads_it_is_never_saved(officer, send):
         item.save()
 
 
-def test_search_reads_it_as_the_public_does(officer, send):
+def test_search_document_is_redacted(officer, send):
     decision = making.record(send, making.item(send), wording="That Sam Jones of Elm Street be placed.")
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
