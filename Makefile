@@ -1,4 +1,4 @@
-# Signpost. `make` lists what it can do; README.md says which two you need.
+# Run `make` to list the targets.
 
 PYTHON ?= $(shell for p in python3 python3.14 python3.13 python3.12 python3.11; do \
 	command -v $$p >/dev/null && $$p -c 'import sys; sys.exit(sys.version_info < (3, 11))' && echo $$p && break; done)
@@ -7,9 +7,9 @@ BIN := .venv/bin
 export PORT
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster prove check bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster prove check docs bench cluster lock assets
 
-help: ## List what make can do
+help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .venv/installed: requirements.txt
@@ -25,7 +25,7 @@ help: ## List what make can do
 
 setup: .venv/installed ## Install into .venv
 
-run: setup ## Install, set up, load the demonstration once and serve it on PORT (8000)
+run: setup ## Install, set up, load the demo data once and serve it on PORT (8000)
 	@$(BIN)/python manage.py set_up
 	@$(BIN)/python manage.py demo
 	@$(BIN)/waitress-serve --host=127.0.0.1 --port=$(PORT) --threads=8 --no-expose-tracebacks \
@@ -57,23 +57,26 @@ test-cluster: .venv/installed-dev ## The tests that depend on the search backend
 
 prove: test-slow test-postgresql test-cluster ## What test-all adds to test
 
-check: .venv/installed-dev ## Lint, types and architecture, in seconds
+check: .venv/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/lint-imports
 	$(BIN)/mypy .
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
-bench: .venv/installed-dev ## Measure, side by side
+docs: .venv/installed-dev ## Build the manual into site/, failing on any warning
+	$(BIN)/mkdocs build --strict --site-dir site
+
+bench: .venv/installed-dev ## Run the benchmarks
 	$(if $(shell command -v mvn),$(PYTHON) -m ops.cluster 1) $(if $(wildcard /usr/lib/postgresql/*/bin/initdb),.ci/with-postgresql) \
 		sh -ec 'for file in benchmarks/*.py; do $(BIN)/python -m "benchmarks.$$(basename $$file .py)"; done'
 
-cluster: ## A search cluster of three nodes here, until Ctrl-C (needs Java 17 and Maven)
+cluster: ## Run a local three-node search cluster until Ctrl-C (needs Java 17 and Maven)
 	@test -n "$(PYTHON)" && exec $(PYTHON) -m ops.cluster 3
 
-lock: .venv/installed-dev ## Write the locks anew from requirements*.in
+lock: .venv/installed-dev ## Regenerate the lock files from requirements*.in
 	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements.in -o requirements.txt
 	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements-dev.in -o requirements-dev.txt
 
-assets: ## Build the committed style sheets and scripts anew (the only thing that needs Node)
+assets: ## Rebuild the committed CSS and JavaScript (needs Node)
 	cd frontend && npm ci && npm run build

@@ -1,0 +1,50 @@
+site_name: Signpost manual
+strict: true
+theme:
+  name: material
+  font: false
+  features: [navigation.sections]
+validation:
+  omitted_files: warn
+  unrecognized_links: warn
+  anchors: warn
+markdown_extensions:
+  - toc:
+      permalink: true
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
+nav:
+  - index.md
+  - tutorial.md
+  - Guides:
+      - guides/pages.md
+      - guides/listings.md
+      - guides/statutory-duties.md
+      - guides/providers-and-moderators.md
+      - guides/lead-officers.md
+      - guides/delivery.md
+      - guides/clerks-and-chairs.md
+      - guides/information-governance.md
+  - Operations:
+      - operations/setup.md
+      - operations/running.md
+  - Reference:
+      - reference/settings.md
+      - reference/commands.md
+      - reference/roles.md
+      - reference/limits.md
+      - reference/states.md
+      - reference/apis.md
+      - reference/import-formats.md
+      - reference/ledger.md
+      - reference/performance.md
+  - Explanation:
+      - explanation/architecture.md
+      - explanation/audit-trail.md
+      - explanation/search.md
+      - explanation/decisions.md
+  - contributing.md
+  - glossary.md
