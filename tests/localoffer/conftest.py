@@ -8,7 +8,7 @@ import pytest
 from django.test import Client, override_settings
 
 from tests import databases
-from tests.localoffer.support.council import TODAY, open_council
+from tests.localoffer.support.council import TODAY, create_council
 from tests.localoffer.support.editors import signed_in
 
 
@@ -23,7 +23,7 @@ def module_council(django_db_setup, django_db_blocker, tmp_path_factory) -> Iter
     folder = tmp_path_factory.mktemp("council")
     with django_db_blocker.unblock(), databases.standing():
         with override_settings(DATA_DIR=folder, TODAY=TODAY):
-            open_council(folder)
+            create_council(folder)
         yield folder
 
 
@@ -43,7 +43,7 @@ def new_council(directory, settings, tmp_path) -> None:
     """The sample council for one test only, so that the rest of the module starts with an empty directory."""
     settings.DATA_DIR = tmp_path
     settings.TODAY = TODAY
-    open_council(tmp_path)
+    create_council(tmp_path)
 
 
 @pytest.fixture

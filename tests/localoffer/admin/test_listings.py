@@ -29,7 +29,7 @@ from localoffer.models import (
 from localoffer.reviews.admin.confirm import CONFIRM
 from localoffer.search import documents
 from search.lib import dates
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 from tests.localoffer.support.feeds import a_service, at_a_place
 
 EDITOR = "editor@example.org"
@@ -304,7 +304,7 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
     a_guide(review_by=dates.today())
 
     of_the_site = ("coverage", "crisis contact", "school term", "with nobody assigned")
-    lines = {line: address for line, address in work(editor).items() if not any(said in line for said in of_the_site)}
+    lines = {line: address for line, address in dashboard_links(editor).items() if not any(said in line for said in of_the_site)}
 
     assert list(lines) == [
         "1 listing overdue for a check",
@@ -331,7 +331,7 @@ def test_what_still_another_source_lists_is_not_gone(editor: Client, sunbeams: S
 def test_what_is_not_public_waits_for_nobody(editor: Client, sunbeams: Service) -> None:
     Service.objects.update(status=Status.DEFUNCT)
 
-    assert [line for line in work(editor) if "listing" in line] == []
+    assert [line for line in dashboard_links(editor) if "listing" in line] == []
 
 
 def test_an_editor_s_work_is_shown_to_editors_alone(editor: Client, sunbeams: Service) -> None:

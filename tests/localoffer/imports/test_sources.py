@@ -1,4 +1,4 @@
-"""A feed is walked page by page, politely, and believed in nothing but its rows."""
+"""Reading paged feeds without trusting their totals."""
 
 import json
 import threading
@@ -20,16 +20,16 @@ Answer = tuple[int, Any]
 
 @pytest.fixture
 def serve(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[[Callable[[int], Answer]], str]]:
-    """Serves what a function answers for each page number; gives the feed's base address."""
+    """Return a function that serves `answer(page_number)` locally and returns the feed's base URL."""
     monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
     servers: list[HTTPServer] = []
 
     def start(answer: Callable[[int], Answer]) -> str:
         class Feed(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
-                asked = urlsplit(self.path)
-                assert asked.path == "/api/services"
-                code, body = answer(int(parse_qs(asked.query)["page"][0]))
+                url = urlsplit(self.path)
+                assert url.path == "/api/services"
+                code, body = answer(int(parse_qs(url.query)["page"][0]))
                 self.send_response(code)
                 self.end_headers()
                 self.wfile.write(body if isinstance(body, bytes) else json.dumps(body).encode())
@@ -61,13 +61,13 @@ def names(rows: Any) -> list[str]:
     return [row["name"] for row in rows]
 
 
-def test_pages_are_read_to_the_last_whatever_the_envelope_says(serve: Any) -> None:
+def test_pages_are_read_regardless_of_envelope_totals(serve: Any) -> None:
     pages = {1: page("One", "Two"), 2: page("Three"), 3: page(empty=True)}
 
     assert names(sources.rows(serve(lambda number: (200, pages[number])))) == ["One", "Two", "Three"]
 
 
-def test_a_feed_that_answers_every_page_with_the_same_ends(serve: Any) -> None:
+def test_feed_that_repeats_one_page_ends(serve: Any) -> None:
     assert names(sources.rows(serve(lambda number: (200, page("One", total_pages=999))))) == ["One"]
 
 
@@ -77,7 +77,7 @@ def test_a_page_that_is_missing_is_the_end(serve: Any) -> None:
     assert names(sources.rows(base + "/services")) == ["One"]
 
 
-def test_a_feed_that_never_ends_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_endless_feed_is_rejected(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "MAX_PAGES", 5)
 
     with pytest.raises(UnreadableInputError, match="more than 5 pages"):
@@ -86,13 +86,13 @@ def test_a_feed_that_never_ends_is_given_up(serve: Any, monkeypatch: pytest.Monk
 
 @pytest.mark.parametrize("answer", [(500, {}), (200, b"<html>"), (200, 7), (404, {})])
 @pytest.mark.django_db
-def test_a_feed_that_fails_changes_nothing_and_is_named(serve: Any, answer: Answer) -> None:
+def test_failing_feed_is_reported(serve: Any, answer: Answer) -> None:
     base = serve(lambda number: answer)
 
-    said, code = run("import_services", base)
+    output, code = run("import_services", base)
 
     assert code == 2
-    assert said[-1].startswith(base)
+    assert output[-1].startswith(base)
 
 
 @pytest.mark.django_db
@@ -108,13 +108,13 @@ def test_a_feed_that_fails_half_way_marks_nothing_as_gone(serve: Any) -> None:
     run("import_services", base)
     failing = True
 
-    said, code = run("import_services", base)
+    output, code = run("import_services", base)
 
     assert code == 2
-    assert "gone" not in said[-1]
+    assert "gone" not in output[-1]
 
 
-def test_a_row_no_line_can_hold_is_one_broken_row(serve: Any) -> None:
+def test_deeply_nested_row_does_not_affect_others(serve: Any) -> None:
     deep = b'{"contents": [' + b"[" * 990 + b"]" * 990 + b", " + json.dumps(a_service("One")).encode() + b"]}"
 
     rows = list(sources.rows(serve(lambda number: (200, deep))))
@@ -123,37 +123,37 @@ def test_a_row_no_line_can_hold_is_one_broken_row(serve: Any) -> None:
     assert rows[1]["name"] == "One"
 
 
-def test_a_page_that_comes_twice_hides_none_behind_it(serve: Any) -> None:
+def test_repeated_page_does_not_end_the_feed(serve: Any) -> None:
     pages = {1: page("One"), 2: page("One"), 3: page("Two"), 4: page()}
 
     assert names(sources.rows(serve(lambda number: (200, pages[number])))) == ["One", "Two"]
 
 
 @pytest.mark.django_db
-def test_an_apology_in_place_of_services_marks_nothing_as_gone(serve: Any) -> None:
-    well = True
+def test_error_page_marks_nothing_as_removed(serve: Any) -> None:
+    is_healthy = True
     base = serve(
-        lambda number: (200, page("One") if number == 1 else page()) if well else (200, {"error": "Try later"})
+        lambda number: (200, page("One") if number == 1 else page()) if is_healthy else (200, {"error": "Try later"})
     )
     run("import_services", base)
-    well = False
+    is_healthy = False
 
-    said, code = run("import_services", base)
+    output, code = run("import_services", base)
 
     assert code == 2
-    assert said[0] == "0 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
-    assert "no list of services" in said[-1]
+    assert output[0] == "0 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
+    assert "no list of services" in output[-1]
 
 
 @pytest.mark.parametrize(
     "address", ["http://127.0.0.1:9/api", "http://169.254.169.254/latest", "http://[::1]/feed.csv"]
 )
-def test_a_feed_never_leads_into_our_own_network(address: str) -> None:
+def test_private_network_urls_are_rejected(address: str) -> None:
     with pytest.raises(UnreadableInputError, match="private network"):
         list(sources.rows(address))
 
 
-def test_a_feed_that_leads_on_is_followed_but_never_inside(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_redirects_are_followed_except_to_private_networks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
     with serving() as server:
         server.answers["/api/services?page=1"] = (301, {"Location": "/new/services?page=1"})
@@ -164,7 +164,7 @@ def test_a_feed_that_leads_on_is_followed_but_never_inside(monkeypatch: pytest.M
             list(sources.rows(f"{server.address}/api"))
 
 
-def test_a_feed_that_drips_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_feed_times_out(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "PAGE_TIMEOUT_SECONDS", -1)
     with pytest.raises(UnreadableInputError, match="timed out"):
         list(sources.rows(serve(lambda number: (200, page("One")))))

@@ -1,4 +1,4 @@
-"""Tables and the older standard: whatever the headings, the same listings come of them."""
+"""Importing CSV files and Open Referral UK 1.0."""
 
 import io
 import json
@@ -21,43 +21,43 @@ from tests.localoffer.support.feeds import DATA, run
 pytestmark = pytest.mark.django_db
 
 
-def table(path: Path, text: str, encoding: str = "utf-8") -> str:
+def write_csv(path: Path, text: str, encoding: str = "utf-8") -> str:
     path.write_bytes(text.encode(encoding))
     return str(path)
 
 
 @pytest.mark.parametrize("name", ["services-sample.csv", "services-valid.csv"])
-def test_outposts_own_table_comes_in_with_its_further_lines(directory: None, name: str) -> None:
-    said, _ = run("import_services", DATA / "outpost" / name)
+def test_outpost_csv_is_imported_with_continuation_rows(directory: None, name: str) -> None:
+    output, _ = run("import_services", DATA / "outpost" / name)
 
-    assert said[-1].startswith("2 added")
+    assert output[-1].startswith("2 added")
     first = Service.objects.order_by("source_id").first()
     assert first.organization.name
-    assert first.contacts.count() == 1  # the other is not to be seen
+    assert first.contacts.count() == 1  # the other contact is hidden
     assert first.places.count() == 2
     assert [float(price.amount) for price in first.cost_options.order_by("pk")] == [1, 0]
     assert list(first.schedules.order_by("pk").values_list("byday", "opens_at")) == [("MO", time(9)), ("TU", None)]
     assert first.answers.count() == 1
 
 
-def test_outposts_table_twice_is_once(directory: None) -> None:
+def test_outpost_csv_import_is_idempotent(directory: None) -> None:
     run("import_services", DATA / "outpost/services-valid.csv")
 
-    said, code = run("import_services", DATA / "outpost/services-valid.csv")
+    output, code = run("import_services", DATA / "outpost/services-valid.csv")
 
-    assert (said, code) == (["0 added, 0 changed, 2 unchanged, 0 gone, 0 refused"], 0)
+    assert (output, code) == (["0 added, 0 changed, 2 unchanged, 0 gone, 0 refused"], 0)
 
 
-def test_a_table_with_headings_that_say_it_is_read_at_once(tmp_path: Path, directory: None) -> None:
+def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory: None) -> None:
     text = (
         "Service name,Provider,Post code,Address,Telephone,Age range,Day,Start time,End time,Category,Price,Colour\n"
         '"Sunbeams, Saturday",The club,CV1 1AA,1 High St,01632 960001 / 01632 960002,5 to 11,Sat and Sunday,10:00,11:30,Autism; Kites,£3,red\n'
     )
 
-    said, code = run("import_services", table(tmp_path / "clubs.csv", text))
+    output, code = run("import_services", write_csv(tmp_path / "clubs.csv", text))
 
     service = Service.objects.get()
-    assert (said[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
+    assert (output[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
     assert (service.name, service.organization.name, service.fees) == ("Sunbeams, Saturday", "The club", "£3")
     assert (service.minimum_age, service.maximum_age) == (5, 11)
     assert service.places.get().location.postal_code == "CV1 1AA"
@@ -70,26 +70,26 @@ def test_a_table_with_headings_that_say_it_is_read_at_once(tmp_path: Path, direc
 
 
 @pytest.mark.parametrize(("said", "secret"), [("Yes", True), ("hidden", True), ("no", False), ("", False)])
-def test_a_table_can_say_that_an_address_is_kept_secret(tmp_path: Path, said: str, secret: bool) -> None:
+def test_confidential_address_column(tmp_path: Path, said: str, secret: bool) -> None:
     text = f"Name,Address,Postcode,Hide address\nChildminder,1 Quiet Road,CV1 1AA,{said}\n"
 
-    import_services(rows(table(tmp_path / "them.csv", text), source="them"), source="them")
+    import_services(rows(write_csv(tmp_path / "them.csv", text), source="them"), source="them")
 
     assert Service.objects.get().places.get().location.mask_exact_address is secret
 
 
-def test_a_table_whose_columns_nobody_named_is_not_guessed_at(tmp_path: Path) -> None:
-    file = table(tmp_path / "clubs.csv", "A,B\nSunbeams,CV1 1AA\n")
+def test_unrecognised_headings_need_mapping(tmp_path: Path) -> None:
+    file = write_csv(tmp_path / "clubs.csv", "A,B\nSunbeams,CV1 1AA\n")
 
-    said, code = run("import_services", file)
+    output, code = run("import_services", file)
 
     assert code == 2
-    assert "the column that contains the listing name" in said[1]
+    assert "the column that contains the listing name" in output[1]
 
 
-def test_what_an_editor_said_of_the_columns_is_remembered(tmp_path: Path) -> None:
+def test_saved_column_mapping_is_used(tmp_path: Path) -> None:
     Source.objects.create(name="clubs.csv", columns={"A": "name", "B": "postcode", "C": "skip"})
-    file = table(tmp_path / "clubs.csv", "A,B,C\nSunbeams,CV1 1AA,secret\n")
+    file = write_csv(tmp_path / "clubs.csv", "A,B,C\nSunbeams,CV1 1AA,secret\n")
 
     run("import_services", file)
 
@@ -100,8 +100,8 @@ def test_what_an_editor_said_of_the_columns_is_remembered(tmp_path: Path) -> Non
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16"])
 @pytest.mark.parametrize("mark", [",", ";", "\t"])
-def test_whatever_a_spreadsheet_saves_is_read(tmp_path: Path, encoding: str, mark: str) -> None:
-    file = table(tmp_path / "clubs.csv", f"Name{mark}Cost\nCafé{mark}£3\n", encoding)
+def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> None:
+    file = write_csv(tmp_path / "clubs.csv", f"Name{mark}Cost\nCafé{mark}£3\n", encoding)
 
     run("import_services", file)
 
@@ -130,19 +130,19 @@ def test_whatever_a_spreadsheet_saves_is_read(tmp_path: Path, encoding: str, mar
         ("Nov-16", (11, 16)),  # and 11-16
     ],
 )
-def test_ages_as_people_write_them(tmp_path: Path, said: str, ages: tuple[float | None, float | None]) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", f"Name,Ages\nSunbeams,{said}\n"))
+def test_age_formats(tmp_path: Path, said: str, ages: tuple[float | None, float | None]) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", f"Name,Ages\nSunbeams,{said}\n"))
 
     assert (Service.objects.get().minimum_age, Service.objects.get().maximum_age) == ages
 
 
-def test_ages_that_are_not_understood_are_there_for_families_to_read(tmp_path: Path) -> None:
+def test_unparsed_ages_go_in_eligibility(tmp_path: Path) -> None:
     text = "Name,Ages,Who for\nSunbeams,Years 3 to 6,Anybody\nMoonbeams,All ages,Anybody\n"
 
-    run("import_services", table(tmp_path / "clubs.csv", text))
+    run("import_services", write_csv(tmp_path / "clubs.csv", text))
 
-    said = dict(Service.objects.values_list("name", "eligibility_description"))
-    assert said == {"Sunbeams": "Anybody\nAges: Years 3 to 6", "Moonbeams": "Anybody"}
+    eligibility = dict(Service.objects.values_list("name", "eligibility_description"))
+    assert eligibility == {"Sunbeams": "Anybody\nAges: Years 3 to 6", "Moonbeams": "Anybody"}
 
 
 @pytest.mark.parametrize(
@@ -165,42 +165,47 @@ def test_ages_that_are_not_understood_are_there_for_families_to_read(tmp_path: P
         ("1st Monday and 3rd Tuesday", ("", "", "1st Monday and 3rd Tuesday")),
     ],
 )
-def test_days_as_people_write_them_and_no_other_days(tmp_path: Path, said: str, when: tuple[str, str, str]) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", f'Name,Day\nSunbeams,"{said}"\n'))
+def test_day_formats(tmp_path: Path, said: str, when: tuple[str, str, str]) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", f'Name,Day\nSunbeams,"{said}"\n'))
 
-    held = Service.objects.get().schedules.get()
-    assert (held.freq, held.byday, held.description) == when
+    schedule = Service.objects.get().schedules.get()
+    assert (schedule.freq, schedule.byday, schedule.description) == when
 
 
 @pytest.mark.parametrize("named", ["Quentin Quokka", "Quentin Quokka, Happy Club", "Quentin Quokka at the office"])
-def test_whoever_a_table_names_without_a_number_is_named_to_nobody(client: Client, tmp_path: Path, named: str) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", f'Name,Contact name\nSunbeams,"{named}"\n'))
+def test_named_contact_without_phone_is_private(client: Client, tmp_path: Path, named: str) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", f'Name,Contact name\nSunbeams,"{named}"\n'))
 
     service = Service.objects.get()
     assert service.contacts.get().name == named
-    for address in (service.get_absolute_url(), f"/api/oruk/v3/services/{service.pk}"):
-        answer = client.get(address)
-        assert answer.status_code == 200
-        assert "Quokka" not in answer.content.decode()
+    for url in (service.get_absolute_url(), f"/api/oruk/v3/services/{service.pk}"):
+        response = client.get(url)
+        assert response.status_code == 200
+        assert "Quokka" not in response.content.decode()
 
 
-def test_a_desk_whose_number_is_the_listings_own_stands_without_a_colon(client: Client, tmp_path: Path) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", "Name,Contact name,Phone\nSunbeams,Reception,01632 960777\n"))
-
-    said = page(client, Service.objects.get().get_absolute_url()).main
-    assert [text(line) for line in said.select("dd .listing__lines li")] == ["Call 01632 960777", "Reception"]
-
-
-def test_what_a_spreadsheet_makes_of_a_price_and_of_a_phone_number_is_put_right(tmp_path: Path) -> None:
+def test_team_contact_without_own_number_has_no_colon(client: Client, tmp_path: Path) -> None:
     run(
         "import_services",
-        table(tmp_path / "clubs.csv", "Name,Price,Phone,Postcode\nSunbeams,3.5,1632960777,cv61aa\nOther,0,n/a,CV6\n"),
+        write_csv(tmp_path / "clubs.csv", "Name,Contact name,Phone\nSunbeams,Reception,01632 960777\n"),
+    )
+
+    main = page(client, Service.objects.get().get_absolute_url()).main
+    assert [text(line) for line in main.select("dd .listing__lines li")] == ["Call 01632 960777", "Reception"]
+
+
+def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> None:
+    run(
+        "import_services",
+        write_csv(
+            tmp_path / "clubs.csv", "Name,Price,Phone,Postcode\nSunbeams,3.5,1632960777,cv61aa\nOther,0,n/a,CV6\n"
+        ),
     )
 
     priced, free = Service.objects.order_by("-name")
     assert (priced.fees, priced.contacts.get().phone) == ("£3.50", "01632960777")
     assert (free.fees, free.contacts.count()) == ("Free", 0)
-    assert [each.places.get().location.postal_code for each in (priced, free)] == ["CV6 1AA", "CV6"]
+    assert [service.places.get().location.postal_code for service in (priced, free)] == ["CV6 1AA", "CV6"]
 
 
 @pytest.mark.parametrize(
@@ -216,18 +221,18 @@ def test_what_a_spreadsheet_makes_of_a_price_and_of_a_phone_number_is_put_right(
         ("9:00", "11:00", (time(9), time(11), "")),
         ("4", "6pm", (time(16), time(18), "")),
         ("9.30", "1.30", (time(9, 30), time(13, 30), "")),
-        ("1.30", "3.30", (None, None, "1.30 to 3.30")),  # nobody means the night
+        ("1.30", "3.30", (None, None, "1.30 to 3.30")),  # unlikely to mean the night
         ("2:00", "", (None, None, "2:00")),
     ],
 )
-def test_times_as_people_write_them(tmp_path: Path, opens: str, closes: str, hours: tuple[Any, Any, str]) -> None:
-    said, _ = run(
-        "import_services", table(tmp_path / "clubs.csv", f"Name,Day,Opens,Closes\nSunbeams,Sat,{opens},{closes}\n")
+def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any, Any, str]) -> None:
+    output, _ = run(
+        "import_services", write_csv(tmp_path / "clubs.csv", f"Name,Day,Opens,Closes\nSunbeams,Sat,{opens},{closes}\n")
     )
 
-    assert said[-1].startswith("1 added")
-    held = Service.objects.get().schedules.get()
-    assert (held.byday, (held.opens_at, held.closes_at, held.description)) == ("SA", hours)
+    assert output[-1].startswith("1 added")
+    schedule = Service.objects.get().schedules.get()
+    assert (schedule.byday, (schedule.opens_at, schedule.closes_at, schedule.description)) == ("SA", hours)
 
 
 @pytest.mark.slow
@@ -242,71 +247,73 @@ def test_times_as_people_write_them(tmp_path: Path, opens: str, closes: str, hou
         ("10:30 to 11:30pm", (time(22, 30), time(23, 30), "")),
         ("10:00-11:30", (time(10), time(11, 30), "")),
         ("10am to 12 noon", (time(10), time(12), "")),
-        ("4-6", (None, None, "4-6")),  # in the morning?
+        ("4-6", (None, None, "4-6")),  # ambiguous
         ("1.30-3.30", (None, None, "1.30-3.30")),
         ("4pm till late", (None, None, "4pm till late")),
         ("4-6pm and 7-9pm", (None, None, "4-6pm and 7-9pm")),
     ],
 )
 def test_start_and_end_in_one_cell(tmp_path: Path, column: str, written: str, hours: tuple[Any, Any, str]) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", f"Name,Day,{column}\nSunbeams,Sat,{written}\n"))
+    run("import_services", write_csv(tmp_path / "clubs.csv", f"Name,Day,{column}\nSunbeams,Sat,{written}\n"))
 
-    held = Service.objects.get().schedules.get()
-    assert (held.byday, (held.opens_at, held.closes_at, held.description)) == ("SA", hours)
-
-
-def test_hours_without_a_day_stand_on_the_card(tmp_path: Path, directory: None) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", "Name,Opening hours\nSunbeams,10am-4pm\n"))
-
-    found = service_document(str(Service.objects.get().pk))
-    assert found is not None
-    assert found.card["when"] == "10am to 4pm"
+    schedule = Service.objects.get().schedules.get()
+    assert (schedule.byday, (schedule.opens_at, schedule.closes_at, schedule.description)) == ("SA", hours)
 
 
-def test_what_is_no_age_range_and_no_number_to_ring_is_kept_out_of_sight(tmp_path: Path) -> None:
+def test_hours_without_a_day_appear_on_the_card(tmp_path: Path, directory: None) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", "Name,Opening hours\nSunbeams,10am-4pm\n"))
+
+    document = service_document(str(Service.objects.get().pk))
+    assert document is not None
+    assert document.card["when"] == "10am to 4pm"
+
+
+def test_invalid_age_range_and_phone_are_not_published(tmp_path: Path) -> None:
     run(
         "import_services",
-        table(tmp_path / "clubs.csv", "Name,Youngest age,Oldest age,Phone\nSunbeams,14,5,see our website\n"),
+        write_csv(tmp_path / "clubs.csv", "Name,Youngest age,Oldest age,Phone\nSunbeams,14,5,see our website\n"),
     )
 
     service = Service.objects.get()
     assert (service.minimum_age, service.maximum_age, service.extra["minimum_age"]) == (None, None, 14)
     assert not service.phones.exists()
-    assert not any(each.phone for each in service.contacts.all())
+    assert not any(contact.phone for contact in service.contacts.all())
 
 
-def test_a_line_that_cannot_be_read_is_named_as_the_table_does(tmp_path: Path) -> None:
-    said, _ = run("import_services", table(tmp_path / "clubs.csv", "Name,Ref,Cost\nSunbeams,1,£3\n,A7,£3\n,,£4\n"))
+def test_invalid_row_is_reported_by_its_own_id(tmp_path: Path) -> None:
+    output, _ = run(
+        "import_services", write_csv(tmp_path / "clubs.csv", "Name,Ref,Cost\nSunbeams,1,£3\n,A7,£3\n,,£4\n")
+    )
 
-    assert said[:2] == ["refused A7: name: is missing", "refused row 4: name: is missing"]
+    assert output[:2] == ["refused A7: name: is missing", "refused row 4: name: is missing"]
 
 
-def test_a_row_is_refused_by_the_number_that_a_spreadsheet_shows_beside_it(tmp_path: Path) -> None:
+def test_row_numbers_match_the_spreadsheet(tmp_path: Path) -> None:
     lines = ["Clubs of 2026,,", ",,", "Name,Postcode,Cost", "Sunbeams,CV1 1AA,£3", ",,£4", ",,", "Sunbeams,CV1 1AA,£5"]
 
-    said, _ = run("import_services", table(tmp_path / "clubs.csv", "\n".join(lines)))
+    output, _ = run("import_services", write_csv(tmp_path / "clubs.csv", "\n".join(lines)))
 
-    assert said[:2] == [
+    assert output[:2] == [
         "refused row 5: name: is missing",
         "refused row 7: name and postcode: duplicates an earlier row",
     ]
 
 
-def test_a_line_without_a_number_is_known_again_by_its_name_and_postcode(tmp_path: Path) -> None:
+def test_row_without_id_is_matched_by_name_and_postcode(tmp_path: Path) -> None:
     run(
         "import_services",
-        table(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV1 1AA,£3\nSunbeams,CV6 2BB,£3\n"),
+        write_csv(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV1 1AA,£3\nSunbeams,CV6 2BB,£3\n"),
     )
 
-    said, _ = run(
+    output, _ = run(
         "import_services",
-        table(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV6 2BB,£4\nSunbeams,CV1 1AA,£3\n"),
+        write_csv(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV6 2BB,£4\nSunbeams,CV1 1AA,£3\n"),
     )
 
-    assert said == ["0 added, 1 changed, 1 unchanged, 0 gone, 0 refused"]
+    assert output == ["0 added, 1 changed, 1 unchanged, 0 gone, 0 refused"]
 
 
-def test_the_columns_are_shown_with_what_stands_in_them() -> None:
+def test_columns_are_sampled() -> None:
     file = io.BytesIO(b"Name,,Name\nOne,x,a\n,,\nTwo,y,b\nThree,z,c\nFour,z,d\n")
 
     assert csv_table.sample_columns(file) == {
@@ -316,7 +323,7 @@ def test_the_columns_are_shown_with_what_stands_in_them() -> None:
     }
 
 
-def test_a_title_over_the_headings_is_passed_over() -> None:
+def test_title_above_headings_is_skipped() -> None:
     text = "Clubs, as of today, for the website;;\n;;\nName;What;Cost\nSunbeams;Music, play, snacks, songs;£3\n"
 
     assert csv_table.sample_columns(io.BytesIO(text.encode())) == {
@@ -326,7 +333,7 @@ def test_a_title_over_the_headings_is_passed_over() -> None:
     }
 
 
-def test_commas_in_a_cell_of_many_lines_separate_nothing() -> None:
+def test_quoted_commas_do_not_affect_delimiter_detection() -> None:
     text = 'Name;What\nSunbeams;"Music, play, songs,\nsnacks, drinks, cake,\na garden, a slide, mud"\n'
 
     assert csv_table.sample_columns(io.BytesIO(text.encode())) == {
@@ -335,22 +342,22 @@ def test_commas_in_a_cell_of_many_lines_separate_nothing() -> None:
     }
 
 
-def test_how_a_computer_writes_a_cell_makes_no_other_listing_of_it(tmp_path: Path) -> None:
-    """A Mac takes “é” apart, a web page has spaces that do not break, a sum went wrong, and cents follow a comma."""
-    plain = table(tmp_path / "plain.csv", "Name;Price;Website\nCafé Lumière;3.50;\n")
-    written = table(tmp_path / "written.csv", "Name;Price;Website\nCafe\u0301\u00a0Lumie\u0300re;3,50;#N/A\n")
+def test_cells_are_normalised(tmp_path: Path) -> None:
+    """Covers decomposed accents, non-breaking spaces, formula errors and decimal commas."""
+    plain = write_csv(tmp_path / "plain.csv", "Name;Price;Website\nCafé Lumière;3.50;\n")
+    written = write_csv(tmp_path / "written.csv", "Name;Price;Website\nCafe\u0301\u00a0Lumie\u0300re;3,50;#N/A\n")
 
     assert list(rows(plain, source="a table")) == list(rows(written, source="a table"))
 
 
-def test_a_nul_that_got_into_a_cell_keeps_no_listing_out(tmp_path: Path) -> None:
-    run("import_services", table(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
+def test_nul_in_a_cell_is_removed(tmp_path: Path) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
 
     assert set(Service.objects.values_list("name", flat=True)) == {"Sunbeams", "Moonbeams"}
 
 
 @pytest.mark.parametrize("content", [b"", b"\n\n", b'"' + b"x" * 2_000_000, b"PK\x03\x04\0\0 a workbook"])
-def test_what_is_no_table_is_said(tmp_path: Path, content: bytes) -> None:
+def test_non_csv_file_is_rejected(tmp_path: Path, content: bytes) -> None:
     (tmp_path / "clubs.csv").write_bytes(content)
 
     _, code = run("import_services", tmp_path / "clubs.csv")
@@ -359,7 +366,7 @@ def test_what_is_no_table_is_said(tmp_path: Path, content: bytes) -> None:
 
 
 def version_1(**values: Any) -> dict[str, Any]:
-    """A service as Open Referral UK 1.0 has it."""
+    """Return an Open Referral UK 1.0 service."""
     key = str(uuid5(NAMESPACE_URL, "version 1"))
     return {
         "id": key,
@@ -393,7 +400,7 @@ def version_1(**values: Any) -> dict[str, Any]:
     }
 
 
-def test_version_1_of_the_standard_is_read_as_what_it_means(directory: None) -> None:
+def test_version_1_service_is_imported(directory: None) -> None:
     assert import_services([version_1()], source="feed").added == 1
 
     service = Service.objects.get()
@@ -413,15 +420,15 @@ def test_version_1_of_the_standard_is_read_as_what_it_means(directory: None) -> 
     assert place.schedules.get().byday == "MO"
 
 
-def test_the_pages_of_version_1_are_found(tmp_path: Path) -> None:
+def test_version_1_envelope_is_read(tmp_path: Path) -> None:
     page = {"totalElements": 9, "number": 1, "first": True, "last": True, "content": [version_1()]}
     (tmp_path / "feed.json").write_text(json.dumps(page))
 
     assert [oruk_v1.is_version_1(row) for row in rows(str(tmp_path / "feed.json"))] == [True]
 
 
-def test_nobody_finds_the_postcode_of_a_listing_by_its_id(directory: None, tmp_path: Path) -> None:
-    place = table(tmp_path / "homes.csv", "Name,Postcode\nSunbeams,CV6 1AA\n")
+def test_listing_id_does_not_reveal_postcode(directory: None, tmp_path: Path) -> None:
+    place = write_csv(tmp_path / "homes.csv", "Name,Postcode\nSunbeams,CV6 1AA\n")
 
     for _ in range(2):
         import_services(rows(place, source="Homes"), source="Homes")

@@ -1,4 +1,4 @@
-"""Whatever somebody wrote beside a phone number, a press of it rings there."""
+"""Extracting phone numbers from free text."""
 
 import re
 
@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from localoffer.lib.phone_numbers import to_dial_string, normalize_numbers
+from localoffer.lib.phone_numbers import normalize_numbers, to_dial_string
 
 
 @pytest.mark.parametrize(
@@ -29,11 +29,11 @@ from localoffer.lib.phone_numbers import to_dial_string, normalize_numbers
         ("0800 1111", "08001111"),
         ("116 123", "116123"),
         ("999", "999"),
-        ("960111", ""),  # whose area code nobody wrote
+        ("960111", ""),  # no area code
         ("see our website", ""),
     ],
 )
-def test_the_first_whole_number_is_dialled(written, rings):
+def test_first_full_number_is_dialled(written, rings):
     assert to_dial_string(written) == rings
 
 
@@ -41,19 +41,19 @@ def test_the_first_whole_number_is_dialled(written, rings):
     "written",
     ["01632 960111 ext. 77", "+44 (0)1632 960 111", "1632960111", "01632\u00a0960111 (9 to 5)", "01632-960111"],
 )
-def test_ways_of_writing_one_number_are_told_to_be_the_same(written):
+def test_formats_normalise_to_the_same_number(written):
     assert normalize_numbers(written) == {"1632960111"}
 
 
 @pytest.mark.parametrize("between", [" / ", " or ", ", ", " ext. 77, ", " (9 to 5) "])
-def test_every_number_that_is_written_down_is_told(between):
+def test_every_number_is_extracted(between):
     assert normalize_numbers(f"01632 960111{between}+44 7700 900555") == {"1632960111", "7700900555"}
 
 
-def test_numbers_without_an_area_code_are_not_all_the_same():
+def test_numbers_without_area_code_stay_distinct():
     assert normalize_numbers("960111") != normalize_numbers("960222")
 
 
 @given(st.text(st.sampled_from("0123456789+()-,. extn/")))
-def test_only_what_a_phone_understands_is_dialled(written):
+def test_dial_string_has_only_valid_characters(written):
     assert re.fullmatch(r"(\+?[0-9]{3,}(,[0-9]+)?)?", to_dial_string(written))

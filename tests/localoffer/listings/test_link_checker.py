@@ -24,7 +24,7 @@ from localoffer.models import (
     WebLink,
 )
 from localoffer.providers import auth
-from tests.localoffer.support.editors import work
+from tests.localoffer.support.editors import dashboard_links
 from tests.localoffer.support.local_server import Server, serving
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -60,17 +60,17 @@ def test_a_link_that_fails_for_two_nights_is_work_for_its_editor(editor: Client,
     server.answers["/gone"] = server.answers["/guide"] = (404, {})
 
     assert looked(server) == ["HEAD /gone", "GET /gone"]
-    assert "broken links" not in str(work(editor))
+    assert "broken links" not in str(dashboard_links(editor))
     assert looked(server, 1) == ["HEAD /gone", "GET /gone"]
 
-    lines = work(editor)
+    lines = dashboard_links(editor)
     address = lines[next(line for line in lines if line.startswith("1 listing with broken links"))]
     assert service.name in editor.get(address).content.decode()
     assert "HTTP 404" in editor.get(reverse("service:edit", args=[service.pk])).content.decode()
     assert set(guides_with_broken_links()) == set(GuidePage.objects.live().values_list("pk", flat=True))
     server.answers["/gone"] = (200, {})
     looked(server, 2)
-    assert "broken links" not in next(iter(line for line in work(editor) if "listing with" in line), "")
+    assert "broken links" not in next(iter(line for line in dashboard_links(editor) if "listing with" in line), "")
 
 
 def test_every_link_of_a_listing_is_looked_at_and_its_provider_reads_which_lead_nowhere(

@@ -17,7 +17,7 @@ from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Service, Status, Suspension
 from tests.errors import raises_code
 from tests.localoffer.support.council import LISTINGS, page, text
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 from tests.localoffer.support.oruk_feed import FEED, get, names
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -43,7 +43,7 @@ def moderator(council: None) -> Client:
 
 def test_the_first_page_of_a_moderator_says_what_waits_for_them(moderator: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(flagged_on=timezone.localdate())
-    lines = work(moderator)
+    lines = dashboard_links(moderator)
     assert "1 listing flagged for checking" in lines
     assert not [line for line in lines if "checklist" in line or "never" in line or "confirmed" in line]
     assert moderator.get(lines["1 listing flagged for checking"]).status_code == 200

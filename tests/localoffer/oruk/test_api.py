@@ -1,4 +1,4 @@
-"""What the Open Referral UK feed gives for each question, and what it never gives."""
+"""The Open Referral UK API: filters, privacy, caching and errors."""
 
 import json
 from datetime import date, timedelta
@@ -16,7 +16,7 @@ from localoffer.models import AccessFact, Location, Schedule, Service
 from localoffer.oruk.last_modified import latest_change
 from localoffer.taxonomy.identifiers import taxonomy_id, term_id
 from search.models import Postcode
-from tests.localoffer.support.council import at, key, needs, topics, way_in
+from tests.localoffer.support.council import access_term, at, key, needs, topics
 from tests.localoffer.support.feeds import a_service
 from tests.localoffer.support.oruk_feed import FEED, everything, get, names
 
@@ -83,7 +83,7 @@ def feed(directory):
         ({"postcode": "CV6 1AA", "proximity": 5000}, {"Saturday swimming", "Fair day"}),
     ],
 )
-def test_services_that_answer_every_filter_are_listed(client, question, found):
+def test_service_filters(client, question, found):
     assert names(client, **question) == found
 
 
@@ -98,13 +98,13 @@ def test_services_that_answer_every_filter_are_listed(client, question, found):
         ({"postcode": "CV6 1AA"}, {"Saturday swimming"}),
     ],
 )
-def test_places_are_filtered_as_services_are(client, question, found):
+def test_service_at_location_filters(client, question, found):
     assert names(client, "/service_at_locations", **question) == found
 
 
 @pytest.mark.usefixtures("feed")
-def test_what_is_not_public_is_nowhere(client):
-    hidden = next(each for each in LISTINGS if each["name"] == "Suspended club")
+def test_non_public_records_are_not_exposed(client):
+    hidden = next(row for row in LISTINGS if row["name"] == "Suspended club")
     place = hidden["service_at_locations"][0]["id"]
 
     text = "".join(client.get(f"{FEED}/{kind}?full=true").content.decode() for kind in ("services", "organizations", "service_at_locations"))  # fmt: skip
@@ -115,7 +115,7 @@ def test_what_is_not_public_is_nowhere(client):
         assert "error" in get(client, path, status=404)
 
 
-def test_a_secret_address_is_nowhere_in_the_feed(client, directory):
+def test_confidential_address_is_not_exposed(client, directory):
     Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
     refuge = a_service("Refuge", service_at_locations=[at("CV6 1AA", 52.428123, -1.508456, **REFUGE)])
     import_services([refuge], source="test")
@@ -123,11 +123,11 @@ def test_a_secret_address_is_nowhere_in_the_feed(client, directory):
     text = "".join(client.get(f"{FEED}/{kind}?full=true").content.decode() for kind in ("services", "service_at_locations"))  # fmt: skip
     [place] = get(client, f"/services/{refuge['id']}")["service_at_locations"]
 
-    held = Location.objects.get()
-    assert held.postal_code == "CV6 1AA"
+    location = Location.objects.get()
+    assert location.postal_code == "CV6 1AA"
     assert place["location_id"] == place["location"]["id"]
-    # The id of a place in a table is made of its address, so that whoever guesses the address could tell.
-    ids = (str(held.pk), str(uuid5(held.pk, "address")), key("address Larch House"))
+    # A CSV location's ID is derived from its address, so it could confirm a guess.
+    ids = (str(location.pk), str(uuid5(location.pk, "address")), key("address Larch House"))
     for secret in ("1AA", "Hall Street", "Larch", "bakery", "10092008082", "52.4", "1.50", *ids):
         assert secret not in text
     assert place["location"]["addresses"][0]["postal_code"] == "CV6"
@@ -135,31 +135,31 @@ def test_a_secret_address_is_nowhere_in_the_feed(client, directory):
 
 
 @pytest.mark.usefixtures("feed")
-def test_a_listing_of_no_organisation_stands_for_its_own(client):
-    listing = next(each for each in everything(client, "/services") if each["name"] == "Advice line")
+def test_listing_without_organisation_gets_a_placeholder(client):
+    listing = next(item for item in everything(client, "/services") if item["name"] == "Advice line")
 
     organisation = get(client, f"/organizations/{listing['organization_id']}")
 
     assert listing["organization"] == {"id": listing["id"], "name": "Advice line", "description": "Advice line"}
-    assert [each["name"] for each in organisation["services"]] == ["Advice line"]
+    assert [item["name"] for item in organisation["services"]] == ["Advice line"]
     assert names(client, "/organizations") == {"Quill Trust", "Fair day", "Advice line", "Closed pool"}
 
 
 @pytest.mark.usefixtures("feed")
-def test_who_knows_the_standard_alone_reads_that_it_is_full_and_our_import_takes_the_words_away(client):
+def test_waiting_text_is_exported_and_stripped_on_import(client):
     full = Service.objects.first()
     full.wait_time, full.waiting_open, full.waiting_weeks, full.waiting_as_of = "Ask Jo.", False, 12, date(2026, 11, 3)
     full.save()
 
-    said = get(client, f"/services/{full.pk}")
-    assert said["wait_time"] == "Ask Jo.\nFull: waiting about 12 weeks (as of 3 November 2026)"
-    assert read_listing(said, terms=Terms(source="us"), source="us").values["wait_time"] == "Ask Jo."
-    said["wait_time"] = said["wait_time"].removeprefix("Ask Jo.\n")
-    assert "wait_time" not in read_listing(said, terms=Terms(source="us"), source="us").values
+    data = get(client, f"/services/{full.pk}")
+    assert data["wait_time"] == "Ask Jo.\nFull: waiting about 12 weeks (as of 3 November 2026)"
+    assert read_listing(data, terms=Terms(source="us"), source="us").values["wait_time"] == "Ask Jo."
+    data["wait_time"] = data["wait_time"].removeprefix("Ask Jo.\n")
+    assert "wait_time" not in read_listing(data, terms=Terms(source="us"), source="us").values
 
 
 @pytest.mark.usefixtures("feed")
-def test_who_knows_the_standard_alone_reads_when_it_is_not_on_and_what_an_access_fact_is_about(client):
+def test_cancellations_and_access_points_are_exported_as_text(client):
     listing = Service.objects.filter(places__isnull=False).first()
     Schedule.objects.create(
         service=listing,
@@ -171,26 +171,26 @@ def test_who_knows_the_standard_alone_reads_when_it_is_not_on_and_what_an_access
     )
     AccessFact.objects.create(
         location=listing.places.first().location,
-        point=way_in("parking_blue_badge"),
+        point=access_term("parking_blue_badge"),
         answer="yes",
         description="Two at the front.",
     )
 
-    said = get(client, f"/services/{listing.pk}")
+    data = get(client, f"/services/{listing.pk}")
 
     assert "Ring the bell.\nIn term time only. Not on 9 January 2027." in [
-        each.get("notes") for each in said["schedules"]
+        item.get("notes") for item in data["schedules"]
     ]
-    facts = [fact for at in said["service_at_locations"] for fact in at["location"].get("accessibility", ())]
+    facts = [fact for at in data["service_at_locations"] for fact in at["location"].get("accessibility", ())]
     assert ("Two at the front.", "Blue Badge parking: yes") in [
-        (each.get("description"), each["details"]) for each in facts
+        (item.get("description"), item["details"]) for item in facts
     ]
 
 
 @pytest.mark.usefixtures("feed")
-def test_modified_after_tells_of_a_change_in_any_part(client):
+def test_modified_after_includes_changes_to_related_rows(client):
     listing = Service.objects.get(name="Saturday swimming")
-    last = max(each["last_modified"] for each in everything(client, "/services"))
+    last = max(item["last_modified"] for item in everything(client, "/services"))
     later = latest_change() + timedelta(microseconds=1)
     assert names(client, modified_after=later.isoformat()) == set()
 
@@ -208,7 +208,7 @@ def test_modified_after_tells_of_a_change_in_any_part(client):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("feed")
-def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has_a_secret_place(client):
+def test_modified_after_includes_newly_masked_sibling_listings(client):
     listing = Service.objects.get(name="Saturday swimming")
     location = listing.places.get().location
     Service.objects.create(
@@ -226,20 +226,20 @@ def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has
 
 
 @pytest.mark.usefixtures("feed")
-def test_modified_after_tells_of_a_need_that_is_called_otherwise_now(client):
+def test_modified_after_includes_renamed_terms(client):
     term = Service.objects.get(name="Saturday swimming").terms.first().term
     later = latest_change() + timedelta(microseconds=1)
 
     term.name = "Another name"
     term.save()
 
-    about_it = set(Service.objects.published().filter(terms__term=term).values_list("name", flat=True))
-    assert names(client, modified_after=later.isoformat()) == about_it
+    expected = set(Service.objects.published().filter(terms__term=term).values_list("name", flat=True))
+    assert names(client, modified_after=later.isoformat()) == expected
 
 
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize("how", [{"format": "ndjson"}, {"headers": {"accept": "application/x-ndjson"}}])
-def test_everything_comes_as_lines(client, how):
+def test_ndjson_streams_every_service(client, how):
     headers = how.get("headers", {})
     response = client.get(f"{FEED}/services", {k: v for k, v in how.items() if k != "headers"}, headers=headers)
 
@@ -260,7 +260,7 @@ def test_everything_comes_as_lines(client, how):
         ("search", "\x00"),
     ],
 )  # fmt: skip
-def test_a_bad_parameter_is_refused_in_words(client, parameter, value):
+def test_invalid_parameter_returns_400(client, parameter, value):
     response = client.get(f"{FEED}/services", {parameter: value})
 
     assert response.status_code == 400
@@ -270,7 +270,7 @@ def test_a_bad_parameter_is_refused_in_words(client, parameter, value):
 
 
 @pytest.mark.usefixtures("feed")
-def test_a_page_beyond_the_end_is_empty_and_true(client):
+def test_page_past_the_end_is_empty_with_correct_totals(client):
     assert get(client, "/services", page=9, per_page=3) == {
         "total_items": 4, "total_pages": 2, "page_number": 9, "size": 0,
         "first_page": False, "last_page": True, "empty": True, "contents": [],
@@ -282,7 +282,7 @@ def test_a_page_beyond_the_end_is_empty_and_true(client):
 @pytest.mark.parametrize(
     "path", ["", "/", "/services", "/services?format=ndjson", "/taxonomies", "/openapi.json", "/send.schema.json"]
 )
-def test_a_copy_is_asked_about_again_and_not_sent_twice(client, path):
+def test_matching_etag_returns_304(client, path):
     first = client.get(FEED + path)
 
     again = client.get(FEED + path, headers={"if-none-match": first.headers["ETag"]})
@@ -293,7 +293,7 @@ def test_a_copy_is_asked_about_again_and_not_sent_twice(client, path):
 
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize("form", ["json", "ndjson"])
-def test_a_change_makes_a_copy_old(client, form):
+def test_change_invalidates_etag(client, form):
     first = client.get(f"{FEED}/services", {"format": form})
     since = {"if-modified-since": first.headers["Last-Modified"]}
     unchanged = client.get(f"{FEED}/services", {"format": form}, headers=since)
@@ -308,17 +308,17 @@ def test_a_change_makes_a_copy_old(client, form):
     assert "Fair day" not in second.getvalue().decode()
 
 
-def test_it_can_only_be_read(client, directory):
-    asked = client.options(f"{FEED}/services", headers={"access-control-request-method": "GET"})
+def test_api_is_read_only(client, directory):
+    preflight = client.options(f"{FEED}/services", headers={"access-control-request-method": "GET"})
 
-    assert asked.status_code == 204
-    assert "If-None-Match" in asked.headers["Access-Control-Allow-Headers"]
-    said = Client(enforce_csrf_checks=True).post(f"{FEED}/services")
-    assert (said.status_code, said.json()["error"]) == (405, "This address can only be read. Use GET.")
+    assert preflight.status_code == 204
+    assert "If-None-Match" in preflight.headers["Access-Control-Allow-Headers"]
+    response = Client(enforce_csrf_checks=True).post(f"{FEED}/services")
+    assert (response.status_code, response.json()["error"]) == (405, "This address can only be read. Use GET.")
     assert client.head(f"{FEED}/services").status_code == 200
 
 
-def test_any_other_address_says_where_to_look(client, directory):
+def test_unknown_url_points_to_openapi_description(client, directory):
     for path in ("/services/", "/nothing", "/services/7"):
         assert "openapi.json" in get(client, path, status=404)["error"]
 
@@ -339,7 +339,7 @@ LISTS = (
 
 
 @pytest.mark.slow
-def test_fifty_listings_take_as_many_queries_as_two(client, directory):
+def test_query_count_is_constant(client, directory):
     def queries(count):
         rows = [
             a_service(
@@ -351,12 +351,12 @@ def test_fifty_listings_take_as_many_queries_as_two(client, directory):
             for number in range(count)
         ]
         import_services(rows, source="test")
-        found = {}
+        counts = {}
         for path in LISTS:
-            with CaptureQueriesContext(connection) as asked:
+            with CaptureQueriesContext(connection) as captured:
                 assert client.get(FEED + path).json()["contents"]
-            found[path] = len(asked)
-        return found
+            counts[path] = len(captured)
+        return counts
 
     client.get(FEED)
     assert queries(2) == queries(50)
@@ -367,6 +367,6 @@ def test_terms_are_a_tree(client):
     tops = get(client, "/taxonomy_terms", taxonomy_id=str(taxonomy_id("need")), top_only="true")["contents"]
     below = get(client, "/taxonomy_terms", parent_id=str(term_id("need", "cognition-and-learning")))["contents"]
 
-    assert "Cognition and learning" in {each["name"] for each in tops}
-    assert "Dyslexia, dyspraxia and dyscalculia" in {each["name"] for each in below}
+    assert "Cognition and learning" in {term["name"] for term in tops}
+    assert "Dyslexia, dyspraxia and dyscalculia" in {term["name"] for term in below}
     assert names(client, "/taxonomies") == {"SEND needs", "Topics"}

@@ -1,5 +1,4 @@
-"""The whole feed of the demonstration against Open Referral UK 3.0: every page, every id, and what the
-standard's own validator does not look at."""
+"""Check the demo data's whole feed against Open Referral UK 3.0, including rules that its validator does not check."""
 
 import json
 import re
@@ -35,33 +34,33 @@ DAYS = {"valid_from", "valid_to", "dtstart", "assured_date", "on", "as_of", "che
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
-def test_every_page_and_every_id_keeps_to_the_standard(client):
-    found = {kind: everything(client, f"/{kind}", per_page=25, full="true") for kind in KINDS}
-    ones = {kind: [get(client, f"/{kind}/{each['id']}") for each in held] for kind, held in found.items()}
+def test_every_list_and_detail_conforms(client):
+    lists = {kind: everything(client, f"/{kind}", per_page=25, full="true") for kind in KINDS}
+    details = {kind: [get(client, f"/{kind}/{item['id']}") for item in items] for kind, items in lists.items()}
 
     problems = [
         problem
         for kind, schema in KINDS.items()
-        for value in (*found[kind], *ones[kind])
-        for problem in (*complaints(schema, value), *_forgotten(kind, value))
+        for value in (*lists[kind], *details[kind])
+        for problem in (*complaints(schema, value), *_extra_problems(kind, value))
     ]
-    ids = {kind: {each["id"] for each in held} for kind, held in found.items()}
-    loose = {
+    ids = {kind: {item["id"] for item in items} for kind, items in lists.items()}
+    dangling = {
         (path, value)
-        for held in ones.values()
-        for each in held
-        for path, value in nested(each)
+        for items in details.values()
+        for item in items
+        for path, value in nested(item)
         if (leads_to := LINKS.get(path.rsplit(".", 1)[-1])) and value not in ids[leads_to]
     }
-    assert len(found["services"]) == Service.objects.published().count() > 50
-    assert all(found.values())
+    assert len(lists["services"]) == Service.objects.published().count() > 50
+    assert all(lists.values())
     assert problems == []
-    assert loose == set()
-    assert all(len(ids[kind]) == len(found[kind]) for kind in KINDS)
+    assert dangling == set()
+    assert all(len(ids[kind]) == len(lists[kind]) for kind in KINDS)
 
 
-def _forgotten(kind, value):
-    """What the validator forgets: nulls and empty values, ids, days and times."""
+def _extra_problems(kind, value):
+    """Yield problems that the validator misses: empty values, bad dates and times, and missing fields."""
     for path, inner in nested(value):
         key = path.rsplit(".", 1)[-1]
         where = f"{kind} {value['id']}{path}: {inner!r}"
@@ -84,39 +83,39 @@ def _forgotten(kind, value):
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 @pytest.mark.parametrize("kind", KINDS)
-def test_the_envelope_of_every_page_is_true(client, kind):
-    held = list(pages(client, f"/{kind}", per_page=40))
+def test_page_envelopes_are_accurate(client, kind):
+    all_pages = list(pages(client, f"/{kind}", per_page=40))
 
-    total = sum(len(page["contents"]) for page in held)
-    for number, page in enumerate(held, start=1):
+    total = sum(len(page["contents"]) for page in all_pages)
+    for number, page in enumerate(all_pages, start=1):
         assert {key: value for key, value in page.items() if key not in ("contents", "demonstration")} == {
             "total_items": total,
-            "total_pages": len(held),
+            "total_pages": len(all_pages),
             "page_number": number,
             "size": len(page["contents"]),
             "first_page": number == 1,
-            "last_page": number == len(held),
+            "last_page": number == len(all_pages),
             "empty": False,
         }
-    assert len({each["id"] for page in held for each in page["contents"]}) == total
+    assert len({item["id"] for page in all_pages for item in page["contents"]}) == total
 
 
 @pytest.mark.usefixtures("demonstration")
-def test_the_list_without_its_lists_keeps_to_the_schema_of_a_list(client):
-    for each in everything(client, "/services", full="false"):
-        assert complaints("service_list", each) == []
-        assert not {"schedules", "service_at_locations", "attributes"} & each.keys()
+def test_summary_list_conforms(client):
+    for service in everything(client, "/services", full="false"):
+        assert complaints("service_list", service) == []
+        assert not {"schedules", "service_at_locations", "attributes"} & service.keys()
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
-def test_what_stands_in_send_keeps_to_its_published_schema(client):
-    address = get(client)["send"]["schema_url"]
-    published = client.get("/" + address.split("/", 3)[3]).json()
+def test_send_conforms_to_published_schema(client):
+    url = get(client)["send"]["schema_url"]
+    published = client.get("/" + url.split("/", 3)[3]).json()
     Draft202012Validator.check_schema(published)
     check = Draft202012Validator(published, format_checker=FormatChecker())
 
-    problems = [error.message for each in everything(client, "/services") for error in check.iter_errors(each)]
+    problems = [error.message for service in everything(client, "/services") for error in check.iter_errors(service)]
 
     assert problems == []
     assert list(check.iter_errors({"send": {"kind": "circus"}}))
@@ -125,7 +124,7 @@ def test_what_stands_in_send_keeps_to_its_published_schema(client):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
-def test_the_root_leads_to_a_description_of_every_address(client):
+def test_root_links_to_openapi_for_every_path(client):
     about = get(client, "/")
     described = client.get("/" + about["openapi_url"].split("/", 3)[3]).json()
 
@@ -138,7 +137,7 @@ def test_the_root_leads_to_a_description_of_every_address(client):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
-def test_all_of_a_demonstrations_data_is_marked(client):
+def test_demo_data_is_marked(client):
     marks = [get(client, path)["demonstration"] for path in ("", "/services", "/taxonomies")]
     lines = b"".join(client.get(f"{FEED}/services", {"format": "ndjson"}).streaming_content).splitlines()
 
@@ -148,28 +147,29 @@ def test_all_of_a_demonstrations_data_is_marked(client):
 
 
 @pytest.mark.slow
-def test_an_empty_site_that_reads_the_feed_gives_the_same_feed(
-    client, demonstration, empty_site_template, django_db_blocker
-):
-    exported, said = everything(client, "/services", per_page=100), []
+def test_feed_round_trips_through_an_empty_site(client, demonstration, empty_site_template, django_db_blocker):
+    exported, output = everything(client, "/services", per_page=100), []
 
     with fresh_copy(empty_site_template, django_db_blocker):
-        outcome = import_services(exported, source="their feed", say=said.append)
-        # Whom a feed names agreed to be read there; here an editor writes it down.
+        outcome = import_services(exported, source="their feed", say=output.append)
+        # Consent does not transfer with a feed, so an editor records it again.
         Contact.objects.filter(is_personal=True).update(agreed_on=today(), agreed_with="they, by phone")
         again = everything(client, "/services", per_page=100)
 
-    assert (outcome.added, outcome.refused, said) == (len(exported), 0, [])
-    assert [_lasting(each) for each in again] == [_lasting(each) for each in exported]
+    assert (outcome.added, outcome.refused, output) == (len(exported), 0, [])
+    assert [_without_site_specific_values(service) for service in again] == [
+        _without_site_specific_values(service) for service in exported
+    ]
 
 
-def _lasting(value):
-    """A listing without the moment it was written here, and without the ids of its secret places: each site makes its own,
-    so that nobody looks an address up by them."""
+def _without_site_specific_values(value):
+    """Drop `last_modified` and the IDs of confidential locations, which each site generates so that they cannot be
+    looked up.
+    """
     text = json.dumps({key: inner for key, inner in value.items() if key != "last_modified"})
     for at in value.get("service_at_locations", ()):
         place = at["location"]
         if place.get("send", {}).get("mask_exact_address"):
-            for made in (place["id"], *(address["id"] for address in place.get("addresses", ()))):
-                text = text.replace(made, "")
+            for location_id in (place["id"], *(address["id"] for address in place.get("addresses", ()))):
+                text = text.replace(location_id, "")
     return json.loads(text)

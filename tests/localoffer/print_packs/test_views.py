@@ -10,7 +10,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import Location, PaperRequest, Term
 from localoffer.print_packs.selectors import PackFilters, erase_expired_addresses, build_pack
 from tests.localoffer.support.council import TODAY, at, page, text, topics
-from tests.localoffer.support.editors import form_of, work
+from tests.localoffer.support.editors import form_of, dashboard_links
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -83,7 +83,7 @@ def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Clie
     values = form_of(editor, add) | {"words": "Clubs for a boy of 9", "age": "9", "send_to": "1 Example Street"}
     editor.post(add, values)
     request = PaperRequest.objects.get()
-    lines = work(editor)
+    lines = dashboard_links(editor)
     waiting = editor.get(lines["1 print request to send"]).content.decode()
     assert "Clubs for a boy of 9" in waiting
     assert "Not yet sent" in waiting
@@ -92,6 +92,6 @@ def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Clie
 
     editor.post(edit, form_of(editor, edit) | {"sent_on": TODAY.isoformat()})
 
-    assert "1 print request to send" not in work(editor)
+    assert "1 print request to send" not in dashboard_links(editor)
     assert erase_expired_addresses(today=TODAY + timedelta(days=27)) == 0
     assert erase_expired_addresses(today=TODAY + timedelta(days=28)) == 1

@@ -1,5 +1,4 @@
-"""A refuge or a home: whatever somebody wrote where, no public address says where it is or how to reach a person who did
-not agree to that, and none can be used to find out."""
+"""No public URL reveals a confidential address or a person's details without consent, whichever field they are in."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -23,10 +22,10 @@ from localoffer.listings.actions.restore import restore
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, Contact, Location, Phone, Service
 from localoffer.oruk import urls as feed_urls
-from localoffer.privacy.masking import masked, find_leaks
+from localoffer.privacy.masking import find_leaks, masked
 from localoffer.providers.actions import claims
-from localoffer.reviews.actions.request import open_request, get_due_recipients
-from localoffer.reviews.tokens import new_link, make_token
+from localoffer.reviews.actions.request import get_due_recipients, open_request
+from localoffer.reviews.tokens import make_token, new_link
 from search.documents import Point
 from search.lib import dates
 from search.models import Note
@@ -34,26 +33,26 @@ from signpost.geo import miles_between
 from tests import answers
 from tests.errors import raises_code
 from tests.localoffer.support.council import at, key, page, text, topics
-from tests.localoffer.support.editors import form_of, work
+from tests.localoffer.support.editors import dashboard_links, form_of
 from tests.localoffer.support.feeds import a_service
 from tests.localoffer.support.oruk_feed import FEED, get, names
 
 pytestmark = pytest.mark.usefixtures("council")
 NAME, SIBLING = "Harbour refuge", "Harbour drop-in"
 PLACE = {"description": "Behind the quokka statue", "mask_exact_address": True}
-# As somebody might write them: none of these may stand anywhere.
+# Spellings of the confidential values. None may appear in public.
 SECRETS = re.compile(
     r"quokka|numbat|wombat.house|cv6(\s|\+|%20|-)*3qq|52\.4377|1\.5177|100070123456|900\W*555|sam\.private",
     re.IGNORECASE,
 )
-TOLD = (
+REVEALING_TEXT = (
     "We are at 17 Quokka Road (CV6 3QQ), in Wombat House; ring Sam on +44 7700 900 555. "
     "On a map: 52.437711, -1.517722. Quokka  rd. has buses. UPRN 100070123456. Write to sam.private@example.org."
 )
 HARBOUR = {
     "id": key("Harbour"),
     "name": "Harbour",
-    "description": f"A charity. {TOLD}",
+    "description": f"A charity. {REVEALING_TEXT}",
     "website": "https://example.org/cv63qq",
 }
 
@@ -67,36 +66,38 @@ def refuge() -> dict[str, Any]:
         "postal_code": "CV6 3QQ",
     }
     where = at("CV6 3QQ", 52.437711, -1.517722, "Wombat House", **PLACE) | {
-        "description": TOLD,
-        "schedules": [{"id": key("days"), "freq": "WEEKLY", "byday": "WE", "opens_at": "10:00", "description": TOLD}],
+        "description": REVEALING_TEXT,
+        "schedules": [
+            {"id": key("days"), "freq": "WEEKLY", "byday": "WE", "opens_at": "10:00", "description": REVEALING_TEXT}
+        ],
         "phones": [{"id": key("phone"), "number": "07700 900555"}],
     }
     where["location"] |= {
         "addresses": [address],
         "external_identifier": "100070123456",
-        "accessibility": [{"id": key("step"), "description": TOLD, "url": "https://maps.example.org/?q=CV6+3QQ", "send": {"point": "step_free", "answer": "yes"}}],
+        "accessibility": [{"id": key("step"), "description": REVEALING_TEXT, "url": "https://maps.example.org/?q=CV6+3QQ", "send": {"point": "step_free", "answer": "yes"}}],
     }  # fmt: skip
-    words = ("alternate_name", "fees", "alert", "eligibility_description", "application_process", "wait_time")
+    text_fields = ("alternate_name", "fees", "alert", "eligibility_description", "application_process", "wait_time")
     return a_service(
         NAME,
-        description=f"A safe place. {TOLD}",
+        description=f"A safe place. {REVEALING_TEXT}",
         url="https://maps.example.org/?q=CV63QQ",
         organization=HARBOUR,
         attributes=topics("Things to do"),
         contacts=[{"id": key("sam"), "name": "Sam Numbat", "email": "sam.private@example.org", "phones": [{"id": key("sams"), "number": "07700 900555"}]}],
         service_areas=[{"id": key("area"), "name": "Near 17 Quokka Road"}],
         service_at_locations=[where],
-        send={"kind": "activity", "also_called": ["The Quokka Road refuge"], "waiting": {"meanwhile": TOLD},
-              "who_decides": TOLD, "admission": {"places": TOLD, "process": TOLD},
-              "answers": [{"question": "Where?", "answer": TOLD}]},
-        **dict.fromkeys(words, TOLD),
+        send={"kind": "activity", "also_called": ["The Quokka Road refuge"], "waiting": {"meanwhile": REVEALING_TEXT},
+              "who_decides": REVEALING_TEXT, "admission": {"places": REVEALING_TEXT, "process": REVEALING_TEXT},
+              "answers": [{"question": "Where?", "answer": REVEALING_TEXT}]},
+        **dict.fromkeys(text_fields, REVEALING_TEXT),
     )  # fmt: skip
 
 
 @pytest.fixture
 def harbour(council: None) -> Service:
-    """A refuge whose organisation tells everything, a second listing of it, and a comment on it."""
-    # The organisation is confirmed by nobody, so that it is asked whether all is right.
+    """A refuge whose organisation's text reveals everything, with a sibling listing and a comment."""
+    # Nobody has confirmed the organisation, so it is due a confirmation request.
     sibling = a_service(SIBLING, organization=HARBOUR, description="Tea.", attributes=topics("Things to do"))
     assert import_services([refuge(), sibling], source="harbour").refused == 0
     service = Service.objects.get(name=NAME)
@@ -108,10 +109,12 @@ def harbour(council: None) -> Service:
     return service
 
 
-def walked(service: Service) -> Iterator[str]:
-    """Every public address, with what one would ask for to learn where it is."""
-    Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a link is good only where one is asked
-    party = next(each for each in get_due_recipients(load_rules(), dates.today()) if each.organization == service.organization)
+def public_urls(service: Service) -> Iterator[str]:
+    """Yield every public URL, with queries that might reveal the address."""
+    Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a confirmation link needs a recipient
+    party = next(
+        item for item in get_due_recipients(load_rules(), dates.today()) if item.organization == service.organization
+    )
     values = {
         "slug": service.slug,
         "token": make_token(new_link(open_request(party=party, today=dates.today()), today=dates.today())),
@@ -121,55 +124,55 @@ def walked(service: Service) -> Iterator[str]:
     ids = (service.pk, service.organization_id, place.oruk_id, place.location_id)
     for prefix, patterns in (("localoffer", urls.urlpatterns), ("oruk", feed_urls.urlpatterns)):
         for pattern in patterns:
-            wanted = pattern.pattern.converters
+            converters = pattern.pattern.converters
             for name in [pattern.name] if pattern.name else []:
-                for each in ids if "key" in wanted else (None,):
-                    given = {word: each if word == "key" else values.get(word) for word in wanted}
+                for item in ids if "key" in converters else (None,):
+                    kwargs = {word: item if word == "key" else values.get(word) for word in converters}
                     try:
-                        yield reverse(f"{prefix}:{name}", kwargs=given)
+                        yield reverse(f"{prefix}:{name}", kwargs=kwargs)
                     except NoReverseMatch:
                         continue
-    for asked in ("q=harbour", "q=17+Quokka+Road", "q=CV6+3QQ", "near=CV6+1AA&sort=near", "near=CV6+3QQ"):
+    for query in ("q=harbour", "q=17+Quokka+Road", "q=CV6+3QQ", "near=CV6+1AA&sort=near", "near=CV6+3QQ"):
         yield from (
-            f"/local-offer/search/?{asked}",
-            f"/local-offer/search.json?{asked}",
-            f"/local-offer/search.atom?{asked}",
+            f"/local-offer/search/?{query}",
+            f"/local-offer/search.json?{query}",
+            f"/local-offer/search.atom?{query}",
         )
     yield from (f"/local-offer/search/suggestions.json?q={typed}" for typed in ("harb", "quok", "womb"))
     yield from (f"/local-offer/my-list/?ids={service.pk.hex}", f"/local-offer/comments/new/?service={service.slug}")
     yield f"/contact/?about={service.get_absolute_url()}"
     for name in ("services", "service_at_locations", "organizations"):
         yield from (
-            f"{FEED}/{name}?{asked}" for asked in ("full=true", "full_service=true", "format=ndjson", "minimal=true")
+            f"{FEED}/{name}?{query}" for query in ("full=true", "full_service=true", "format=ndjson", "minimal=true")
         )
     yield from ("/", "/local-offer/", "/sitemap.xml", "/robots.txt")
     yield from (f"{reverse(name)}?export=csv" for name in ("service:index", "location:index", "organization:index"))
 
 
-def said(client: Client, address: str) -> str:
+def get_text(client: Client, address: str) -> str:
     return answers.response_text(client.get(address))
 
 
-def without_the_question(words: str, address: str) -> str:
-    """A page repeats what was typed; that is no answer."""
-    typed = re.search(r"(?:q|near)=([^&]+)", address)
-    if typed is None:
+def strip_query_echo(words: str, address: str) -> str:
+    """Remove the search query, which a page repeats back to the user."""
+    query = re.search(r"(?:q|near)=([^&]+)", address)
+    if query is None:
         return words
-    pattern = r"(?:\s|\+|%20)*".join(re.escape(part) for part in typed[1].split("+"))
+    pattern = r"(?:\s|\+|%20)*".join(re.escape(part) for part in query[1].split("+"))
     return re.sub(pattern, "", words, flags=re.IGNORECASE)
 
 
-def test_no_public_address_tells_a_secret(client: Client, harbour: Service) -> None:
+def test_no_public_url_reveals_confidential_values(client: Client, harbour: Service) -> None:
     harbour.name = f"{NAME} at 17 Quokka Road, CV6 3QQ: ring 07700 900555"
     harbour.save()
     search.indexing.actions.rebuild()
-    naming = set()
-    for address in walked(harbour):
-        words = said(client, address)
-        if "still-right" not in address and NAME in words:
-            naming.add(address.partition("?")[0])
-        found = SECRETS.search(without_the_question(words, address))
-        assert found is None, (address, found and words[max(0, found.start() - 200) : found.end() + 50])
+    urls_with_name = set()
+    for url in public_urls(harbour):
+        content = get_text(client, url)
+        if "still-right" not in url and NAME in content:
+            urls_with_name.add(url.partition("?")[0])
+        match = SECRETS.search(strip_query_echo(content, url))
+        assert match is None, (url, match and content[max(0, match.start() - 200) : match.end() + 50])
     assert {
         "/local-offer/search/",
         "/local-offer/search.json",
@@ -186,24 +189,22 @@ def test_no_public_address_tells_a_secret(client: Client, harbour: Service) -> N
         f"{FEED}/services/{harbour.pk}",
         f"{FEED}/service_at_locations",
         f"{FEED}/organizations",
-    } <= naming
+    } <= urls_with_name
 
 
 @pytest.mark.parametrize("address", ["/local-offer/my-list/offline/", "/local-offer/print/?age=8&area=CV6"])
-def test_what_is_kept_or_printed_tells_no_secret(client: Client, harbour: Service, address: str) -> None:
-    harbour.name, harbour.also_called = "Harbour club at 17 Quokka Road", []  # no copy is kept of help in danger
+def test_offline_and_print_pages_are_masked(client: Client, harbour: Service, address: str) -> None:
+    harbour.name, harbour.also_called = "Harbour club at 17 Quokka Road", []  # crisis services are not saved offline
     harbour.save()
     client.cookies["my_list"] = harbour.pk.hex
 
-    words = said(client, address)
+    content = get_text(client, address)
 
-    assert "Harbour club" in words
-    assert SECRETS.search(words) is None
+    assert "Harbour club" in content
+    assert SECRETS.search(content) is None
 
 
-def test_who_claims_a_listing_and_is_refused_reads_no_secret_of_its_name(
-    harbour: Service, django_capture_on_commit_callbacks: Any
-) -> None:
+def test_claim_rejection_email_is_masked(harbour: Service, django_capture_on_commit_callbacks: Any) -> None:
     harbour.name = f"{NAME} at 17 Quokka Road"
     harbour.save()
     claim = claims.submit_claim(email="eve@example.org", role="Owner", service=harbour)
@@ -218,7 +219,7 @@ def test_who_claims_a_listing_and_is_refused_reads_no_secret_of_its_name(
 
 
 @pytest.mark.slow
-def test_no_address_of_a_page_is_made_of_a_secret_and_the_old_one_leads_on(client: Client, harbour: Service) -> None:
+def test_revealing_slug_is_replaced_and_redirects(client: Client, harbour: Service) -> None:
     where = harbour.places.get().location
     Location.objects.filter(pk=where.pk).update(mask_exact_address=False)
     named = Service.objects.get(name=SIBLING)
@@ -227,31 +228,29 @@ def test_no_address_of_a_page_is_made_of_a_secret_and_the_old_one_leads_on(clien
     named.save()
     assert named.slug == "tea-at-17-quokka-road-cv6-3qq"
 
-    where.save()  # kept secret from now on
+    where.save()  # makes it confidential again
 
     old, new = named.get_absolute_url(), Service.objects.get(pk=named.pk).get_absolute_url()
     assert new == "/local-offer/services/tea-at/"
     assert client.get(old).headers["Location"] == new
     search.indexing.actions.bring_up_to_date()
-    for address in walked(harbour):
-        assert old not in said(client, address), address
+    for url in public_urls(harbour):
+        assert old not in get_text(client, url), url
 
 
-def test_a_comment_keeps_the_secret_of_a_listing_that_is_deleted(client: Client, harbour: Service) -> None:
+def test_comment_stays_masked_after_listing_is_deleted(client: Client, harbour: Service) -> None:
     harbour.delete()
 
-    for address in ("/local-offer/comments/", Comment.objects.get().get_absolute_url()):
-        words = said(client, address)
-        assert "Kind people at" in words
-        assert not SECRETS.search(words), address
+    for url in ("/local-offer/comments/", Comment.objects.get().get_absolute_url()):
+        content = get_text(client, url)
+        assert "Kind people at" in content
+        assert not SECRETS.search(content), url
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("how", ["moved", "moved by its source", "taken away"])
-def test_a_secret_place_that_a_listing_leaves_stays_secret(
-    client: Client, harbour: Service, how: str, has_organisation: bool
-) -> None:
+def test_vacated_address_stays_masked(client: Client, harbour: Service, how: str, has_organisation: bool) -> None:
     if not has_organisation:
         Service.objects.filter(pk=harbour.pk).update(organization=None)
     at = harbour.places.get()
@@ -259,29 +258,29 @@ def test_a_secret_place_that_a_listing_leaves_stays_secret(
         at.location = Location.objects.create(name="Elsewhere", postal_code="CV1 1AA")
         at.save()
     elif how == "moved by its source":
-        said_now = refuge()
-        said_now["service_at_locations"][0]["location"] = {"id": key("open"), "name": "Elsewhere"}
+        incoming = refuge()
+        incoming["service_at_locations"][0]["location"] = {"id": key("open"), "name": "Elsewhere"}
         if not has_organisation:
-            del said_now["organization"]
-        assert import_services([said_now], source="harbour").changed == 1
+            del incoming["organization"]
+        assert import_services([incoming], source="harbour").changed == 1
     else:
         at.delete()
 
-    words = said(client, harbour.get_absolute_url())
-    assert "A safe place." in words
-    assert not SECRETS.search(words)
+    content = get_text(client, harbour.get_absolute_url())
+    assert "A safe place." in content
+    assert not SECRETS.search(content)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("by", ["an editor", "its source"])
-def test_the_address_before_stays_secret_when_the_place_gets_another_and_when_it_is_deleted(
+def test_former_address_stays_masked_after_change_and_deletion(
     client: Client, harbour: Service, by: str, has_organisation: bool
 ) -> None:
-    said_now = refuge()
+    incoming = refuge()
     if not has_organisation:
         Service.objects.filter(pk=harbour.pk).update(organization=None)
-        del said_now["organization"]
+        del incoming["organization"]
     moved = {"name": "Elm Court", "attention": "", "address_1": "9 Elm Way", "postal_code": "CV5 6AA"}
     if by == "an editor":
         place = harbour.places.get().location
@@ -289,15 +288,15 @@ def test_the_address_before_stays_secret_when_the_place_gets_another_and_when_it
             setattr(place, name, value)
         place.save()
     else:
-        where = said_now["service_at_locations"][0]["location"]
+        where = incoming["service_at_locations"][0]["location"]
         where |= {"name": "Elm Court", "addresses": [where["addresses"][0] | moved], "external_identifier": None}
         del where["latitude"], where["longitude"]
-        assert import_services([said_now], source="harbour").changed == 1
+        assert import_services([incoming], source="harbour").changed == 1
 
     def check() -> None:
-        words = said(client, harbour.get_absolute_url())
-        assert "A safe place." in words
-        assert not SECRETS.search(words)
+        content = get_text(client, harbour.get_absolute_url())
+        assert "A safe place." in content
+        assert not SECRETS.search(content)
 
     check()
     for former in Location.objects.filter(services=None):
@@ -310,14 +309,14 @@ def delete(contact: Contact) -> None:
 
 
 def write_over(contact: Contact) -> None:
-    """Names the office in their place, as the form advises."""
+    """Replace the person with the office, as the form advises."""
     contact.name, contact.phone, contact.email, contact.is_personal = "Harbour office", "01632 960000", "", False
     contact.save()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
-def test_a_version_from_before_a_number_was_private_does_not_tell_it(
+def test_restoring_a_version_does_not_reveal_a_number(
     editor: Client, harbour: Service, take_away: Callable[[Contact], None]
 ) -> None:
     before = Service.history.filter(id=harbour.pk).latest("history_date").history_date
@@ -333,7 +332,7 @@ def test_a_version_from_before_a_number_was_private_does_not_tell_it(
     assert "ring Sam on (kept private)" in harbour.description
 
 
-def test_a_version_from_before_an_address_was_secret_does_not_tell_it(harbour: Service) -> None:
+def test_restoring_a_version_does_not_reveal_an_address(harbour: Service) -> None:
     here = harbour.places.get()
     secret = here.location
     here.location = Location.objects.create(name="Wombat House", address_1="17 Quokka Road", postal_code="CV6 3QQ")
@@ -349,16 +348,16 @@ def test_a_version_from_before_an_address_was_secret_does_not_tell_it(harbour: S
     assert harbour.places.get().location == secret
 
 
-def test_the_checklist_names_a_listing_as_its_page_does(client: Client, harbour: Service) -> None:
+def test_coverage_page_masks_listing_names(client: Client, harbour: Service) -> None:
     Service.objects.filter(pk=harbour.pk).update(name="The house in Quokka Road", statutory=["LO44"])
 
-    said = text(page(client, "/local-offer/coverage/").main)
+    content = text(page(client, "/local-offer/coverage/").main)
 
-    assert "The house in" in said
-    assert not SECRETS.search(said)
+    assert "The house in" in content
+    assert not SECRETS.search(content)
 
 
-def test_no_address_of_a_page_is_made_of_a_persons_number(harbour: Service) -> None:
+def test_slug_omits_personal_number(harbour: Service) -> None:
     named = Service.objects.get(name=SIBLING)
     named.name, named.slug = "Tea: ring Sam, 07700 900555", ""
     named.save()
@@ -366,7 +365,7 @@ def test_no_address_of_a_page_is_made_of_a_persons_number(harbour: Service) -> N
     assert Service.objects.get(pk=named.pk).slug == "tea-ring-sam"
 
 
-def test_no_question_finds_it_by_its_secret(client: Client, harbour: Service) -> None:
+def test_search_does_not_match_masked_text(client: Client, harbour: Service) -> None:
     for word in ("Quokka", "CV6 3QQ", "Wombat"):
         assert word == "CV6 3QQ" or NAME not in {
             hit["title"] for hit in client.get("/local-offer/search.json", {"q": word, "literal": 1}).json()["results"]
@@ -377,27 +376,25 @@ def test_no_question_finds_it_by_its_secret(client: Client, harbour: Service) ->
     assert names(client, "/organizations", search="charity") == {"Harbour"}
 
 
-def test_a_distance_leads_to_the_middle_of_its_district(client: Client, harbour: Service) -> None:
-    found = client.get("/local-offer/search.json", {"near": "CV6 1AA", "sort": "near"}).json()["results"]
-    miles = next(hit["distance_miles"] for hit in found if hit["title"] == NAME)
+def test_distance_is_measured_to_district_centre(client: Client, harbour: Service) -> None:
+    results = client.get("/local-offer/search.json", {"near": "CV6 1AA", "sort": "near"}).json()["results"]
+    miles = next(hit["distance_miles"] for hit in results if hit["title"] == NAME)
     assert miles == pytest.approx(miles_between(Point(52.428, -1.508), Point(52.43, -1.51)), abs=0.06)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
-def test_the_number_of_a_person_stays_private_once_they_are_no_contact_any_more(
-    harbour: Service, take_away: Callable[[Contact], None]
-) -> None:
+def test_number_stays_masked_after_contact_is_removed(harbour: Service, take_away: Callable[[Contact], None]) -> None:
     sibling = Service.objects.get(name=SIBLING)
-    Service.objects.filter(pk=sibling.pk).update(description=TOLD)
+    Service.objects.filter(pk=sibling.pk).update(description=REVEALING_TEXT)
 
     take_away(Contact.objects.get(name="Sam Numbat"))
 
     for record in (harbour, harbour.organization, sibling):
         record.refresh_from_db()
-    for words in (harbour.description, harbour.organization.description, sibling.description):
-        assert "ring Sam on (kept private)" in words
-        assert "sam.private@example.org" not in words
+    for description in (harbour.description, harbour.organization.description, sibling.description):
+        assert "ring Sam on (kept private)" in description
+        assert "sam.private@example.org" not in description
 
 
 @pytest.mark.slow
@@ -405,30 +402,26 @@ def test_the_number_of_a_person_stays_private_once_they_are_no_contact_any_more(
     "written",
     ["07700 900555 ext. 77", "07700 900555 (9 to 5)", "07700 900555 or 01632 960111", "01632 960111 / 07700 900555"],
 )
-def test_the_number_of_a_person_stays_private_whatever_is_written_beside_it(
-    client: Client, harbour: Service, written: str
-) -> None:
+def test_number_is_masked_whatever_text_accompanies_it(client: Client, harbour: Service, written: str) -> None:
     Contact.objects.filter(name="Sam Numbat").update(phone=written)
 
     assert "ring Sam on (kept private)" in text(page(client, harbour.get_absolute_url()).main)
 
 
-def test_search_and_the_feed_take_in_anew_what_told_a_number_with_an_extension(harbour: Service) -> None:
+def test_migration_reindexes_listings_with_extension_numbers(harbour: Service) -> None:
     Contact.objects.filter(name="Sam Numbat").update(phone="07700 900555 ext. 77")
     Note.objects.all().delete()
 
     import_module("localoffer.migrations.0027_numbers_with_words_beside_them").take_in_anew(apps, None)
 
-    sharing_words = Service.objects.filter(organization=harbour.organization)
-    assert {note.document_id for note in Note.objects.all()} == {str(each.pk) for each in sharing_words}
+    siblings = Service.objects.filter(organization=harbour.organization)
+    assert {note.document_id for note in Note.objects.all()} == {str(service.pk) for service in siblings}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("now", [[], [{"id": key("sam"), "name": "Harbour office"}]])
-def test_the_number_of_a_person_stays_private_once_their_source_names_them_no_more(
-    harbour: Service, now: list[dict[str, Any]]
-) -> None:
-    # What a batch writes of one listing it writes of all: here the description.
+def test_number_stays_masked_after_source_drops_the_contact(harbour: Service, now: list[dict[str, Any]]) -> None:
+    # A bulk update writes the same fields for every listing in the batch, here the description.
     sibling = a_service(SIBLING, organization=HARBOUR, description="Coffee.", attributes=topics("Things to do"))
 
     assert import_services([refuge() | {"contacts": now, "fees": "£1"}, sibling], source="harbour").changed == 2
@@ -438,9 +431,7 @@ def test_the_number_of_a_person_stays_private_once_their_source_names_them_no_mo
 
 
 @pytest.mark.slow
-def test_the_number_of_an_office_is_read_though_somebody_there_did_not_agree_to_be_named(
-    client: Client, harbour: Service
-) -> None:
+def test_office_number_is_public_when_a_private_contact_shares_it(client: Client, harbour: Service) -> None:
     Contact.objects.create(service=harbour, name="Harbour office", phone="07700 900555")
     shown = text(page(client, harbour.get_absolute_url()).main)
     assert "ring Sam on +44 7700 900 555" in shown
@@ -454,13 +445,11 @@ def test_the_number_of_an_office_is_read_though_somebody_there_did_not_agree_to_
 
 
 @pytest.mark.slow
-def test_what_a_listing_gives_as_its_own_is_read_though_somebody_who_did_not_agree_has_it_too(
-    client: Client, harbour: Service
-) -> None:
+def test_listing_details_are_public_when_a_private_contact_shares_them(client: Client, harbour: Service) -> None:
     Phone.objects.create(service=harbour, number="07700 900555")
     Service.objects.filter(pk=harbour.pk).update(email="sam.private@example.org")
     sibling = Service.objects.get(name=SIBLING)
-    Service.objects.filter(pk=sibling.pk).update(description=TOLD)
+    Service.objects.filter(pk=sibling.pk).update(description=REVEALING_TEXT)
 
     def check() -> None:
         for service in (harbour, sibling):
@@ -477,17 +466,17 @@ def test_what_a_listing_gives_as_its_own_is_read_though_somebody_who_did_not_agr
     check()
 
 
-def test_an_address_stays_secret_though_the_email_of_a_team_names_it(client: Client, harbour: Service) -> None:
-    for way in ("wombat-house@example.org", "office@quokka-road.example.org"):
-        Contact.objects.create(service=harbour, name="Harbour office", email=way)
+def test_team_email_does_not_make_address_public(client: Client, harbour: Service) -> None:
+    for email in ("wombat-house@example.org", "office@quokka-road.example.org"):
+        Contact.objects.create(service=harbour, name="Harbour office", email=email)
 
-    words = said(client, harbour.get_absolute_url())
+    content = get_text(client, harbour.get_absolute_url())
 
-    assert "Harbour office" in words
-    assert not SECRETS.search(words)
+    assert "Harbour office" in content
+    assert not SECRETS.search(content)
 
 
-def test_the_number_of_a_person_stays_private_once_their_listing_is_deleted(harbour: Service) -> None:
+def test_number_stays_masked_after_listing_is_deleted(harbour: Service) -> None:
     organisation = harbour.organization
 
     harbour.delete()
@@ -496,16 +485,14 @@ def test_the_number_of_a_person_stays_private_once_their_listing_is_deleted(harb
     assert "ring Sam on (kept private)" in organisation.description
 
 
-def test_what_is_masked_reads_on_and_an_open_place_of_the_same_street_is_named(
-    client: Client, harbour: Service
-) -> None:
-    words = text(page(client, harbour.get_absolute_url()).main)
-    assert "We are at (address kept secret) (CV6), in (address kept secret)" in words
+def test_mask_text_is_shown_until_address_is_public(client: Client, harbour: Service) -> None:
+    content = text(page(client, harbour.get_absolute_url()).main)
+    assert "We are at (address kept secret) (CV6), in (address kept secret)" in content
     Location.objects.filter(name="Wombat House").update(mask_exact_address=False)
     assert "We are at 17 Quokka Road" in text(page(client, harbour.get_absolute_url()).main)
 
 
-def test_a_person_is_named_once_they_agreed_and_it_is_written_who_and_when(client: Client, harbour: Service) -> None:
+def test_contact_is_published_with_consent(client: Client, harbour: Service) -> None:
     assert "contacts" not in get(client, f"/services/{harbour.pk}")
     Contact.objects.filter(name="Sam Numbat").update(agreed_on=dates.today(), agreed_with="Sam, on the phone to Jo")
     shown = get(client, f"/services/{harbour.pk}")
@@ -513,13 +500,13 @@ def test_a_person_is_named_once_they_agreed_and_it_is_written_who_and_when(clien
     assert "Jo" not in str(shown["contacts"])
 
 
-def test_a_person_who_is_typed_in_is_public_only_if_somebody_says_so(harbour: Service) -> None:
-    typed = Contact(service=harbour, name="Jane Smith", phone="07700 900123")
+def test_personal_name_requires_is_personal(harbour: Service) -> None:
+    contact = Contact(service=harbour, name="Jane Smith", phone="07700 900123")
     with pytest.raises(ValidationError, match="Tick this box if these are personal details"):
-        typed.full_clean()
-    typed.is_personal = True
-    typed.full_clean()
-    assert not typed.is_public
+        contact.full_clean()
+    contact.is_personal = True
+    contact.full_clean()
+    assert not contact.is_public
 
     team = Contact(service=harbour, name="Carousel team", phone="07700 900123")
     team.full_clean()
@@ -530,20 +517,22 @@ def test_a_person_who_is_typed_in_is_public_only_if_somebody_says_so(harbour: Se
         team.full_clean()
 
 
-def test_what_the_public_reads_is_never_saved(harbour: Service) -> None:
-    read = masked(Service.objects.with_parts().get(pk=harbour.pk))
+def test_masked_listing_cannot_be_saved(harbour: Service) -> None:
+    listing = masked(Service.objects.with_parts().get(pk=harbour.pk))
     with pytest.raises(TypeError, match="never saved"):
-        read.save()
+        listing.save()
     assert "Quokka" in Service.objects.get(pk=harbour.pk).description
 
 
-def test_an_editor_is_told_on_saving_and_in_the_work_list(editor: Client, council: None) -> None:
+def test_editor_is_warned_on_save_and_on_dashboard(editor: Client, council: None) -> None:
     import_services([refuge()], source="harbour")
     service = Service.objects.with_parts().get(name=NAME)
     assert "“description” contains the postcode of a confidential address" in find_leaks(service)
 
-    address = reverse("service:edit", args=[service.pk])
-    answer = editor.post(address, form_of(editor, address), follow=True).content.decode()
+    url = reverse("service:edit", args=[service.pk])
+    content = editor.post(url, form_of(editor, url), follow=True).content.decode()
 
-    assert "This is hidden from the public, but you should remove it" in answer
-    assert work(editor)[next(line for line in work(editor) if "confidential address" in line)].endswith("to_do=secrets")
+    assert "This is hidden from the public, but you should remove it" in content
+    assert dashboard_links(editor)[
+        next(line for line in dashboard_links(editor) if "confidential address" in line)
+    ].endswith("to_do=secrets")

@@ -1,4 +1,4 @@
-"""A masked place gives away its town and district, nothing else."""
+"""A confidential location shows only its town and postcode district."""
 
 import pytest
 
@@ -26,7 +26,7 @@ def test_a_masked_place_shows_town_and_district_only() -> None:
     assert place.label == "CV6"
 
 
-def test_an_open_place_shows_all_of_it() -> None:
+def test_public_location_shows_full_address() -> None:
     place = Location(**SECRET)
 
     assert place.public_address == ("Sam", "1 Quiet Road", "Coventry", "CV6 1AA")
@@ -41,5 +41,5 @@ def test_the_outcode_of_a_postcode(written: str, outcode: str) -> None:
     assert Location(postal_code=written).outcode == outcode
 
 
-def test_a_place_online_has_no_point() -> None:
+def test_virtual_location_has_no_point() -> None:
     assert Location(location_type="virtual", latitude=52.4, longitude=-1.5).public_point is None

@@ -63,7 +63,7 @@ from tests import databases
 from tests.errors import raises_code
 from tests.localoffer.listings.test_suspend import naming, said
 from tests.localoffer.support import council as council_of
-from tests.localoffer.support.council import TODAY, page, text, way_in
+from tests.localoffer.support.council import TODAY, page, text, access_term
 from tests.localoffer.support.editors import form_of as admin_form
 from tests.localoffer.support.editors import signed_in as role
 from tests.localoffer.support.oruk_feed import FEED, get
@@ -471,7 +471,7 @@ def test_a_provider_says_of_getting_in_what_no_other_organisation_has_to_answer_
     signed_in: Client, swimming: Service, is_ours: bool, status: str
 ) -> None:
     place = swimming.places.get().location
-    fact = AccessFact.objects.create(location=place, point=way_in("hoist"), answer="yes")
+    fact = AccessFact.objects.create(location=place, point=access_term("hoist"), answer="yes")
     runs_it = swimming.organization if is_ours else None
     other = Service.objects.create(name="Chess", organization=runs_it, status=status)
     ServiceAtLocation.objects.create(service=other, location=place)
@@ -818,7 +818,7 @@ def test_another_postcode_is_another_place_and_the_old_one_stays_what_it_is(
     at = swimming.places.get()
     old = at.location
     lift = f"access-{old.pk.hex}-lift"
-    AccessFact.objects.create(location=old, point=way_in("hoist"), answer="yes")
+    AccessFact.objects.create(location=old, point=access_term("hoist"), answer="yes")
     where = f"place-{at.pk}"
     said = change(signed_in, swimming, "where", **{f"{where}-postcode": "CV1", "place-new-postcode": "CV2 1AA"})
     assert "Write the whole postcode" in said.content.decode()
@@ -898,7 +898,7 @@ def test_the_place_of_another_listing_is_never_renamed(swimming: Service, provid
     at = swimming.places.get()
     clinic = Service.objects.get(name="Sleep clinic")
     ServiceAtLocation.objects.create(service=clinic, location=at.location)
-    AccessFact.objects.create(location=at.location, point=way_in("hoist"), answer="yes", description="A new one")
+    AccessFact.objects.create(location=at.location, point=access_term("hoist"), answer="yes", description="A new one")
     Location.objects.filter(pk=at.location_id).update(description="Behind the library")
     key, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
     now = editable_fields.read(editable_fields.load_listing(swimming.pk), key)
@@ -973,7 +973,7 @@ def test_an_answer_that_no_form_of_ours_would_take_keeps_nobody_from_changing_th
     signed_in: Client, swimming: Service
 ) -> None:
     place = swimming.places.get().location
-    AccessFact.objects.create(location=place, point=way_in("lift"), answer="not_asked", description="Ask at the desk.")
+    AccessFact.objects.create(location=place, point=access_term("lift"), answer="not_asked", description="Ask at the desk.")
     Service.objects.filter(pk=swimming.pk).update(description="We swim.\n" * 1_000)
     long = "We swim.\r\n" * 1_000
 

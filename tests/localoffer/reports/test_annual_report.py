@@ -49,7 +49,7 @@ from search.unmet_needs.actions import count_unmet_need
 from search.unmet_needs.summary import Asking
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 
 pytestmark = pytest.mark.usefixtures("offer")
 LAST = AcademicYear(2025)  # TODAY is in November 2026
@@ -443,7 +443,7 @@ def test_the_draft_of_a_corrected_version_follows_that_of_the_first() -> None:
 def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> None:
     a_document()
     a_comment(date(2026, 3, 1))
-    assert work(editor)["1 annual report to publish: 2025/26"] == "/admin/annual_reports/"
+    assert dashboard_links(editor)["1 annual report to publish: 2025/26"] == "/admin/annual_reports/"
     assert "Complete the Local Offer review first" in text(page(editor, SCREEN))
     form = form_of(editor, "/admin/offer_reviews/new/?begins=2025")
     assert form["begins"] == ["2025"]

@@ -32,7 +32,7 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.selectors import summarise_freshness
 from tests.localoffer.support.council import TODAY
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 
 
 @pytest.fixture
@@ -186,14 +186,14 @@ def test_what_came_due_since_the_call_began_is_not_confirmed_by_it(editor: Clien
 
 def test_mail_that_came_back_is_a_task_until_the_address_is_right(editor: Client, clubs: ReviewRequest) -> None:
     editor.post(reverse("reviews:act", args=[clubs.pk, "came-back"]))
-    assert "1 organisation with a bounced email: find the correct address" in work(editor)
+    assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)
 
     mend = reverse("reviews:act", args=[clubs.pk, "mend"])
     assert "Enter a valid email address" in editor.post(mend, {"address": "knots"}).content.decode()
     editor.post(mend, {"address": "new@knots.example"})
 
     assert mail.outbox[-1].to == ["new@knots.example"]
-    assert not any("came back" in line for line in work(editor))
+    assert not any("came back" in line for line in dashboard_links(editor))
 
 
 def test_the_screens_are_for_those_who_look_after_listings(clubs: ReviewRequest) -> None:
@@ -218,7 +218,7 @@ def test_an_editor_says_that_a_listing_may_be_wrong_and_settles_it(editor: Clien
     address = reverse("service:flag", args=[knot.pk])
 
     editor.post(address, form_of(editor, address) | {"words": "The hall has burned down."})
-    assert "1 listing flagged for checking" in work(editor)
+    assert "1 listing flagged for checking" in dashboard_links(editor)
     public = editor.get(knot.get_absolute_url()).content.decode()
     assert "something here may be wrong" in public
     assert "burned down" not in public
@@ -235,7 +235,7 @@ def test_a_moderator_reads_from_their_list_why_a_listing_may_be_wrong_and_change
     knot = Service.objects.get(name="Knot club")
     flag(service=knot, reason=Flag.Reason.DOUBTED, words="The hall has burned down.")
     moderator = signed_in("Moderator")
-    listed = BeautifulSoup(moderator.get(work(moderator)["1 listing flagged for checking"]).content, "html.parser")
+    listed = BeautifulSoup(moderator.get(dashboard_links(moderator)["1 listing flagged for checking"]).content, "html.parser")
 
     why = next(link["href"] for link in listed.select("a") if link.text.strip() == "Review flags")
 

@@ -27,7 +27,7 @@ from localoffer.models import (
 )
 from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.tokens import LINK_LIFETIME_DAYS, make_token
-from tests.localoffer.support.council import TODAY, way_in
+from tests.localoffer.support.council import TODAY, access_term
 
 OURS = {"HTTP_ORIGIN": "http://testserver"}
 
@@ -324,7 +324,7 @@ def test_a_form_that_is_not_right_loses_nothing(client: Client, pool: Organizati
 @pytest.mark.slow
 def test_getting_in_is_confirmed_only_where_the_provider_says_so(client: Client, pool: Organization) -> None:
     swimming = Service.objects.get(name="Saturday swimming")
-    fact = AccessFact.objects.create(location=swimming.places.get().location, point=way_in("hoist"), answer="yes")
+    fact = AccessFact.objects.create(location=swimming.places.get().location, point=access_term("hoist"), answer="yes")
 
     assert "Hoist: yes" in words(client)
     client.post(address() + "send/", {f"answer-{swimming.pk.hex}": "right"}, **OURS)

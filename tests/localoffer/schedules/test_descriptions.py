@@ -1,4 +1,4 @@
-"""How a schedule is said, so that a family knows when to go."""
+"""Describing schedules for public pages."""
 
 from datetime import date
 
@@ -33,7 +33,7 @@ SATURDAY = date(2026, 11, 28)
         ({"freq": "WEEKLY", "byday": "soon"}, ""),
     ],
 )
-def test_a_pattern_in_words(values, said):
+def test_pattern_descriptions(values, said):
     assert pattern(Schedule(**values)) == said
 
 
@@ -47,7 +47,7 @@ def test_seasons():
     assert season(Schedule()) == ""
 
 
-def test_lists_in_words():
+def test_join_with_and():
     assert [join_with_and([]), join_with_and(["a"]), join_with_and(["a", "b"]), join_with_and(["a", "b", "c"])] == [
         "",
         "a",
@@ -59,5 +59,5 @@ def test_lists_in_words():
 @given(
     st.sampled_from(["", "WEEKLY", "MONTHLY", "DAILY"]), st.text(max_size=20), st.text(max_size=20), st.integers(0, 99)
 )
-def test_whatever_a_source_says_is_no_error(freq, byday, bymonthday, interval):
+def test_arbitrary_values_do_not_raise(freq, byday, bymonthday, interval):
     pattern(Schedule(freq=freq, byday=byday, bymonthday=bymonthday, interval=interval))

@@ -1,5 +1,4 @@
-"""A small council for tests: a few listings that differ in what matters, two guides, two postcodes; and
-ways to read a page as a family does."""
+"""A small sample council (five listings and two guides), and helpers for reading public pages."""
 
 from datetime import date
 from pathlib import Path
@@ -36,13 +35,12 @@ def topics(*names: str) -> list[dict[str, Any]]:
     return [term("Topics", name) for name in names]
 
 
-def way_in(code: str) -> Term:
-    """The point of access with that code."""
+def access_term(code: str) -> Term:
     return Term.objects.get(vocabulary__code="access", code=code)
 
 
 def at(postcode: str, latitude: float, longitude: float, name: str = "Hall", **more: Any) -> dict[str, Any]:
-    """One of `service_at_locations`; `more` are keys of its location."""
+    """Return one `service_at_locations` entry. `more` overrides keys of its location."""
     address = {"id": key(f"address {name}"), "address_1": "1 Hall Street", "city": "Coventry", "postal_code": postcode}
     location = {
         "id": key(name),
@@ -125,8 +123,8 @@ Ask at the pool.
 }
 
 
-def open_council(folder: Path) -> None:
-    """Fills a directory that is set up, and its index; DATA_DIR has to be the test's own."""
+def create_council(folder: Path) -> None:
+    """Import the sample data and build the search index. DATA_DIR must be the test's own folder."""
     Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
     KnownPlace.objects.create(key="cv6", name="CV6", kind="outcode", latitude=52.43, longitude=-1.51)
     outcome = import_services(LISTINGS, source="test")
@@ -140,14 +138,14 @@ def open_council(folder: Path) -> None:
 
 
 def page(client: Client, address: str = SEARCH, status: int = 200, **parameters: Any) -> BeautifulSoup:
-    """The page as a family gets it."""
+    """GET and parse a page."""
     response = client.get(address, parameters, follow=status == 200)
     assert response.status_code == status
     return BeautifulSoup(response.content.decode(), "html.parser")
 
 
 def titles(soup: BeautifulSoup) -> list[str]:
-    """What the results are called, in order."""
+    """Return the titles of the search results, in order."""
     return [link.get_text(strip=True) for link in soup.select(".card__title a")]
 
 

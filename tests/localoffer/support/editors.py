@@ -1,4 +1,4 @@
-"""Signing in as one of the roles, and using a screen of the admin as a browser does."""
+"""Helpers for signing in with a role and submitting admin forms."""
 
 from typing import Any
 
@@ -19,29 +19,29 @@ def signed_in(role: str) -> Client:
 
 
 def form_of(client: Client, address: str) -> dict[str, Any]:
-    """The fields of a page's form as a browser would send them."""
+    """Return the values that a browser would submit for the page's form."""
     response = client.get(address)
     assert response.status_code == 200
     page = BeautifulSoup(response.content, "html.parser")
     form = page.select_one("form[data-edit-form]") or page.select_one("main form[method=post]")
     assert form is not None
     values: dict[str, Any] = {}
-    for each in form.select("input[name], textarea[name], select[name]"):
-        name, kind = str(each["name"]), each.get("type")
-        if "__prefix__" in name or (kind in ("checkbox", "radio") and not each.has_attr("checked")):
+    for control in form.select("input[name], textarea[name], select[name]"):
+        name, kind = str(control["name"]), control.get("type")
+        if "__prefix__" in name or (kind in ("checkbox", "radio") and not control.has_attr("checked")):
             continue
-        if each.name == "select":
-            values[name] = [option.get("value") for option in each.select("option[selected]")] or [""]
+        if control.name == "select":
+            values[name] = [option.get("value") for option in control.select("option[selected]")] or [""]
         else:
             values.setdefault(name, []).append(
-                each.text.removeprefix("\n")
-                if each.name == "textarea"
-                else each.get("value", "on" if kind in ("checkbox", "radio") else "")
+                control.text.removeprefix("\n")
+                if control.name == "textarea"
+                else control.get("value", "on" if kind in ("checkbox", "radio") else "")
             )
     return values
 
 
-def work(client: Client) -> dict[str, str]:
-    """The lines of the editor's panel: words to address."""
+def dashboard_links(client: Client) -> dict[str, str]:
+    """Return {text: URL} for the editor's dashboard panel."""
     page = BeautifulSoup(client.get(reverse("wagtailadmin_home")).content, "html.parser")
     return {link.text: str(link["href"]) for link in page.select(".editor-work a")}

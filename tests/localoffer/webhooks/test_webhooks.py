@@ -28,7 +28,7 @@ from localoffer.webhooks.delivery import RETRY_DELAYS, deliver
 from localoffer.webhooks.events import process_queued_changes
 from search.indexing import actions as indexing_actions
 from tests.localoffer.support.council import LISTINGS
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 from tests.localoffer.support.feeds import run
 from tests.localoffer.support.local_server import Server, serving
 
@@ -247,7 +247,7 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     (sent,) = mail.outbox
     assert (sent.to, sent.subject) == ([owner.email], "Webhook switched off: A neighbour")
     assert reverse("webhooks:edit", args=[webhook.pk]) in sent.body
-    assert work(administrator) == {"1 webhook switched off after failed deliveries": reverse("webhooks:index")}
+    assert dashboard_links(administrator) == {"1 webhook switched off after failed deliveries": reverse("webhooks:index")}
     webhook.refresh_from_db()
     assert json.loads(server.asked[0].body)["type"] == "service.gone"
     assert not webhook.is_on

@@ -21,7 +21,7 @@ from localoffer.whats_on.presenters import PAGE_SIZE
 from search.lib.dates import LONDON
 from search.pipeline.parameters import Asked
 from search.query import SearchRequest
-from tests.localoffer.support.council import TODAY, at, key, page, text, topics, way_in
+from tests.localoffer.support.council import TODAY, at, key, page, text, topics, access_term
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -116,8 +116,8 @@ def test_days_and_what_fits_narrow_the_list(client: Client, asked: dict[str, str
 def test_access_that_was_granted_is_asked_for(client: Client) -> None:
     import_services([club("Friday club", "FR")], source="clubs")
     hall, pool = (Location.objects.get(name=name) for name in ("Friday club hall", "Quill Pool"))
-    AccessFact.objects.create(location=hall, point=way_in("hoist"), answer=Answer.PARTLY)
-    AccessFact.objects.create(location=pool, point=way_in("hoist"), answer=Answer.NO)
+    AccessFact.objects.create(location=hall, point=access_term("hoist"), answer=Answer.PARTLY)
+    AccessFact.objects.create(location=pool, point=access_term("hoist"), answer=Answer.NO)
 
     assert sessions(page(client, WHATS_ON, access="hoist")) == ["Friday club"]
 

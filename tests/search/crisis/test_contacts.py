@@ -13,7 +13,7 @@ from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_c
 from search.lib import dates
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
-from tests.localoffer.support.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
 
 TODAY = date(2026, 11, 24)
 INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:confirm")
@@ -71,12 +71,12 @@ def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys)
 @pytest.mark.usefixtures("contacts")
 def test_an_editor_is_told_to_confirm_the_numbers_and_does_so_at_once():
     editor = signed_in("Editor")
-    assert [address for says, address in work(editor).items() if "crisis contact" in says] == [CONFIRM]
+    assert [address for says, address in dashboard_links(editor).items() if "crisis contact" in says] == [CONFIRM]
     assert "0800 1111" in editor.get(CONFIRM).content.decode()
 
     editor.post(CONFIRM)
 
-    assert not [says for says in work(editor) if "crisis contact" in says]
+    assert not [says for says in dashboard_links(editor) if "crisis contact" in says]
     shown = BeautifulSoup(editor.get(INDEX).content, "html.parser").get_text(" ", strip=True)
     assert f"{dates.today():%-d %B %Y} by editor@example.org" in shown
 
@@ -87,7 +87,7 @@ def test_an_editor_is_told_a_month_before_a_public_site_would_not_start():
 
     for age, is_told in ((CONFIRMATION_PERIOD - WARNING_PERIOD, False), (CONFIRMATION_PERIOD - WARNING_PERIOD + timedelta(1), True)):
         CrisisContact.objects.update(confirmed_on=dates.today() - age)
-        assert any("crisis contact" in says for says in work(editor)) == is_told
+        assert any("crisis contact" in says for says in dashboard_links(editor)) == is_told
 
 
 @pytest.mark.usefixtures("contacts")
