@@ -1,4 +1,4 @@
-"""What an empty directory starts with."""
+"""The default data in an empty directory."""
 
 from datetime import date
 
@@ -12,7 +12,7 @@ from localoffer.schedules.school_calendar import school_calendar
 
 pytestmark = pytest.mark.usefixtures("directory")
 
-# Interchange 1, word for word.
+# Imports and saved URLs depend on these names and the codes derived from them.
 NEEDS = {
     "Communication and interaction": ["Autism", "Speech, language and communication"],
     "Cognition and learning": ["Learning disability", "Down's syndrome", "Dyslexia, dyspraxia and dyscalculia", "Profound and multiple"],
@@ -32,11 +32,11 @@ POINTS_OF_ACCESS = [
 ]  # fmt: skip
 
 
-def test_needs_and_topics_are_those_of_the_interchange_in_its_order() -> None:
-    held = {top.name: [term.name for term in top.children.all()] for top in Term.objects.of("need").tops()}
+def test_default_needs_and_topics() -> None:
+    stored = {top.name: [term.name for term in top.children.all()] for top in Term.objects.of("need").tops()}
 
-    assert held == NEEDS
-    assert list(held) == list(NEEDS)
+    assert stored == NEEDS
+    assert list(stored) == list(NEEDS)
     assert [term.name for term in Term.objects.of("topic")] == TOPICS
 
 
@@ -45,18 +45,18 @@ def test_a_code_is_the_slug_of_its_name() -> None:
         assert term.code == slugify(term.name)
 
 
-def test_the_points_of_access_have_the_codes_of_the_interchange() -> None:
+def test_default_access_point_codes() -> None:
     assert list(Term.objects.of("access").values_list("code", flat=True)) == POINTS_OF_ACCESS
 
 
-def test_no_other_name_means_two_terms_of_one_vocabulary() -> None:
+def test_aliases_are_unambiguous() -> None:
     terms = Terms()
     for term in Term.objects.select_related("vocabulary"):
         for name in (term.name, *term.aliases):
             assert terms.find(name, (term.vocabulary.code,)) == (term.vocabulary.code, term.code), name
 
 
-def test_setting_up_again_changes_nothing_an_editor_changed() -> None:
+def test_set_up_keeps_editors_changes() -> None:
     autism = Term.objects.get(code="autism")
     autism.name = "Autism and autistic people"
     autism.save()
@@ -83,6 +83,6 @@ def test_the_calendar_knows_term_holiday_and_bank_holiday() -> None:
     assert calendar.is_term_time(date(2031, 1, 1)) is None
 
 
-def test_the_pages_stand_at_their_addresses() -> None:
+def test_default_page_urls() -> None:
     assert LocalOfferPage.objects.get().get_url_parts()[2] == "/local-offer/"
     assert GuideIndexPage.objects.get().get_url_parts()[2] == "/local-offer/guides/"

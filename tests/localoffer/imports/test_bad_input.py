@@ -13,7 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.row import InvalidRowError, sanitize_json
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
-from tests.localoffer.support.feeds import a_service, at_a_place, in_file, run
+from tests.localoffer.support.feeds import a_service, at_a_place, write_feed, run
 from tests.properties import examples
 
 pytestmark = pytest.mark.django_db
@@ -192,7 +192,7 @@ def test_oversized_value_is_rejected_by_field(field: str, value: Any) -> None:
 
 
 def test_control_characters_and_lone_surrogates_never_reach_the_database(tmp_path: Path) -> None:
-    file = in_file(
+    file = write_feed(
         tmp_path / "feed.json", [a_service("Club", description="Mu\x00sic \ud800", extra={"a\x00": "b\x00"})]
     )
 
@@ -206,7 +206,7 @@ def test_every_envelope_is_read(tmp_path: Path, shape: str) -> None:
     contents = {"envelope": {"total_items": 99, "contents": [row]}, "list": [row], "one": row, "lines": [row]}[shape]
 
     output, _ = run(
-        "import_services", in_file(tmp_path / ("feed.ndjson" if shape == "lines" else "feed.json"), contents)
+        "import_services", write_feed(tmp_path / ("feed.ndjson" if shape == "lines" else "feed.json"), contents)
     )
 
     assert output == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
@@ -214,7 +214,7 @@ def test_every_envelope_is_read(tmp_path: Path, shape: str) -> None:
 
 def test_overlong_line_is_one_invalid_row(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("signpost.inputs.limits.MAX_JSON_RECORD_BYTES", 1000)
-    file = in_file(
+    file = write_feed(
         tmp_path / "feed.ndjson", [a_service("One"), a_service("Long", description="x" * 5000), a_service("Two")]
     )
 

@@ -35,7 +35,7 @@ from localoffer.privacy.masking import masked
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search.documents import service_document
 from search.models import Note
-from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, in_file, run
+from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, write_feed, run
 
 pytestmark = pytest.mark.django_db
 
@@ -325,7 +325,7 @@ def test_terms_are_mapped_by_name_synonym_and_mapping_file(directory: None, tmp_
     mapping = tmp_path / "mapping.csv"
     mapping.write_text("term,code\nAquatics,things-to-do\n")
 
-    output, _ = run("import_services", in_file(tmp_path / "feed.json", [row]), mapping=mapping)
+    output, _ = run("import_services", write_feed(tmp_path / "feed.json", [row]), mapping=mapping)
     assert output == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
 
     service = Service.objects.get()
@@ -337,7 +337,7 @@ def test_mapping_to_unknown_code_is_rejected(tmp_path: Path) -> None:
     mapping = tmp_path / "mapping.json"
     mapping.write_text(json.dumps({"Aquatics": "swimming"}))
 
-    output, code = run("import_services", in_file(tmp_path / "feed.json", [a_service()]), mapping=mapping)
+    output, code = run("import_services", write_feed(tmp_path / "feed.json", [a_service()]), mapping=mapping)
 
     assert code == 2
     assert "swimming" in output[-1]
@@ -346,7 +346,7 @@ def test_mapping_to_unknown_code_is_rejected(tmp_path: Path) -> None:
 
 
 def test_dry_run_reports_without_saving(tmp_path: Path) -> None:
-    file = in_file(tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)])
+    file = write_feed(tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)])
     before = count_rows_by_model()
 
     output, code = run("import_services", file, dry_run=True)
@@ -357,7 +357,7 @@ def test_dry_run_reports_without_saving(tmp_path: Path) -> None:
 
 
 def test_source_defaults_to_file_name(tmp_path: Path) -> None:
-    file = in_file(tmp_path / "warwickshire.json", [a_service()])
+    file = write_feed(tmp_path / "warwickshire.json", [a_service()])
 
     run("import_services", file)
     run("import_services", file, source="Warwickshire")
@@ -535,7 +535,7 @@ def test_memory_use_does_not_grow_with_file_size(tmp_path: Path, name: str) -> N
     if file.suffix == ".csv":
         file.write_text("Name,Description\n" + "".join(f"Club {number},{description}\n" for number in range(200)))
     else:
-        in_file(file, [a_service(f"Club {number}", description=description) for number in range(200)])
+        write_feed(file, [a_service(f"Club {number}", description=description) for number in range(200)])
     tracemalloc.start()
 
     count = sum(1 for _ in rows(str(file), source="feed"))
@@ -590,13 +590,13 @@ def test_each_output_message_is_one_line(tmp_path: Path) -> None:
         a_service("Broken", assured_date="next\nweek"),
         a_service("Odd", **{"a\nb": 1e300}),
     ]
-    file = in_file(tmp_path / "feed.json", rows)
+    file = write_feed(tmp_path / "feed.json", rows)
 
     output, _ = run("import_services", file)
     assert len(output) == 3
     assert output[0].endswith("assured_date: “next week” is not a date")
 
-    output, _ = run("import_services", in_file(tmp_path / "feed.json", []))
+    output, _ = run("import_services", write_feed(tmp_path / "feed.json", []))
     assert output == [f"gone {rows[0]['id']}: Two lines", "0 added, 0 changed, 0 unchanged, 1 gone, 0 refused"]
 
 

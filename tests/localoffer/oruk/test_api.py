@@ -18,7 +18,7 @@ from localoffer.taxonomy.identifiers import taxonomy_id, term_id
 from search.models import Postcode
 from tests.localoffer.support.council import access_term, at, key, needs, topics
 from tests.localoffer.support.feeds import a_service
-from tests.localoffer.support.oruk_feed import FEED, everything, get, names
+from tests.localoffer.support.oruk_feed import FEED, get_all_items, get, names
 
 LISTINGS = [
     a_service(
@@ -136,7 +136,7 @@ def test_confidential_address_is_not_exposed(client, directory):
 
 @pytest.mark.usefixtures("feed")
 def test_listing_without_organisation_gets_a_placeholder(client):
-    listing = next(item for item in everything(client, "/services") if item["name"] == "Advice line")
+    listing = next(item for item in get_all_items(client, "/services") if item["name"] == "Advice line")
 
     organisation = get(client, f"/organizations/{listing['organization_id']}")
 
@@ -190,7 +190,7 @@ def test_cancellations_and_access_points_are_exported_as_text(client):
 @pytest.mark.usefixtures("feed")
 def test_modified_after_includes_changes_to_related_rows(client):
     listing = Service.objects.get(name="Saturday swimming")
-    last = max(item["last_modified"] for item in everything(client, "/services"))
+    last = max(item["last_modified"] for item in get_all_items(client, "/services"))
     later = latest_change() + timedelta(microseconds=1)
     assert names(client, modified_after=later.isoformat()) == set()
 
@@ -246,7 +246,7 @@ def test_ndjson_streams_every_service(client, how):
     lines = b"".join(response.streaming_content).splitlines()
 
     assert response.headers["Content-Type"] == "application/x-ndjson"
-    assert [json.loads(line) for line in lines] == everything(client, "/services")
+    assert [json.loads(line) for line in lines] == get_all_items(client, "/services")
 
 
 @pytest.mark.usefixtures("feed")

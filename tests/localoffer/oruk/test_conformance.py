@@ -11,7 +11,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import Contact, Service
 from search.lib.dates import today
 from tests.conftest import fresh_copy
-from tests.localoffer.support.oruk_feed import FEED, complaints, everything, get, nested, pages
+from tests.localoffer.support.oruk_feed import FEED, schema_errors, get_all_items, get, nested, pages
 
 KINDS = {
     "services": "service",
@@ -35,14 +35,14 @@ DAYS = {"valid_from", "valid_to", "dtstart", "assured_date", "on", "as_of", "che
 @pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_every_list_and_detail_conforms(client):
-    lists = {kind: everything(client, f"/{kind}", per_page=25, full="true") for kind in KINDS}
+    lists = {kind: get_all_items(client, f"/{kind}", per_page=25, full="true") for kind in KINDS}
     details = {kind: [get(client, f"/{kind}/{item['id']}") for item in items] for kind, items in lists.items()}
 
     problems = [
         problem
         for kind, schema in KINDS.items()
         for value in (*lists[kind], *details[kind])
-        for problem in (*complaints(schema, value), *_extra_problems(kind, value))
+        for problem in (*schema_errors(schema, value), *_extra_problems(kind, value))
     ]
     ids = {kind: {item["id"] for item in items} for kind, items in lists.items()}
     dangling = {
@@ -102,8 +102,8 @@ def test_page_envelopes_are_accurate(client, kind):
 
 @pytest.mark.usefixtures("demonstration")
 def test_summary_list_conforms(client):
-    for service in everything(client, "/services", full="false"):
-        assert complaints("service_list", service) == []
+    for service in get_all_items(client, "/services", full="false"):
+        assert schema_errors("service_list", service) == []
         assert not {"schedules", "service_at_locations", "attributes"} & service.keys()
 
 
@@ -115,7 +115,7 @@ def test_send_conforms_to_published_schema(client):
     Draft202012Validator.check_schema(published)
     check = Draft202012Validator(published, format_checker=FormatChecker())
 
-    problems = [error.message for service in everything(client, "/services") for error in check.iter_errors(service)]
+    problems = [error.message for service in get_all_items(client, "/services") for error in check.iter_errors(service)]
 
     assert problems == []
     assert list(check.iter_errors({"send": {"kind": "circus"}}))
@@ -148,13 +148,13 @@ def test_demo_data_is_marked(client):
 
 @pytest.mark.slow
 def test_feed_round_trips_through_an_empty_site(client, demonstration, empty_site_template, django_db_blocker):
-    exported, output = everything(client, "/services", per_page=100), []
+    exported, output = get_all_items(client, "/services", per_page=100), []
 
     with fresh_copy(empty_site_template, django_db_blocker):
         outcome = import_services(exported, source="their feed", say=output.append)
         # Consent does not transfer with a feed, so an editor records it again.
         Contact.objects.filter(is_personal=True).update(agreed_on=today(), agreed_with="they, by phone")
-        again = everything(client, "/services", per_page=100)
+        again = get_all_items(client, "/services", per_page=100)
 
     assert (outcome.added, outcome.refused, output) == (len(exported), 0, [])
     assert [_without_site_specific_values(service) for service in again] == [

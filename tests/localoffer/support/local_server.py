@@ -1,4 +1,4 @@
-"""A server of this machine, for what asks other people's: it answers as it is told and remembers what it was asked."""
+"""A local HTTP server that returns canned responses and records requests."""
 
 import threading
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 
 @dataclass
-class Asked:
+class RecordedRequest:
     method: str
     path: str
     headers: dict[str, str]
@@ -17,12 +17,12 @@ class Asked:
 
 @dataclass
 class Server:
-    """`answers` gives a status (and headers) for a path; 200 for every other."""
+    """`answers` maps a path, or "METHOD path", to (status, headers). The default is 200."""
 
     address: str = ""
     answers: dict[str, tuple[int, dict[str, str]]] = field(default_factory=dict)
     bodies: dict[str, bytes] = field(default_factory=dict)
-    asked: list[Asked] = field(default_factory=list)
+    asked: list[RecordedRequest] = field(default_factory=list)
 
 
 @contextmanager
@@ -33,21 +33,23 @@ def serving() -> Iterator[Server]:
         def answer(self) -> None:
             body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
             headers = {name.lower(): value for name, value in self.headers.items()}
-            server.asked.append(Asked(self.command, self.path, headers, body))
-            status, more = server.answers.get(f"{self.command} {self.path}") or server.answers.get(self.path, (200, {}))
-            said = server.bodies.get(self.path, b"")
+            server.asked.append(RecordedRequest(self.command, self.path, headers, body))
+            status, response_headers = server.answers.get(f"{self.command} {self.path}") or server.answers.get(
+                self.path, (200, {})
+            )
+            content = server.bodies.get(self.path, b"")
             self.send_response(status)
-            for name, value in more.items():
+            for name, value in response_headers.items():
                 self.send_header(name, value)
-            self.send_header("Content-Length", str(len(said)))
+            self.send_header("Content-Length", str(len(content)))
             self.end_headers()
             if self.command != "HEAD":
-                self.wfile.write(said)
+                self.wfile.write(content)
 
         do_GET = do_HEAD = do_POST = answer
 
         def log_message(self, *args: object) -> None:
-            """Says nothing."""
+            """Silence the request log."""
 
     listening = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     server.address = f"http://127.0.0.1:{listening.server_port}"

@@ -1,4 +1,4 @@
-"""The Open Referral UK feed as another program reads it, and the standard's schemas to hold it against."""
+"""A test client for the Open Referral UK API, and validators for the standard's schemas."""
 
 import json
 from collections.abc import Iterator
@@ -18,9 +18,9 @@ SCHEMAS = DATA / "oruk" / "schema"
 
 @cache
 def schema(name: str) -> Draft202012Validator:
-    """The standard's schema of that file name; what it refers to is the file beside it."""
+    """Return a validator for one of the standard's schemas, resolving references to files in the same folder."""
 
-    @cache  # a registry does not keep what it was given
+    @cache  # a Registry does not cache what it retrieves
     def retrieve(uri: str) -> Resource[Any]:
         return Resource.from_contents(
             json.loads((SCHEMAS / uri.rsplit("/", 1)[-1]).read_text()), default_specification=DRAFT202012
@@ -30,7 +30,7 @@ def schema(name: str) -> Draft202012Validator:
     return Draft202012Validator(document, registry=Registry(retrieve=retrieve), format_checker=FormatChecker())
 
 
-def complaints(name: str, value: Any) -> list[str]:
+def schema_errors(name: str, value: Any) -> list[str]:
     return [f"{value.get('id')} {error.json_path}: {error.message[:200]}" for error in schema(name).iter_errors(value)]
 
 
@@ -47,16 +47,16 @@ def pages(client: Client, path: str, **parameters: Any) -> Iterator[dict[str, An
         yield get(client, path, page=number, **parameters)
 
 
-def everything(client: Client, path: str, **parameters: Any) -> list[dict[str, Any]]:
-    return [each for page in pages(client, path, **parameters) for each in page["contents"]]
+def get_all_items(client: Client, path: str, **parameters: Any) -> list[dict[str, Any]]:
+    return [item for page in pages(client, path, **parameters) for item in page["contents"]]
 
 
 def names(client: Client, path: str = "/services", **parameters: Any) -> set[str]:
-    return {(each.get("service") or each)["name"] for each in everything(client, path, **parameters)}
+    return {(item.get("service") or item)["name"] for item in get_all_items(client, path, **parameters)}
 
 
 def nested(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
-    """Every value within `value`, at any depth, with the path of its keys."""
+    """Yield (key path, value) for `value` and everything nested in it."""
     yield path, value
     if isinstance(value, dict):
         for key, inner in value.items():

@@ -1,4 +1,4 @@
-"""Other programs are told what was added, changed or is gone: by a feed of changes and by signed messages."""
+"""The change feed and signed webhook messages."""
 
 import base64
 import hashlib
@@ -28,7 +28,7 @@ from localoffer.webhooks.delivery import RETRY_DELAYS, deliver
 from localoffer.webhooks.events import process_queued_changes
 from search.indexing import actions as indexing_actions
 from tests.localoffer.support.council import LISTINGS
-from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 from tests.localoffer.support.feeds import run
 from tests.localoffer.support.local_server import Server, serving
 
@@ -38,27 +38,27 @@ NAME = "Saturday swimming"
 
 @pytest.fixture
 def swimming(council: None) -> Service:
-    """The listing; that all are there was told."""
+    """A listing, with the initial changes already processed."""
     process_queued_changes()
     return Service.objects.get(name=NAME)
 
 
 @pytest.fixture
 def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[Server]:
-    """A receiver on this machine, which no address outside the tests may be."""
+    """A local receiver. Loopback addresses are allowed only for the test."""
     monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-    with serving() as made:
-        yield made
+    with serving() as receiver:
+        yield receiver
 
 
-def told() -> list[tuple[str, str]]:
-    """Kind and name of each change, the oldest first."""
+def recorded_changes() -> list[tuple[str, str]]:
+    """Return (kind, listing name) for each change, oldest first."""
     names = dict(Service.objects.values_list("pk", "name"))
-    return [(each.kind, names[each.service_id]) for each in ListingChange.objects.order_by("pk")]
+    return [(change.kind, names[change.service_id]) for change in ListingChange.objects.order_by("pk")]
 
 
-def test_what_is_added_changed_and_gone_is_told_once(swimming: Service) -> None:
-    assert sorted(told()) == sorted(("added", each["name"]) for each in LISTINGS)
+def test_each_change_is_recorded_once(swimming: Service) -> None:
+    assert sorted(recorded_changes()) == sorted(("added", row["name"]) for row in LISTINGS)
     ListingChange.objects.all().delete()
 
     swimming.description = "Now on Sundays."
@@ -66,16 +66,16 @@ def test_what_is_added_changed_and_gone_is_told_once(swimming: Service) -> None:
     swimming.alert = "Bring a towel"
     swimming.save()
     assert process_queued_changes() == 1
-    swimming.save()  # nothing that anybody reads
+    swimming.save()  # no public change
     assert process_queued_changes() == 0
     suspend(service=swimming, reason="x", by=User.objects.create_user(email="keeper@example.org"))
     process_queued_changes()
 
-    assert told() == [("changed", NAME), ("gone", NAME)]
+    assert recorded_changes() == [("changed", NAME), ("gone", NAME)]
     assert not ChangedListing.objects.exists()
 
 
-def test_the_note_stands_or_falls_with_the_change(swimming: Service) -> None:
+def test_queue_entry_rolls_back_with_the_change(swimming: Service) -> None:
     with transaction.atomic():
         swimming.description = "Never."
         swimming.save()
@@ -84,9 +84,7 @@ def test_the_note_stands_or_falls_with_the_change(swimming: Service) -> None:
     assert not ChangedListing.objects.exists()
 
 
-def test_a_feed_reader_follows_the_changes_page_by_page(
-    client: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_atom_feed_is_paged(client: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(feeds, "PAGE_SIZE", 3)
     first = client.get(ATOM)
     page = BeautifulSoup(first.content, "xml")
@@ -94,12 +92,12 @@ def test_a_feed_reader_follows_the_changes_page_by_page(
     second = BeautifulSoup(client.get(following).content, "xml")
 
     assert len(page.find_all("entry")) == 3
-    titles = {each.title.text for each in [*page.find_all("entry"), *second.find_all("entry")]}
-    assert titles == {f"Added: {each['name']}" for each in LISTINGS}
+    titles = {item.title.text for item in [*page.find_all("entry"), *second.find_all("entry")]}
+    assert titles == {f"Added: {item['name']}" for item in LISTINGS}
     assert second.find("link", rel="next") is None
     assert page.feed.find("author", recursive=False).find("name").text
-    told = {each.content.text for each in [*page.find_all("entry"), *second.find_all("entry")]}
-    assert told == {str(pk) for pk in Service.objects.values_list("pk", flat=True)}
+    ids = {item.content.text for item in [*page.find_all("entry"), *second.find_all("entry")]}
+    assert ids == {str(pk) for pk in Service.objects.values_list("pk", flat=True)}
     assert client.get(ATOM, headers={"If-None-Match": first["ETag"]}).status_code == 304
 
     suspend(service=swimming, reason="x", by=User.objects.create_user(email="keeper@example.org"))
@@ -110,59 +108,57 @@ def test_a_feed_reader_follows_the_changes_page_by_page(
     assert NAME not in client.get(f"{ATOM}?before=99999999").content.decode()
 
 
-def test_what_was_copied_out_of_a_pdf_breaks_neither_feed(client: Client, swimming: Service) -> None:
+def test_control_characters_do_not_break_feeds(client: Client, swimming: Service) -> None:
     swimming.name, swimming.description = "Swimming\x02 club", "For\x0b all."
     swimming.save()
     indexing_actions.rebuild()
 
-    for address in (ATOM, "/local-offer/search.atom?q=swimming"):
-        assert "Swimming club" in BeautifulSoup(client.get(address).content, "xml").text
+    for url in (ATOM, "/local-offer/search.atom?q=swimming"):
+        assert "Swimming club" in BeautifulSoup(client.get(url).content, "xml").text
 
     swimming.full_clean()
     assert swimming.name == "Swimming club"
 
 
-def test_a_message_is_signed_as_standard_webhooks_says(swimming: Service, server: Server) -> None:
+def test_message_has_standard_webhooks_signature(swimming: Service, server: Server) -> None:
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/told?by=us")
     swimming.description = "Now on Sundays."
     swimming.save()
 
     assert run("share_changes") == (["1 changes, 1 delivered, 0 to try again, 0 given up"], 0)
 
-    (asked,) = server.asked
-    said = json.loads(asked.body)
-    assert (asked.method, asked.path, said["type"]) == ("POST", "/told?by=us", "service.changed")
-    assert said["data"]["id"] == str(swimming.pk)
-    assert said["data"]["url"].endswith(f"/api/oruk/v3/services/{swimming.pk}")
-    signed = f"{asked.headers['webhook-id']}.{asked.headers['webhook-timestamp']}.".encode() + asked.body
+    (request,) = server.asked
+    payload = json.loads(request.body)
+    assert (request.method, request.path, payload["type"]) == ("POST", "/told?by=us", "service.changed")
+    assert payload["data"]["id"] == str(swimming.pk)
+    assert payload["data"]["url"].endswith(f"/api/oruk/v3/services/{swimming.pk}")
+    signed = f"{request.headers['webhook-id']}.{request.headers['webhook-timestamp']}.".encode() + request.body
     key = base64.b64decode(webhook.secret.removeprefix("whsec_"))
-    wanted = base64.b64encode(hmac.new(key, signed, hashlib.sha256).digest()).decode()
-    assert asked.headers["webhook-signature"] == f"v1,{wanted}"
-    assert abs(int(asked.headers["webhook-timestamp"]) - timezone.now().timestamp()) < 60
+    expected = base64.b64encode(hmac.new(key, signed, hashlib.sha256).digest()).decode()
+    assert request.headers["webhook-signature"] == f"v1,{expected}"
+    assert abs(int(request.headers["webhook-timestamp"]) - timezone.now().timestamp()) < 60
 
 
-def test_what_is_not_taken_is_tried_again_ever_later_and_then_waits_until_somebody_saw_to_it(
-    swimming: Service, server: Server
-) -> None:
+def test_failed_delivery_is_retried_then_webhook_is_switched_off(swimming: Service, server: Server) -> None:
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/")
     server.answers["/"] = (500, {})
     swimming.description = "Now on Sundays."
     swimming.save()
     process_queued_changes()
     now = timezone.now()
-    for attempt, pause in enumerate(RETRY_DELAYS, start=1):
+    for attempt, delay in enumerate(RETRY_DELAYS, start=1):
         assert deliver(now=now).again == 1
         message = WebhookMessage.objects.get()
         assert message.attempts == attempt
         assert deliver(now=now + timedelta(seconds=1)).again == 0
         WebhookMessage.objects.update(next_at=now)
-        assert pause >= timedelta(minutes=1)
+        assert delay >= timedelta(minutes=1)
 
     deliver(now=now)
     webhook.refresh_from_db()
     assert not webhook.is_on
     assert "HTTP 500" in webhook.stopped_because
-    assert len({each.headers["webhook-id"] for each in server.asked}) == 1
+    assert len({request.headers["webhook-id"] for request in server.asked}) == 1
 
     server.answers["/"] = (200, {})
     webhook.is_on = True
@@ -170,9 +166,7 @@ def test_what_is_not_taken_is_tried_again_ever_later_and_then_waits_until_somebo
     assert deliver(now=timezone.now()).delivered == 1
 
 
-def test_who_refuses_one_message_and_takes_the_others_is_told_of_changes_still(
-    swimming: Service, server: Server
-) -> None:
+def test_one_rejected_message_does_not_switch_webhook_off(swimming: Service, server: Server) -> None:
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/")
     swimming.description = "Now on Sundays."
     swimming.save()
@@ -187,7 +181,7 @@ def test_who_refuses_one_message_and_takes_the_others_is_told_of_changes_still(
     assert webhook.is_on
 
 
-def test_what_changes_while_a_webhook_is_off_is_told_once_it_is_on_again(swimming: Service, server: Server) -> None:
+def test_changes_while_off_are_delivered_when_switched_on(swimming: Service, server: Server) -> None:
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/", is_on=False)
     swimming.description = "Now on Sundays."
     swimming.save()
@@ -200,23 +194,23 @@ def test_what_changes_while_a_webhook_is_off_is_told_once_it_is_on_again(swimmin
     assert json.loads(server.asked[0].body)["type"] == "service.changed"
 
 
-def test_nobody_waits_for_a_receiver_that_is_slow(
+def test_slow_receiver_does_not_block_others(
     swimming: Service, server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("slow", "quick"):
         Webhook.objects.create(name=name, address=f"{server.address}/{name}")
-    for words in ("Now on Sundays.", "Now on Mondays."):
-        swimming.description = words
+    for description in ("Now on Sundays.", "Now on Mondays."):
+        swimming.description = description
         swimming.save()
         process_queued_changes()
-    monkeypatch.setattr(delivery, "MAX_SECONDS_PER_RUN", 0)  # what the first message takes is more
+    monkeypatch.setattr(delivery, "MAX_SECONDS_PER_RUN", 0)  # the first message uses up the time
 
     assert deliver(now=timezone.now()).delivered == 2
-    assert {each.path for each in server.asked} == {"/slow", "/quick"}
+    assert {request.path for request in server.asked} == {"/slow", "/quick"}
     assert deliver(now=timezone.now()).delivered == 2
 
 
-def test_a_server_that_drips_its_headers_is_not_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_trickled_headers_time_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
     with socket.create_server(("127.0.0.1", 0)) as listening:
 
@@ -234,7 +228,7 @@ def test_a_server_that_drips_its_headers_is_not_waited_for(monkeypatch: pytest.M
         dripping.join()
 
 
-def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
+def test_410_switches_webhook_off_and_emails_owner(
     swimming: Service, server: Server, django_capture_on_commit_callbacks
 ) -> None:
     administrator = signed_in("Administrator")
@@ -247,7 +241,9 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     (sent,) = mail.outbox
     assert (sent.to, sent.subject) == ([owner.email], "Webhook switched off: A neighbour")
     assert reverse("webhooks:edit", args=[webhook.pk]) in sent.body
-    assert dashboard_links(administrator) == {"1 webhook switched off after failed deliveries": reverse("webhooks:index")}
+    assert dashboard_links(administrator) == {
+        "1 webhook switched off after failed deliveries": reverse("webhooks:index")
+    }
     webhook.refresh_from_db()
     assert json.loads(server.asked[0].body)["type"] == "service.gone"
     assert not webhook.is_on
@@ -257,7 +253,7 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     "address",
     ["http://127.0.0.1:9/", "http://[::1]/", "http://169.254.169.254/latest/", "http://10.0.0.1/", "http://[::ffff:10.0.0.1]/", "http://[64:ff9b::a00:1]/", "http://localhost/", "file:///etc/passwd", "http://a@1.1.1.1/"],
 )  # fmt: skip
-def test_no_private_address_is_ever_asked(address: str) -> None:
+def test_private_and_invalid_urls_are_rejected(address: str) -> None:
     with pytest.raises(safe_http.ForbiddenURLError):
         safe_http.send_request("POST", address, headers={}, body=b"x")
 
@@ -268,15 +264,15 @@ def test_a_redirect_is_not_followed(server: Server) -> None:
     assert [each.path for each in server.asked] == ["/"]
 
 
-def test_an_administrator_adds_a_webhook_tests_it_and_reads_what_became_of_it(editor: Client, server: Server) -> None:
+def test_administrator_can_add_and_test_a_webhook(editor: Client, server: Server) -> None:
     administrator, address = signed_in("Administrator"), reverse("webhooks:add")
     values = form_of(administrator, address) | {"name": "A neighbour", "is_on": "on"}
     assert (
         "starts with https://"
         in administrator.post(address, values | {"address": "http://example.org"}).content.decode()
     )
-    for inside in ("https://10.0.0.1/told", "https://[::1]/told", "https://database.internal/told"):
-        assert "private network" in administrator.post(address, values | {"address": inside}).content.decode()
+    for private_url in ("https://10.0.0.1/told", "https://[::1]/told", "https://database.internal/told"):
+        assert "private network" in administrator.post(address, values | {"address": private_url}).content.decode()
     administrator.post(address, values | {"address": "https://example.org/told"})
     webhook = Webhook.objects.get()
     assert webhook.owner == User.objects.get(email="administrator@example.org")
@@ -284,9 +280,9 @@ def test_an_administrator_adds_a_webhook_tests_it_and_reads_what_became_of_it(ed
     assert webhook.secret in edit
 
     Webhook.objects.update(address=f"{server.address}/")
-    said = administrator.post(reverse("webhooks:test", args=[webhook.pk]), follow=True).content.decode()
+    content = administrator.post(reverse("webhooks:test", args=[webhook.pk]), follow=True).content.decode()
 
-    assert "Test message delivered" in said
+    assert "Test message delivered" in content
     assert json.loads(server.asked[0].body)["type"] == "test"
     assert WebhookMessage.objects.get().state == MessageState.DELIVERED
     assert "HTTP 200" in administrator.get(reverse("webhook_messages:index")).content.decode()
