@@ -46,4 +46,4 @@ def _unlink_deleted_user(instance: Any, **kwargs: Any) -> None:
 
     request = getattr(HistoricalRecords.context, "request", None)
     by = Person.objects.filter(user=request.user.pk).exclude(user=instance).first() if request else None
-    registers.part_from_account(user=instance, by=by)
+    registers.unlink_account(user=instance, by=by)

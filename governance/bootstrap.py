@@ -10,6 +10,6 @@ from governance.ledger.actors import Command
 def set_up() -> None:
     """Install the triggers and create the default retention rules, groups and criteria. Idempotent."""
     triggers.install()
-    dispose.enter_rules(by=Command("set_up"))
+    dispose.create_default_rules(by=Command("set_up"))
     coproduction_actions.create_default_groups(by=Command("set_up"))
     evidence_actions.create_default_criteria(by=Command("set_up"))

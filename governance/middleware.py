@@ -17,7 +17,7 @@ from wagtail.admin.auth import permission_denied
 from governance.models.redaction.reader import as_officer, as_the_public
 from governance.public.slugs import GoneError
 from governance.redaction import permissions as redaction_permissions
-from governance.redaction.permissions import OfficerReading
+from governance.redaction.permissions import OfficerRedactor
 
 ADMIN_NAMESPACE = "governance_admin"
 _EXCLUDED_FIELDS = ("csrfmiddlewaretoken",)
@@ -74,7 +74,7 @@ class OfficerReadingMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         if not request.path_info.startswith(reverse("wagtailadmin_home")):
             return self.get_response(request)
-        with as_officer(OfficerReading(request.user)):
+        with as_officer(OfficerRedactor(request.user)):
             return self.get_response(request)
 
     def process_view(

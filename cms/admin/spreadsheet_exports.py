@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.encoding import is_protected_type
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
-from governance.lib.csv_export import without_unseen
+from governance.lib.csv_export import strip_control_characters
 from signpost.csv_safety import escape_formula
 
 _wagtail_preprocess_field_value = SpreadsheetExportMixin.preprocess_field_value
@@ -20,11 +20,11 @@ def _preprocess_field_value(self: SpreadsheetExportMixin, field: str, value: Any
     if is_protected_type(cell):  # None, numbers and dates
         return cell
     # Wagtail already stores XLSX values as strings, so they need no apostrophe.
-    return escape_formula(cell) if export_format == self.FORMAT_CSV else without_unseen(str(cell))
+    return escape_formula(cell) if export_format == self.FORMAT_CSV else strip_control_characters(str(cell))
 
 
 def _get_heading(self: SpreadsheetExportMixin, queryset: Any, field: str) -> str:
-    return escape_formula(without_unseen(_wagtail_get_heading(self, queryset, field)))
+    return escape_formula(strip_control_characters(_wagtail_get_heading(self, queryset, field)))
 
 
 def install() -> None:

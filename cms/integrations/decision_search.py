@@ -57,7 +57,7 @@ def documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
 
 
 def build_documents(decisions: DecisionQuerySet) -> Iterator[SearchDocument]:
-    reading = reader.Reading()
+    reading = reader.Redactor()
     for decision in decisions:
         with reader.as_the_public(reading):
             search_document = build_document(reader.redacted(decision, reading))

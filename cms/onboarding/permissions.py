@@ -33,7 +33,7 @@ def validate_adding_people(user: User, body: Body | None = None) -> list[str]:
     person = Person.objects.filter(user=user).first()
     if person is None:
         return [ErrorDetail("Only a clerk can add members and officers.", code="not_clerk")]
-    return appointments.refusals_to_keep(by=person, body=body)
+    return appointments.validate_register_access(by=person, body=body)
 
 
 def get_actor(user: User, body: Body) -> Actor:

@@ -44,7 +44,7 @@ from governance.models import (
     RouteStage,
     Terms,
 )
-from governance.models.redaction.reader import kept_back
+from governance.models.redaction.reader import redacted_rows_filter
 from governance.rules import quorum
 from governance.states import Outcome
 
@@ -60,11 +60,11 @@ class RegisterPermissions(PermissionHelper):
 
     def user_can_create(self, user: Any) -> bool:
         person = Person.objects.filter(user=user).first()
-        return self.user_can_list(user) and person is not None and not appointment_actions.refusals_to_keep(by=person)
+        return self.user_can_list(user) and person is not None and not appointment_actions.validate_register_access(by=person)
 
     def user_can_edit_obj(self, user: Any, obj: Any) -> bool:
         person = Person.objects.filter(user=user).first()
-        return self.user_can_create(user) and person is not None and not registers.refusals_to_keep(row=obj, by=person)
+        return self.user_can_create(user) and person is not None and not registers.validate_can_edit(row=obj, by=person)
 
     def user_can_delete_obj(self, user: Any, obj: Any) -> bool:
         return False
@@ -128,7 +128,7 @@ class GovernanceModelAdmin(ModelAdmin):
     def get_queryset(self, request: HttpRequest) -> Any:
         """Exclude from search results the rows that the user may not read."""
         queryset = super().get_queryset(request)
-        return queryset.exclude(kept_back(str(self.model._meta.model_name))) if request.GET.get("q") else queryset
+        return queryset.exclude(redacted_rows_filter(str(self.model._meta.model_name))) if request.GET.get("q") else queryset
 
     def index_view(self, request: HttpRequest) -> HttpResponse:
         if any("\x00" in value for value in request.GET.values()):  # PostgreSQL rejects NUL
@@ -193,7 +193,7 @@ class BodyInspect(Inspect):
             memberships=body.memberships.select_related("person").order_by("-valid_from", "seat"),
             today=today,
             has_clerk=permissions.has_clerk(body, today),
-            may_keep=by is not None and not appointment_actions.refusals_to_keep(by=by, body=body),
+            may_keep=by is not None and not appointment_actions.validate_register_access(by=by, body=body),
             history=timeline.of_body(body),
             acts=action_registry.get_available("body", body, by),
             plans=[(each, action_registry.get_available("plan", each, by)) for each in body.planned_decisions.all()],
@@ -212,14 +212,14 @@ class RegisterForm(WagtailAdminModelForm):
 
     def _post_clean(self) -> None:
         super()._post_clean()
-        for reason in registers.refusals(row=self.instance, by=self._by()):
+        for reason in registers.validate_record(row=self.instance, by=self._by()):
             self.add_error("user" if "user" in self.fields else None, reason)
 
     def save(self, commit: bool = True) -> Any:
         return self.entered()
 
     def entered(self) -> Any:
-        return registers.enter(row=self.instance, by=self._by())
+        return registers.save_record(row=self.instance, by=self._by())
 
     def _by(self) -> Person:
         return Person.objects.get(user=self.for_user)
@@ -250,7 +250,7 @@ class BodyForm(RegisterForm):
         raise forms.ValidationError("Enter a slug. The name has no letters or numbers to generate one from.")
 
     def entered(self) -> Body:
-        return registers.enter(row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False))
+        return registers.save_record(row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False))
 
 
 class BodyAdmin(GovernanceModelAdmin):

@@ -13,7 +13,7 @@ from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff
 from governance.ledger import registry as ledger_registry
 from governance.models import Appointment, Attendance, LedgerEntry, Membership, Person
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import keeps_back
+from governance.models.redaction.reader import redaction_notice
 
 
 def sentences(entries: Iterable[LedgerEntry]) -> list[Line]:
@@ -26,7 +26,7 @@ def sentences(entries: Iterable[LedgerEntry]) -> list[Line]:
             seq=entry.seq,
             at=datetime.fromisoformat(entry.at),
             sentence=_sentence(entry, rows.get(entry.subject), people, payloads.get(entry.seq, {})),
-            why=payloads.get(entry.seq, {}).get("why", "") or keeps_back(entry.subject),
+            why=payloads.get(entry.seq, {}).get("why", "") or redaction_notice(entry.subject),
             subject=entry.subject,
             changes=changed.get(entry.seq, ()),
         )
@@ -46,7 +46,7 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
     pairs = {}
     for seq, subject, text in with_payload.order_by("seq").values_list("seq", "subject", "payload__canonical"):
         row, model = json.loads(text).get("row"), models.get(subject.partition(":")[0])
-        if row and model and not keeps_back(subject, text):
+        if row and model and not redaction_notice(subject, text):
             if seq in wanted and subject in last:
                 pairs[seq] = (model, last[subject], row)
             last[subject] = row
@@ -118,4 +118,4 @@ def _payloads(listed: list[LedgerEntry]) -> dict[int, dict[str, Any]]:
     """Return the payloads that the reader may see, keyed by entry number."""
     related = LedgerEntry.objects.filter(Q(seq__in=[entry.seq for entry in listed]), payload__isnull=False)
     payloads = related.values_list("seq", "subject", "payload__canonical")
-    return {seq: json.loads(text) for seq, subject, text in payloads if not keeps_back(subject, text)}
+    return {seq: json.loads(text) for seq, subject, text in payloads if not redaction_notice(subject, text)}

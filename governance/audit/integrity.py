@@ -24,7 +24,7 @@ from governance.ledger.canonical_json import canonical, digest
 from governance.ledger.merkle import Tree
 from governance.ledger.serializers import GENESIS_HASH, VERSION, changed_columns, hashed_fields, serialize_rows
 from governance.models import Edition, Erasure, KeptFile, LedgerEntry, LedgerPayload, Pin, PinnedFile
-from governance.models.redaction.reader import as_held
+from governance.models.redaction.reader import unredacted
 from governance.verify import is_sha256
 
 
@@ -58,7 +58,7 @@ class _Chain:
 
 def verify(*, progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]] = iter) -> Report:
     """Run the full check. `progress` may wrap the iterator of entries, for example with a progress bar."""
-    with as_held():
+    with unredacted():
         return _verify(progress)
 
 

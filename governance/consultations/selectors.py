@@ -55,4 +55,4 @@ def export_comments(consultation: Consultation) -> str:
         )
         for comment in comments_for_officers(consultation).iterator(chunk_size=500)
     )
-    return csv_export.written(CSV_COLUMNS, rows)
+    return csv_export.to_csv(CSV_COLUMNS, rows)

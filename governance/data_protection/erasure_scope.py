@@ -1,5 +1,8 @@
-"""What an erasure takes with it: the words of a row as it is and as its history has it, and every other place in the
-record that repeats them. And what stands against it: a hold, or a duty that still needs the row."""
+"""Work out what an erasure covers, and what blocks it.
+
+It covers a row's current and historical text and every other row that repeats it. A legal hold or an ongoing need
+for the row blocks it.
+"""
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -31,96 +34,98 @@ from governance.models import (
     PinnedFile,
     Submission,
 )
-from governance.models.redaction.columns import ADDRESS, ERASED, texts
+from governance.models.redaction.columns import ERASED, SLUG_COLUMN, text_columns
 from governance.models.redaction.hidden import scopes, titles_of_open_texts, withheld_parts
-from governance.models.redaction.matching import Copy, copies_of, plainly, says_something
-from governance.models.redaction.reader import neutral_address
-from governance.models.redaction.related_rows import belongings, may_tell_of
+from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
+from governance.models.redaction.reader import neutral_slug
+from governance.models.redaction.related_rows import related_subjects, repeat_scopes
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import TO_COME, EditionState
 from signpost.errors import ErrorDetail
 
-# In these an edition needs its text no more.
-OVER = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
+# States in which an edition's text is no longer needed.
+ENDED_STATES = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
 
 
 @dataclass(frozen=True, slots=True)
-class Words:
-    """The words of one row that are erased, the longest first, and whether every entry of it had them."""
+class ErasureTarget:
+    """A row and the strings to erase from it, longest first."""
 
     subject: str
     row: Model
     words: tuple[str, ...]
 
 
-def own(row: Model, part: str = "") -> Words:
-    """What stands in the row itself, and stood in it before."""
+def target_for(row: Model, part: str = "") -> ErasureTarget:
+    """Return the row's own current and historical text, optionally for one field."""
     model = type(row)
     columns = _columns(model, part)
     lines = [*model._base_manager.filter(pk=row.pk).values_list(*columns)] if columns else []
     history = getattr(model, "history", None)
     if columns and history is not None:
         lines += history.model._base_manager.filter(**{model._meta.pk.attname: row.pk}).values_list(*columns)
-    found = {value for line in lines for value in line if value and value != ERASED}
-    if ADDRESS in columns:
-        found = {value for value in found if says_something(value) and value != neutral_address(row)}
-    return Words(subject_of(row), row, tuple(sorted(found, key=len, reverse=True)))
+    values = {value for line in lines for value in line if value and value != ERASED}
+    if SLUG_COLUMN in columns:
+        values = {value for value in values if has_letters(value) and value != neutral_slug(row)}
+    return ErasureTarget(subject_of(row), row, tuple(sorted(values, key=len, reverse=True)))
 
 
 def _columns(model: type[Model], part: str) -> tuple[str, ...]:
-    """An address is made of the title, and goes with it."""
-    if part == "title" and ADDRESS in texts(model):
-        return (part, ADDRESS)
-    return (part,) if part else texts(model)
+    """Return the columns to erase. A slug is derived from the title, so it is erased with it."""
+    if part == "title" and SLUG_COLUMN in text_columns(model):
+        return (part, SLUG_COLUMN)
+    return (part,) if part else text_columns(model)
 
 
-def repeated(taken: Words, chosen: Collection[str] | None = None) -> list[Words]:
-    """Every other row that repeats the words, with them as they are typed there: of the same meeting or edition; a
-    person's name anywhere. What withholding knows again, erasing knows again. Others of the same name keep theirs, and
-    what repeats it may mean them: of that, only the `chosen` rows (all, when None)."""
-    said = known_again(taken)
-    if not said:
+def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) -> list[ErasureTarget]:
+    """Return the other rows that repeat the text, with the spelling used in each.
+
+    Names are searched for everywhere, and other text within the same meeting or edition. Matching is the same as for
+    redaction. Namesakes' own rows are skipped. If there are namesakes, only the `chosen` rows are included (all, if
+    None).
+    """
+    matchers = build_matchers(taken)
+    if not matchers:
         return []
     within = frozenset() if isinstance(taken.row, Person) else scopes([taken.subject])[taken.subject]
-    others = {subject_of(each) for each in namesakes(taken)}
-    found: dict[str, set[str]] = {}
-    for subject, words in (*_in_rows(said), *_in_payloads(said)):
-        is_theirs = subject in others or (others and chosen is not None and subject not in chosen)
-        if subject != taken.subject and not is_theirs and _is_near(subject, taken, within):
-            found.setdefault(subject, set()).add(words)
+    others = {subject_of(person) for person in namesakes(taken)}
+    matches: dict[str, set[str]] = {}
+    for subject, words in (*_in_rows(matchers), *_in_payloads(matchers)):
+        is_namesake = subject in others or (others and chosen is not None and subject not in chosen)
+        if subject != taken.subject and not is_namesake and _is_in_scope(subject, taken, within):
+            matches.setdefault(subject, set()).add(words)
     return [
-        Words(subject, row, tuple(sorted(words, key=len, reverse=True)))
-        for subject, words in sorted(found.items())
+        ErasureTarget(subject, row, tuple(sorted(words, key=len, reverse=True)))
+        for subject, words in sorted(matches.items())
         if (row := row_of(subject)) is not None
     ]
 
 
-def may_mean_others(taken: Words) -> list[Words]:
-    """Of a name that others have too, every row that repeats it: an officer says in which of them it means this person."""
-    return repeated(taken) if namesakes(taken) else []
+def ambiguous_mentions(taken: ErasureTarget) -> list[ErasureTarget]:
+    """Return every row that repeats a name shared with other people, so that an officer can choose which to erase."""
+    return find_repeats(taken) if namesakes(taken) else []
 
 
-def namesakes(taken: Words) -> list[Person]:
-    """Where the words are a person's name, the others who have it, or had it."""
+def namesakes(taken: ErasureTarget) -> list[Person]:
+    """Return the other people who have or had the name being erased."""
     if not isinstance(taken.row, Person):
         return []
-    said = known_again(taken)
-    named = {pk for pk, names in names_had().items() if any(copy.is_in(name) for copy in said for name in names)}
+    matchers = build_matchers(taken)
+    named = {pk for pk, names in all_names().items() if any(copy.is_in(name) for copy in matchers for name in names)}
     return list(Person.objects.filter(pk__in=named - {taken.row.pk}))
 
 
-def names_had() -> dict[int, set[str]]:
-    """By person, what they are called, and were before."""
-    found: dict[int, set[str]] = {}
+def all_names() -> dict[int, set[str]]:
+    """Map each person's ID to their current and former names."""
+    names: dict[int, set[str]] = {}
     for source in (Person, Person.history.model):
         for pk, name in source._base_manager.order_by().values_list("id", "name"):
-            found.setdefault(pk, set()).add(name)
-    return found
+            names.setdefault(pk, set()).add(name)
+    return names
 
 
 def disposed_with(row: Model) -> list[Model]:
-    """What has no time of its own, and goes when that of the row is over: the texts of an edition, and what was said of
-    them on their way."""
+    """Return the rows that have no retention period of their own and are disposed of with this edition."""
     if not isinstance(row, Edition):
         return []
     submissions = Submission.objects.filter(passage__edition=row)
@@ -130,33 +135,34 @@ def disposed_with(row: Model) -> list[Model]:
 
 
 def files(rows: Sequence[Model], *, is_retention: bool) -> list[Model]:
-    """The files whose bytes go with the rows: their own, and every other entry of the same bytes. When only its time is
-    over, bytes that another record still needs stay."""
+    """Return the rows' files and every other file row with the same content.
+
+    A retention disposal keeps content that another record still needs.
+    """
     own_files = [file for row in rows for file in _files_of(row)]
-    hashes = {each.sha256 for each in own_files}
+    hashes = {entry.sha256 for entry in own_files}
     same: list[KeptFile | PinnedFile] = [
         *KeptFile.objects.filter(sha256__in=hashes),
         *PinnedFile.objects.filter(sha256__in=hashes),
     ]
     needed = set()
     if is_retention:
-        needed = {each.sha256 for each in same if each not in own_files} | _needed_by_papers(own_files, rows)
-    return [each for each in same if each.sha256 not in needed]
+        needed = {entry.sha256 for entry in same if entry not in own_files} | _needed_by_papers(own_files, rows)
+    return [entry for entry in same if entry.sha256 not in needed]
 
 
-def losing(files: Sequence[Model]) -> list[Model]:
-    """What loses its file when these go: each by itself, the text with which it was pinned, and whatever it is kept for,
-    such as a paper, signed minutes or evidence."""
-    kept = [each.pk for each in files if isinstance(each, KeptFile)]
-    kept_for = [
+def rows_using_files(files: Sequence[Model]) -> list[Model]:
+    """Return the files and the rows that use them, such as snapshots, papers, signed minutes and evidence."""
+    file_ids = [file.pk for file in files if isinstance(file, KeptFile)]
+    owners = [
         row
         for model in ledger_registry.recorded_models()
         for field in model._meta.concrete_fields
         if isinstance(field, ForeignKey) and field.related_model is KeptFile
-        for row in model._base_manager.filter(**{f"{field.name}__in": kept})
+        for row in model._base_manager.filter(**{f"{field.name}__in": file_ids})
     ]
-    pinned = [each.pin for each in files if isinstance(each, PinnedFile)]
-    return [*files, *kept_for, *pinned]
+    pinned = [file.pin for file in files if isinstance(file, PinnedFile)]
+    return [*files, *owners, *pinned]
 
 
 def _files_of(row: Model) -> list[KeptFile | PinnedFile]:
@@ -177,7 +183,7 @@ def _needed_by_papers(own_files: Sequence[Model], rows: Sequence[Model]) -> set[
 
 
 def row_of(subject: str) -> Model | None:
-    """The row that the ledger calls so, of whatever kind."""
+    """Return the row for a ledger subject of any model, or None."""
     kind, _, number = subject.partition(":")
     try:
         return apps.get_model("governance", kind)._base_manager.filter(pk=int(number)).first()
@@ -185,20 +191,20 @@ def row_of(subject: str) -> Model | None:
         return None
 
 
-# What stands in the way
+# Blockers
 
 
-def held_back(row: Model) -> list[str]:
-    """The holds on the row, on the meeting or edition it belongs to, or on what would go with it, in words."""
-    return [said for _, said in holds_on([row])]
+def legal_hold_errors(row: Model) -> list[str]:
+    """Return an error for each legal hold on the row, its meeting or edition, or rows disposed of with it."""
+    return [error for _, error in holds_on([row])]
 
 
 def holds_on(rows: Collection[Model]) -> Iterator[tuple[Model, str]]:
-    """The same of many rows, each with the one that it keeps."""
+    """Yield (row, error) for each legal hold that covers one of the rows."""
     holds = list(LegalHold.objects.filter(lifted_at=None))
     if not holds:
         return
-    belong = belongings([subject_of(row) for row in rows])
+    belong = related_subjects([subject_of(row) for row in rows])
     for row in rows:
         named = {*belong[subject_of(row)], *map(subject_of, disposed_with(row))}
         for hold in holds:
@@ -206,26 +212,26 @@ def holds_on(rows: Collection[Model]) -> Iterator[tuple[Model, str]]:
                 yield row, ErrorDetail(f"This record is under a legal hold: {hold.reason}", code="legal_hold")
 
 
-def duties(row: Model) -> list[str]:
-    """What still needs the words of the row, in words."""
+def still_needed_errors(row: Model) -> list[str]:
+    """Return an error for each ongoing need for the row's text."""
     match row:
         case Person():
-            return list(_of_person(row))
+            return list(_person_blockers(row))
         case Pin():
-            return _of_edition(row.edition)
+            return _edition_blockers(row.edition)
         case Edition():
-            return _of_edition(row)
+            return _edition_blockers(row)
         case Document():
-            return [reason for each in row.editions.all() for reason in _of_edition(each)]
+            return [reason for edition in row.editions.all() for reason in _edition_blockers(edition)]
         case Decision():
-            return list(_of_decision(row))
+            return list(_decision_blockers(row))
         case Meeting():
-            return _of_meeting(row)
+            return _meeting_blockers(row)
     meeting = getattr(row, "meeting", None)
-    return _of_meeting(meeting) if isinstance(meeting, Meeting) else []
+    return _meeting_blockers(meeting) if isinstance(meeting, Meeting) else []
 
 
-def _of_person(person: Person) -> Iterator[str]:
+def _person_blockers(person: Person) -> Iterator[str]:
     today = timezone.localdate()
     if person.user_id:
         yield ErrorDetail("This person still has an account. Remove it first.", code="has_account")
@@ -244,8 +250,8 @@ def _of_person(person: Person) -> Iterator[str]:
         )
 
 
-def _of_edition(edition: Edition) -> list[str]:
-    if edition.state in OVER:
+def _edition_blockers(edition: Edition) -> list[str]:
+    if edition.state in ENDED_STATES:
         return []
     state = edition.get_state_display().lower()
     return [
@@ -256,7 +262,7 @@ def _of_edition(edition: Edition) -> list[str]:
     ]
 
 
-def _of_decision(decision: Decision) -> Iterator[str]:
+def _decision_blockers(decision: Decision) -> Iterator[str]:
     if Decision.objects.unconfirmed().filter(pk=decision.pk).exists():
         yield ErrorDetail(
             "The decision has not been confirmed. Re-record it without the text instead.", code="decision_unconfirmed"
@@ -267,46 +273,48 @@ def _of_decision(decision: Decision) -> Iterator[str]:
         yield ErrorDetail("A condition of the decision is still open.", code="condition_open")
 
 
-def _of_meeting(meeting: Meeting) -> list[str]:
+def _meeting_blockers(meeting: Meeting) -> list[str]:
     if meeting.state not in TO_COME:
         return []
     return [ErrorDetail(f"{meeting} has not taken place yet, and its members need this.", code="meeting_upcoming")]
 
 
-# Where the words are repeated
+# Finding repeated text
 
 
-def known_again(taken: Words) -> list[Copy]:
-    """The words that are looked for elsewhere, also as an address has them."""
-    names = own(taken.row, "name").words if isinstance(taken.row, Person) else None
+def build_matchers(taken: ErasureTarget) -> list[TextMatcher]:
+    """Return matchers for the text and its slugified form, longest first."""
+    names = target_for(taken.row, "name").words if isinstance(taken.row, Person) else None
     titles: frozenset[str] = frozenset()
     if names is None:
         titles = titles_of_open_texts([taken.subject], withheld_parts())[taken.subject]
-    found = {}
+    matchers = {}
     for words in taken.words:
         if names is not None and words not in names:
             continue
         is_text = isinstance(taken.row, Pin)
-        for each in copies_of(words, notice=ERASED, is_name=names is not None, is_text=is_text, titles=titles):
-            found[each.said] = each
-            if says_something(each.address):
-                found[each.address] = Copy(each.address, ERASED, frozenset())
-    return sorted(found.values(), key=lambda each: len(each.said), reverse=True)
+        for matcher in matchers_for(words, notice=ERASED, is_name=names is not None, is_text=is_text, titles=titles):
+            matchers[matcher.said] = matcher
+            if has_letters(matcher.address):
+                matchers[matcher.address] = TextMatcher(matcher.address, ERASED, frozenset())
+    return sorted(matchers.values(), key=lambda matcher: len(matcher.said), reverse=True)
 
 
-def _in_rows(said: list[Copy]) -> Iterator[tuple[str, str]]:
-    """Each row with the words as it repeats them."""
+def _in_rows(matchers: list[TextMatcher]) -> Iterator[tuple[str, str]]:
+    """Yield (subject, text as typed) for each match in a row."""
     for subject, row in texts_of_rows():
-        for words in _typed(said, row):
+        for words in _find_spellings(matchers, row):
             yield subject, words
 
 
 def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
-    """Each row of the record with its texts, as it is and as its history has it. The database cannot compare words as
-    people do, so whoever looks for some reads every text."""
+    """Yield the subject and text values of every current and historical row.
+
+    The database cannot do normalised matching, so a search has to scan all the text.
+    """
     for name in ledger_registry.POLICIES:
         model = ledger_registry.get_model(name)
-        columns = texts(model)
+        columns = text_columns(model)
         is_outside_ledger = ledger_registry.POLICIES[name].kept is ledger_registry.Mutability.FREE
         if not columns or is_outside_ledger or name in ("LedgerEntry", "LedgerPayload", "Erasure"):
             continue
@@ -317,44 +325,44 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
                 yield f"{model._meta.model_name}:{pk}", row
 
 
-def _typed(said: list[Copy], row: Iterable[Any]) -> Iterator[str]:
+def _find_spellings(matchers: list[TextMatcher], row: Iterable[Any]) -> Iterator[str]:
     for text in row:
-        for each in said if text else ():
-            yield from each.typed_in(text)
+        for matcher in matchers if text else ():
+            yield from matcher.find_in(text)
 
 
 def payloads() -> Iterator[tuple[str, str]]:
-    """What the ledger has beside the entries of each row."""
+    """Return an iterator of (subject, payload) for the whole ledger."""
     return LedgerPayload.objects.order_by().values_list("entry__subject", "canonical").iterator()
 
 
-def _in_payloads(said: list[Copy]) -> Iterator[tuple[str, str]]:
+def _in_payloads(matchers: list[TextMatcher]) -> Iterator[tuple[str, str]]:
     for subject, text in payloads():
-        read = as_read(text)
-        for each in said:
-            if each.is_in(read):
-                yield subject, each.said
+        unescaped = unescape_payload(text)
+        for matcher in matchers:
+            if matcher.is_in(unescaped):
+                yield subject, matcher.said
 
 
-def saying(taken: Words, payloads: Iterable[tuple[int, str]]) -> list[int]:
-    """The numbers of those entries of a row beside which the ledger says its words."""
+def entries_containing(taken: ErasureTarget, payloads: Iterable[tuple[int, str]]) -> list[int]:
+    """Return the sequence numbers of the entries whose payloads contain the text."""
     exactly = [json.dumps(words, ensure_ascii=False)[1:-1] for words in taken.words]
-    copies = [Copy(words, ERASED, frozenset()) for words in taken.words if plainly(words).strip()]
+    copies = [TextMatcher(words, ERASED, frozenset()) for words in taken.words if normalize_text(words).strip()]
     return [
         entry
         for entry, text in payloads
-        if any(words in text for words in exactly) or any(each.is_in(as_read(text)) for each in copies)
+        if any(words in text for words in exactly) or any(each.is_in(unescape_payload(text)) for each in copies)
     ]
 
 
-def as_read(payload: str) -> str:
-    """What stands in JSON, as it was typed."""
+def unescape_payload(payload: str) -> str:
+    """Unescape the quotes in a JSON payload."""
     return payload.replace('\\"', '"')
 
 
-def _is_near(subject: str, taken: Words, within: frozenset[str]) -> bool:
+def _is_in_scope(subject: str, taken: ErasureTarget, within: frozenset[str]) -> bool:
     if isinstance(taken.row, Person):
         return True
-    if getattr(row_of(subject), "subject", None) == taken.subject:  # a note on its withholding
+    if getattr(row_of(subject), "subject", None) == taken.subject:  # the note on its redaction
         return True
-    return bool(within & may_tell_of(subject))
+    return bool(within & repeat_scopes(subject))

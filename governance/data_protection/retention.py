@@ -1,7 +1,9 @@
-"""How long each class of record is kept, and what is due for disposal by that. The months here are what councils
-commonly keep; the authority of each is for the council to confirm, and its data protection officer changes them. Minutes
-and decisions are kept for good (Local Government Act 1972, sections 100C and 228), with the names that the public reads in
-them. Nothing is disposed of by itself."""
+"""Retention periods for each class of record, and the rows that are due for disposal.
+
+The defaults are periods that councils commonly use. The council confirms the authority for each, and its data
+protection officer can change them. Minutes and decisions, including published names, are kept permanently (Local
+Government Act 1972, sections 100C and 228). Nothing is disposed of automatically.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -37,8 +39,7 @@ TO_BE_CONFIRMED = "To be confirmed by the council"
 
 @dataclass(frozen=True, slots=True)
 class RecordClass:
-    """A class of record: how long it is kept unless the council says otherwise (None: for good), what is of it, and from
-    which day the time runs."""
+    """A class of record: its default retention in months (None is permanent), its rows, and the date it runs from."""
 
     code: str
     name: str
@@ -48,13 +49,13 @@ class RecordClass:
 
 
 def _withdrawn_at() -> Subquery:
-    """When an edition was given up: as its history has it, since a draft that was never submitted has no passage."""
+    """Return the withdrawal time from the edition's history, since an unsubmitted draft has no approval round."""
     lines = Edition.history.model._base_manager.filter(id=OuterRef("pk"), state=EditionState.WITHDRAWN)
     return Subquery(lines.order_by("history_id").values("history_date")[:1])
 
 
 def _people() -> QuerySet:
-    """Each with the day on which their last seat ended."""
+    """Return people annotated with the end date of their last seat."""
     return Person.objects.annotate(last=Max("memberships__valid_to"))
 
 
@@ -84,7 +85,7 @@ CLASSES = (
         "withdrawn-editions",
         "Withdrawn editions",
         24,
-        # What a body decided on is kept with its decision.
+        # An edition that a body decided on is retained with the decision.
         lambda: (
             Edition.objects.filter(state=EditionState.WITHDRAWN)
             .exclude(passages__submissions__decisions__isnull=False)
@@ -117,18 +118,18 @@ CLASSES = (
 
 @dataclass(frozen=True, slots=True)
 class DueForDisposal:
-    """A row whose time is over: its class, the row, and since when."""
+    """A row whose retention period has ended, with its rule and the date it became due."""
 
     rule: RetentionRule
     row: Model
     since: date
-    # What stands against it now, such as a hold; and whether it was put forward and waits for the second officer.
+    # Current blockers, such as a legal hold, and whether a request awaits the second officer.
     kept_because: tuple[str, ...] = ()
     waits: bool = False
 
     @property
     def what_stays(self) -> str:
-        """What is left of it, in a sentence."""
+        """A description of what remains after disposal."""
         if ledger_registry.get_policy(type(self.row)).erased_whole:
             return "only its reference, type, date and position in the audit trail."
         return (
@@ -136,16 +137,21 @@ class DueForDisposal:
         )
 
 
-def due(on: date | None = None) -> list[DueForDisposal]:
-    """What is due for disposal on a day, the longest due first."""
+def due_for_disposal(on: date | None = None) -> list[DueForDisposal]:
+    """Return the rows due for disposal on a date, most overdue first."""
     on = on or timezone.localdate()
     rules = {rule.record_class: rule for rule in RetentionRule.objects.exclude(months=None)}
-    found = [line for each in CLASSES if each.code in rules for line in _due(each, rules[each.code], on)]
-    return sorted(found, key=lambda line: line.since)
+    lines = [
+        line
+        for record_class in CLASSES
+        if record_class.code in rules
+        for line in _due(record_class, rules[record_class.code], on)
+    ]
+    return sorted(lines, key=lambda line: line.since)
 
 
 def removed_attendance(meeting: Meeting) -> str:
-    """That who came to the meeting was recorded, and some or all of it disposed of; empty when not."""
+    """Return a notice if any of the meeting's attendance was disposed of, or ""."""
     erased = LedgerEntry.objects.filter(subject__in=Erasure.objects.values("subject"), action="attendance.erased")
     last = erased.filter(payload__canonical__contains=f'"meeting_id":{meeting.pk},').order_by("-seq").first()
     if last is None:
@@ -154,42 +160,46 @@ def removed_attendance(meeting: Meeting) -> str:
     return f"The attendance record was removed on {day}, at the end of its retention period."
 
 
-def refusals_to_dispose(row: Model, on: date | None = None) -> list[str]:
-    """Why the row cannot be disposed of as one whose time is over."""
+def validate_disposal(row: Model, on: date | None = None) -> list[str]:
+    """Return errors unless the row's retention period has ended."""
     on = on or timezone.localdate()
     rules = {rule.record_class: rule for rule in RetentionRule.objects.all()}
-    kinds = [each for each in CLASSES if each.code in rules and each.rows().filter(pk=row.pk).model is type(row)]
-    mine = [each for each in kinds if each.rows().filter(pk=row.pk).exists()]
-    if not mine:
+    kinds = [
+        record_class
+        for record_class in CLASSES
+        if record_class.code in rules and record_class.rows().filter(pk=row.pk).model is type(row)
+    ]
+    matching = [record_class for record_class in kinds if record_class.rows().filter(pk=row.pk).exists()]
+    if not matching:
         return [
             ErrorDetail("No retention rule covers this record, so it cannot be disposed of.", code="no_retention_rule")
         ]
-    for each in mine:
-        rule = rules[each.code]
+    for record_class in matching:
+        rule = rules[record_class.code]
         if rule.months is None:
             return [ErrorDetail(f"{rule.name} are kept permanently ({rule.authority}).", code="permanent_record")]
-        start = _start(each.rows().get(pk=row.pk), each.runs_from)
+        start = _start(record_class.rows().get(pk=row.pk), record_class.runs_from)
         if start and months_after(start, rule.months) <= on:
             return []
     return [
         ErrorDetail(
-            f"The retention period has not ended: {mine[0].name.lower()} are kept for "
-            f"{rules[mine[0].code].months} months.",
+            f"The retention period has not ended: {matching[0].name.lower()} are kept for "
+            f"{rules[matching[0].code].months} months.",
             code="retention_not_ended",
         )
     ]
 
 
-def _due(each: RecordClass, rule: RetentionRule, on: date) -> list[DueForDisposal]:
+def _due(record_class: RecordClass, rule: RetentionRule, on: date) -> list[DueForDisposal]:
     lines: list[DueForDisposal] = []
     disposed = set(Erasure.objects.values_list("request__subject", flat=True))
-    asked = set(ErasureRequest.objects.filter(state="asked").values_list("subject", flat=True))
-    for row, start in [(row, _start(row, each.runs_from)) for row in each.rows().select_related()]:
+    requested = set(ErasureRequest.objects.filter(state="asked").values_list("subject", flat=True))
+    for row, start in [(row, _start(row, record_class.runs_from)) for row in record_class.rows().select_related()]:
         if start and (since := months_after(start, rule.months or 0)) <= on:
             name = subject_of(row)
             if name not in disposed:
-                against = (*erasure_scope.held_back(row), *erasure_scope.duties(row))
-                lines.append(DueForDisposal(rule, row, since, against, name in asked))
+                blockers = (*erasure_scope.legal_hold_errors(row), *erasure_scope.still_needed_errors(row))
+                lines.append(DueForDisposal(rule, row, since, blockers, name in requested))
     return lines
 
 

@@ -1,6 +1,8 @@
-"""What the record holds about somebody or something, by name, body and period: for a request under Article 15 of the UK
-GDPR (a person asks for their own data) or the Freedom of Information Act 2000. It only finds; whoever answers the request
-reads it through, since others may be named in the same words."""
+"""Search governance data by name, body and period, for subject access and freedom of information requests.
+
+See article 15 of the UK GDPR and the Freedom of Information Act 2000. The officer must review the results, because
+the same text may name other people.
+"""
 
 import json
 from collections import defaultdict
@@ -17,13 +19,13 @@ from governance.data_protection import erasure_scope
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import serialize_unredacted, subject_of
 from governance.models import Appointment, Body, KeptFile, Membership, Person, PinnedFile, Post
-from governance.models.redaction.columns import COMPUTED, ERASED, texts
-from governance.models.redaction.matching import plainly, searched
+from governance.models.redaction.columns import COMPUTED, ERASED, text_columns
+from governance.models.redaction.matching import normalize_text, searchable_text
 from governance.models.redaction.related_rows import by_kind
 from governance.redaction import permissions as redaction_permissions
 from signpost.errors import ErrorDetail
 
-# The ways from a row to its bodies: those whose people read it, and of a text all to which its edition was put.
+# Lookups from each model to its bodies: those that may read it and, for a snapshot, all that received its edition.
 _OF_THE_EDITION = redaction_permissions.BODIES["edition"]
 _BODIES = redaction_permissions.BODIES | {
     "appointment": ("body",),
@@ -39,16 +41,16 @@ _BODIES = redaction_permissions.BODIES | {
 }
 
 
-# Where a text stands that is not what a column of the row says now.
+# Labels for text that is not in the row's current columns.
 _EARLIER, _WHY = "in an earlier version", "why it was changed"
 
-# By model, the rows that mean somebody: the person, and each of their seats, by which they came, declared and voted.
-Means: TypeAlias = Mapping[type[Model], set[int]]
+# The IDs, by model, that refer to a person: their own row, and the seats used for attendance, interests and votes.
+References: TypeAlias = Mapping[type[Model], set[int]]
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
-    """One row that names them, with the day it was last entered and the columns that do."""
+class SearchMatch:
+    """A matching row, with the time of its last ledger entry and the matching text."""
 
     subject: str
     kind: str
@@ -56,8 +58,8 @@ class Found:
     says: str
 
 
-def refusals(*, by: Person, on: date) -> list[str]:
-    """Why `by` may not take this away."""
+def validate_export(*, by: Person, on: date) -> list[str]:
+    """Return errors unless `by` may export the results."""
     posts = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
     held_today = Appointment.objects.on(on).filter(person=by, post__in=posts)
     return (
@@ -72,63 +74,72 @@ def refusals(*, by: Person, on: date) -> list[str]:
     )
 
 
-def about(name: str, *, body: Body | None = None, since: date | None = None, until: date | None = None) -> list[Found]:
-    """Every row that names them in its words, however these are typed there, or did before, or means a person of that
-    name. Who has it, or had it, is looked for by each name they had."""
-    name = plainly(name).strip()
+def search_by_name(
+    name: str, *, body: Body | None = None, since: date | None = None, until: date | None = None
+) -> list[SearchMatch]:
+    """Return every row whose current or past text contains the name, or that refers to a person of that name.
+
+    Matching is normalised. Anyone who has or had the name is also searched for under their other names.
+    """
+    name = normalize_text(name).strip()
     if not name:
         return []
-    called = {pk: {plainly(each).strip() for each in names} for pk, names in erasure_scope.names_had().items()}
-    persons = {pk for pk, names in called.items() if any(name in each for each in names)}
-    means: Means = {
+    names_by_person = {
+        pk: {normalize_text(each).strip() for each in names} for pk, names in erasure_scope.all_names().items()
+    }
+    persons = {pk for pk, names in names_by_person.items() if any(name in each for each in names)}
+    references: References = {
         Person: persons,
         Membership: set(Membership.objects.filter(person__in=persons).values_list("pk", flat=True)),
     }
-    holding = _texts({name}.union(*(called[pk] for pk in persons)) - {plainly(ERASED)})
-    numbers = by_kind(holding)
-    found = []
+    matching_texts = _texts({name}.union(*(names_by_person[pk] for pk in persons)) - {normalize_text(ERASED)})
+    numbers = by_kind(matching_texts)
+    matches = []
     for model in ledger_registry.recorded_models():
-        for row in _rows(model, numbers.get(str(model._meta.model_name), []), means, body):
-            if line := _line(row, holding.get(subject_of(row), {}), means, since, until):
-                found.append(line)
-    return found
+        for row in _rows(model, numbers.get(str(model._meta.model_name), []), references, body):
+            if line := _build_match(row, matching_texts.get(subject_of(row), {}), references, since, until):
+                matches.append(line)
+    return matches
 
 
 def files(
     *, body: Body | None = None, since: date | None = None, until: date | None = None
 ) -> list[KeptFile | PinnedFile]:
-    """The files of the record, each once: what stands inside is not searched, so somebody must read them."""
+    """Return the stored files, without duplicates. Their contents are not searched, so they must be reviewed by
+    hand.
+    """
     entered = set(entries(since=since, until=until).values_list("subject", flat=True))
-    kept = [*_of(KeptFile, body), *_of(PinnedFile, body)]
-    return list({each.sha256: each for each in kept if subject_of(each) in entered and each.name != ERASED}.values())
+    stored = [*_rows_for_body(KeptFile, body), *_rows_for_body(PinnedFile, body)]
+    return list({file.sha256: file for file in stored if subject_of(file) in entered and file.name != ERASED}.values())
 
 
 def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:
-    """By row, the texts that hold one of the names (as it is, as its history has it, and beside its entries), each with where
-    it stands when no column says it now."""
-    found: dict[str, dict[str, str]] = defaultdict(dict)
+    """Map each subject to its current, historical and payload text that contains a name, with a label for each."""
+    matches: dict[str, dict[str, str]] = defaultdict(dict)
 
-    def keep(subject: str, text: str | None, where: str) -> None:
-        if text and text not in found.get(subject, ()) and any(name in searched(text) for name in names):
-            found[subject][text] = where
+    def add_match(subject: str, text: str | None, where: str) -> None:
+        if text and text not in matches.get(subject, ()) and any(name in searchable_text(text) for name in names):
+            matches[subject][text] = where
 
     for subject, row in erasure_scope.texts_of_rows():
         for text in row:
-            keep(subject, text, _EARLIER)
+            add_match(subject, text, _EARLIER)
     for subject, payload in erasure_scope.payloads():
-        if any(name in searched(erasure_scope.as_read(payload)) for name in names):
-            for text, where in _said_beside(subject, json.loads(payload)):
-                keep(subject, text, where)
-    return found
+        if any(name in searchable_text(erasure_scope.unescape_payload(payload)) for name in names):
+            for text, where in _payload_texts(subject, json.loads(payload)):
+                add_match(subject, text, where)
+    return matches
 
 
-def _said_beside(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, str]]:
-    """What an entry says in words, each with where it stands. The rest of it, salts, digests and codes, says nothing of
-    anybody, and three letters of a name are in many."""
+def _payload_texts(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield (text, label) for the free text in a payload.
+
+    Salts, digests and codes are skipped, because a short name would match many of them by chance.
+    """
     kind = subject.partition(":")[0]
     row = payload.get("row", {})
-    for column in texts(ledger_registry.get_model(kind)):
-        if isinstance(text := row.get(column), str):  # or its digest
+    for column in text_columns(ledger_registry.get_model(kind)):
+        if isinstance(text := row.get(column), str):  # long text is stored as a digest
             yield text, _EARLIER
     for column in COMPUTED.get(kind, ()):
         for text in _strings(row.get(column)):
@@ -137,7 +148,7 @@ def _said_beside(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, s
 
 
 def _strings(value: Any) -> Iterator[str]:
-    """Every text in something that JSON can hold."""
+    """Yield every string in a JSON value."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, list | dict):
@@ -145,36 +156,41 @@ def _strings(value: Any) -> Iterator[str]:
             yield from _strings(each)
 
 
-def _of(model: type[Model], body: Body | None) -> QuerySet:
-    """The rows of a body, and those of none: these may be about anything."""
+def _rows_for_body(model: type[Model], body: Body | None) -> QuerySet:
+    """Return the rows that belong to `body`, and those that belong to no body, which may be about anything."""
     rows = model._base_manager.order_by("pk")
     if body is None:
         return rows
-    of_it, of_any = Q(pk__in=[]), Q(pk__in=[])
-    for way in _BODIES.get(str(model._meta.model_name), ()):
-        of_it |= Q(pk__in=model._base_manager.filter(**{way: body.pk}).values("pk"))
-        of_any |= Q(pk__in=model._base_manager.filter(**{f"{way}__isnull": False}).values("pk"))
-    return rows.filter(of_it | ~of_any)
+    in_body, in_any_body = Q(pk__in=[]), Q(pk__in=[])
+    for lookup in _BODIES.get(str(model._meta.model_name), ()):
+        in_body |= Q(pk__in=model._base_manager.filter(**{lookup: body.pk}).values("pk"))
+        in_any_body |= Q(pk__in=model._base_manager.filter(**{f"{lookup}__isnull": False}).values("pk"))
+    return rows.filter(in_body | ~in_any_body)
 
 
-def _rows(model: type[Model], numbers: Collection[int], means: Means, body: Body | None) -> QuerySet:
+def _rows(model: type[Model], numbers: Collection[int], references: References, body: Body | None) -> QuerySet:
     named = Q(pk__in=numbers)
     for field in model._meta.concrete_fields:
-        if isinstance(field, ForeignKey) and field.related_model in means:
-            named |= Q(**{f"{field.name}__in": means[field.related_model]})
-    return _of(model, body).filter(named)
+        if isinstance(field, ForeignKey) and field.related_model in references:
+            named |= Q(**{f"{field.name}__in": references[field.related_model]})
+    return _rows_for_body(model, body).filter(named)
 
 
-def _line(row: Model, holds: Mapping[str, str], means: Means, since: date | None, until: date | None) -> Found | None:
+def _build_match(
+    row: Model, matching_texts: Mapping[str, str], references: References, since: date | None, until: date | None
+) -> SearchMatch | None:
     last = entries(subject=subject_of(row), since=since, until=until).first()
     if last is None and (since or until):
         return None
     names = RelatedNames([(type(row), serialize_unredacted(row))])
-    standing = [(field, getattr(row, field.attname)) for field in row._meta.concrete_fields]
+    current = [(field, getattr(row, field.attname)) for field in row._meta.concrete_fields]
     columns = [
         f"{field.verbose_name}: {display_value(field, value, names)}"
-        for field, value in standing
-        if value in (means.get(field.related_model, ()) if isinstance(field, ForeignKey) else tuple(holds))
+        for field, value in current
+        if value
+        in (references.get(field.related_model, ()) if isinstance(field, ForeignKey) else tuple(matching_texts))
     ]
-    before = [f"{where}: {text}" for text, where in holds.items() if text not in dict(standing).values()]
-    return Found(subject_of(row), str(row._meta.verbose_name), last.at if last else "", "; ".join(columns + before))
+    before = [f"{where}: {text}" for text, where in matching_texts.items() if text not in dict(current).values()]
+    return SearchMatch(
+        subject_of(row), str(row._meta.verbose_name), last.at if last else "", "; ".join(columns + before)
+    )

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from governance.decisions import shortfalls
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import attendance, exempt_information, voting
@@ -61,7 +61,7 @@ def _describe_condition(condition: Condition) -> str:
 
 def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     if decision.pin:
-        yield "Document", f"“{decision.pin.title}”, version saved {when(decision.pin.pinned_at)}"
+        yield "Document", f"“{decision.pin.title}”, version saved {format_moment(decision.pin.pinned_at)}"
     if decision.kind == Decision.Kind.CORRECTION:
         yield "Attendance at the original decision", " ".join(decision.quorum_of_outcome.get("sentences", []))
     yield "Alternative options considered", decision.alternatives

@@ -22,7 +22,7 @@ from wagtail.query import PageQuerySet
 from governance.documents import serializers
 from governance.documents.pages import GovernedPage
 from governance.models import Edition
-from governance.models.redaction.reader import hides
+from governance.models.redaction.reader import is_file_withheld
 from governance.redaction import permissions as redaction_permissions
 
 
@@ -86,7 +86,7 @@ def ordinary_pages_linking_to(document: AbstractDocument) -> PageQuerySet:
 
 def get_hidden_document_ids(user: Any) -> set[int]:
     """Return the IDs of documents in exempt or withheld text that `user` may not read, including earlier drafts."""
-    reading = redaction_permissions.of(user)
+    reading = redaction_permissions.redactor_for(user)
     if reading not in _private:
         documents = {item.pk: item for item in documents_of(Edition.objects.filter(page__in=reading.rights.pages))}
         _private[reading] = {pk for pk, document in documents.items() if not is_shown(document)}
@@ -94,7 +94,7 @@ def get_hidden_document_ids(user: Any) -> set[int]:
 
 
 # Cached per request, because a listing checks every document in it.
-_private: WeakKeyDictionary[redaction_permissions.OfficerReading, set[int]] = WeakKeyDictionary()
+_private: WeakKeyDictionary[redaction_permissions.OfficerRedactor, set[int]] = WeakKeyDictionary()
 
 
 def documents_of(editions: Iterable[Edition]) -> Iterator[AbstractDocument]:
@@ -112,7 +112,7 @@ def find_documents_by_hash(sha256: str) -> list[AbstractDocument]:
 
 def _is_withheld(document: AbstractDocument) -> bool:
     try:
-        return hides(serializers.attachment(document))
+        return is_file_withheld(serializers.attachment(document))
     except FileNotFoundError:
         return False
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Submission
-from governance.models.redaction.reader import Reading, redacted
+from governance.models.redaction.reader import Redactor, redacted
 from signpost.errors import ErrorDetail
 
 # Both boards on the default strategy route require this. One statement answers for every body that does.
@@ -88,7 +88,7 @@ def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
     history = Implication.history.filter(edition=edition.pk, history_date__lte=max(published_at, meeting.starts_at))
     statements = {version.id: version.instance for version in history.order_by("history_id")}
     return _without_repeats(
-        Line(version.kind, redacted(version, Reading())) for _, version in sorted(statements.items())
+        Line(version.kind, redacted(version, Redactor())) for _, version in sorted(statements.items())
     )
 
 

@@ -281,7 +281,7 @@ class GovernedPage(Page):
         """Hide the title from users who may not read the text, as Wagtail shows it in places without a permission
         check.
         """
-        officer = reader.officer()
+        officer = reader.current_officer()
         is_private = officer is not None and self.pk in redaction_permissions.private_pages(officer.user)
         return "Private" if is_private else str(super().get_admin_display_title())
 

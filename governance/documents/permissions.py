@@ -25,7 +25,7 @@ class GovernedPagePermissions(PagePermissionTester):
 
     def can_copy(self) -> bool:
         # A copy has no edition, so anyone with access to the index page could read it.
-        return self.page.pk not in redaction_permissions.kept_from_anybody() and super().can_copy()
+        return self.page.pk not in redaction_permissions.restricted_pages() and super().can_copy()
 
     def can_view_revisions(self) -> bool:
         return self._can_read() and super().can_view_revisions()
@@ -58,7 +58,7 @@ class GovernedPagePermissions(PagePermissionTester):
         return not _contains_editions(self.page) and super().can_move_to(destination)
 
     def _can_read(self) -> bool:
-        return self.page.pk not in redaction_permissions.of(self.user).rights.pages
+        return self.page.pk not in redaction_permissions.redactor_for(self.user).rights.pages
 
 
 class PagePolicy(PagePermissionPolicy):

@@ -47,7 +47,7 @@ def _roles(meeting: Meeting) -> dict[int, str]:
 
 
 def _is_named(membership: Membership) -> bool:
-    return membership.public_form == Membership.PublicForm.NAME and membership.public_name != membership.seat_alone
+    return membership.public_form == Membership.PublicForm.NAME and membership.public_name != membership.anonymous_name
 
 
 def _member(membership: Membership, roles: dict[int, str]) -> str:

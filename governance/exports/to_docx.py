@@ -19,7 +19,7 @@ from docx.shared import Cm, Emu
 
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
-from governance.lib.csv_export import without_unseen
+from governance.lib.csv_export import strip_control_characters
 
 IMAGE_WIDTH = Cm(8)
 MAX_IMAGE_SIZE = Cm(15)
@@ -69,7 +69,7 @@ class InvalidTemplateError(ValueError):
 
 def render(outline: Outline, letterhead: Letterhead) -> bytes:
     """Return the bytes of a .docx file. Raise InvalidTemplateError if the council's template is unusable."""
-    outline, word = map_text(outline, without_unseen), _new_document()
+    outline, word = map_text(outline, strip_control_characters), _new_document()
     word.core_properties.title = f"{outline.title}: {outline.subtitle}"
     word.core_properties.author = letterhead.name
     word.core_properties.language = "en-GB"

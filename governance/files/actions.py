@@ -1,5 +1,4 @@
-"""Files of the record that belong to no pin (papers, signed minutes, signed sheets, evidence): kept byte
-for byte, each under its own SHA-256."""
+"""Store files that are not part of a snapshot (papers, signed minutes, signed sheets and evidence) by their SHA-256."""
 
 import io
 import mimetypes
@@ -18,24 +17,24 @@ from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.limits import LimitError, format_size
 
-# What a file of that kind begins with; an Office file is a ZIP archive with a certain member.
-_BEGINS = {".pdf": b"%PDF-", ".png": b"\x89PNG\r\n\x1a\n", ".jpg": b"\xff\xd8\xff", ".jpeg": b"\xff\xd8\xff"}
-_HOLDS = {
+# File signatures. An office file is a ZIP archive, recognised by a required member.
+_SIGNATURES = {".pdf": b"%PDF-", ".png": b"\x89PNG\r\n\x1a\n", ".jpg": b"\xff\xd8\xff", ".jpeg": b"\xff\xd8\xff"}
+_ARCHIVE_MEMBERS = {
     ".docx": "word/document.xml",
     ".xlsx": "xl/workbook.xml",
     ".pptx": "ppt/presentation.xml",
     ".odt": "content.xml",
     ".ods": "content.xml",
 }
-_TEXTS = (".txt", ".csv", ".md")
-ACCEPTED = (*_BEGINS, *_HOLDS, *_TEXTS)
+_TEXT_EXTENSIONS = (".txt", ".csv", ".md")
+ACCEPTED = (*_SIGNATURES, *_ARCHIVE_MEMBERS, *_TEXT_EXTENSIONS)
 
 
-def keep_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
-    """Keeps a file as it was handed in."""
+def store_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
+    """Validate an uploaded file and store it unchanged."""
     with chain.write_transaction():
         name = PurePath(name.replace("\\", "/")).name
-        raise_if_errors(refusals(name=name, data=data))
+        raise_if_errors(validate_file(name=name, data=data))
         kept = KeptFile(
             name=name,
             media_type=mimetypes.guess_type(name)[0] or "application/octet-stream",
@@ -47,8 +46,8 @@ def keep_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
         return chain.save_with_entry(kept, action="file.kept", by=by)
 
 
-def refusals(*, name: str, data: bytes) -> list[str]:
-    """Why the file is not kept: it could not be read later, or it is not what its name says."""
+def validate_file(*, name: str, data: bytes) -> list[str]:
+    """Return errors if the file might be unreadable later or its content does not match its extension."""
     kind = PurePath(name).suffix.lower()
     if kind not in ACCEPTED:
         return [
@@ -69,7 +68,7 @@ def refusals(*, name: str, data: bytes) -> list[str]:
     if len(name) > 255:
         return [ErrorDetail("The file name is longer than 255 characters. Shorten it.", code="file_name_too_long")]
     try:
-        is_valid = _is_what_it_says(kind, data)
+        is_valid = _matches_extension(kind, data)
     except LimitError as error:
         return [ErrorDetail(f"“{name}” {error}. Save it as a PDF, or split it.", code="file_too_large")]
     if not is_valid:
@@ -79,32 +78,32 @@ def refusals(*, name: str, data: bytes) -> list[str]:
                 code="file_content_mismatch",
             )
         ]
-    return validators.faults(name, data) if kind == ".pdf" else []
+    return validators.validate_pdf(name, data) if kind == ".pdf" else []
 
 
 def is_intact(kept: KeptFile) -> bool:
-    """Whether the bytes are still there and the same."""
+    """Return whether the stored file exists and matches its hash."""
     return storage.is_intact(kept.sha256)
 
 
-def _is_what_it_says(kind: str, data: bytes) -> bool:
-    if kind in _BEGINS:
-        return data.startswith(_BEGINS[kind])
-    if kind in _HOLDS:
-        return _holds(data, _HOLDS[kind]) and (kind != ".docx" or _opens_in_word(data))
+def _matches_extension(kind: str, data: bytes) -> bool:
+    if kind in _SIGNATURES:
+        return data.startswith(_SIGNATURES[kind])
+    if kind in _ARCHIVE_MEMBERS:
+        return _is_archive_with(data, _ARCHIVE_MEMBERS[kind]) and (kind != ".docx" or _opens_in_word(data))
     return b"\0" not in data
 
 
-def _holds(data: bytes, member: str) -> bool:
-    """Whether it is an archive that can be unpacked whole, with the member in it. Raises LimitError."""
+def _is_archive_with(data: bytes, member: str) -> bool:
+    """Return whether `data` is an undamaged ZIP archive that contains `member`. Raise LimitError if it is too large."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            _check_unpacked_size(archive.infolist(), is_word=member == _HOLDS[".docx"])
+            _check_unpacked_size(archive.infolist(), is_word=member == _ARCHIVE_MEMBERS[".docx"])
             return member in archive.namelist() and archive.testzip() is None
     except LimitError:
         raise
     except Exception:  # noqa: BLE001
-        # An archive can be broken in more ways than its reader names.
+        # zipfile raises many undocumented exceptions for damaged archives.
         return False
 
 
@@ -118,10 +117,10 @@ def _check_unpacked_size(members: list[zipfile.ZipInfo], *, is_word: bool) -> No
 
 
 def _opens_in_word(data: bytes) -> bool:
-    """Whether it can be opened as what Word writes, whatever stands in it."""
+    """Return whether `data` can be parsed as a Word document."""
     try:
         docx.Document(io.BytesIO(data))
     except Exception:  # noqa: BLE001
-        # Whatever the reader trips over, nobody could read the file later either.
+        # Any parser error means that the file could not be read later either.
         return False
     return True

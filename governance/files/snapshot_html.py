@@ -18,7 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.files import storage
 from governance.models import Pin, PinnedFile
-from governance.models.redaction.reader import hides
+from governance.models.redaction.reader import is_file_withheld
 from signpost.blocks.stream import MIN_HEADINGS_FOR_CONTENTS, Heading
 
 EXTENSIONS = {"image/png": "png", "image/jpeg": "jpg"}
@@ -66,7 +66,7 @@ def with_images(pin: Pin, get_url: Callable[[PinnedFile], str]) -> SafeString:
     """Return a snapshot's HTML with its images, other than any that are redacted or erased."""
     hashes = _image_hashes(pin)
     files = [file for file in pin.files.all() if file.sha256 in hashes] if hashes else []
-    available = (file for file in files if not hides(file) and storage.is_intact(file.sha256))
+    available = (file for file in files if not is_file_withheld(file) and storage.is_intact(file.sha256))
     return insert_images(pin.html, {file.sha256: get_url(file) for file in available})
 
 

@@ -1,5 +1,4 @@
-"""Where the bytes of pinned attachments stand: each under its own SHA-256, so that a file cannot be
-replaced without its name giving it away."""
+"""Content-addressed file storage. Each file is named by its SHA-256, so any change to it can be detected."""
 
 import hashlib
 from pathlib import Path
@@ -10,7 +9,7 @@ from signpost.durable_files import sync_directory, write_durably
 
 
 def store(data: bytes) -> str:
-    """Keeps `data` and returns its SHA-256. Keeping the same bytes twice is keeping them once."""
+    """Store `data` and return its SHA-256. Identical content is stored once."""
     sha256 = hashlib.sha256(data).hexdigest()
     target = path(sha256)
     if is_intact(sha256):
@@ -22,12 +21,11 @@ def store(data: bytes) -> str:
 
 
 def path(sha256: str) -> Path:
-    """The file that holds the bytes with that SHA-256."""
     return Path(settings.DATA_DIR) / "pinned" / sha256[:2] / sha256
 
 
 def is_intact(sha256: str) -> bool:
-    """Whether the bytes are there and still the same."""
+    """Return whether the file exists and matches its hash."""
     try:
         with path(sha256).open("rb") as file:
             return hashlib.file_digest(file, "sha256").hexdigest() == sha256

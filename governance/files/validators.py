@@ -14,14 +14,14 @@ from governance.files import storage
 from governance.models import Confirmation, Decision, KeptFile, Minutes, Paper
 from signpost.errors import ErrorDetail
 
-# What a file that is cut short or made by hand makes the reader stumble over, besides its own errors.
-_BROKEN = (PyPdfError, ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
+# Exceptions that pypdf raises on truncated or malformed files.
+_PARSE_ERRORS = (PyPdfError, ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
 # Actions that run a program (ISO 32000-1, 12.6.4).
 _PROGRAMS = ("/JavaScript", "/Launch")
 
 
-def faults(name: str, data: bytes) -> list[str]:
-    """Why the file is not kept, with what to do: it does not open, asks for a password, or runs a program."""
+def validate_pdf(name: str, data: bytes) -> list[str]:
+    """Return errors if the PDF is damaged, needs a password or runs a program."""
     try:
         reader = PdfReader(io.BytesIO(data), strict=False)
         if reader.is_encrypted:
@@ -33,59 +33,61 @@ def faults(name: str, data: bytes) -> list[str]:
                 )
             ]
         if not len(reader.pages):
-            return [_does_not_open(name)]
-        runs_a_program = any("/JS" in each or each.get("/S") in _PROGRAMS for each in _dictionaries(reader))
-    except _BROKEN:
-        return [_does_not_open(name)]
+            return [_damaged_error(name)]
+        runs_a_program = any(
+            "/JS" in dictionary or dictionary.get("/S") in _PROGRAMS for dictionary in _dictionaries(reader)
+        )
+    except _PARSE_ERRORS:
+        return [_damaged_error(name)]
     if not runs_a_program:
         return []
     return [ErrorDetail(f"“{name}” contains JavaScript. Print it to a new PDF and upload that.", code="pdf_has_script")]
 
 
-def _does_not_open(name: str) -> str:
+def _damaged_error(name: str) -> str:
     return ErrorDetail(
         f"“{name}” is not a valid PDF. It may be damaged or incomplete. Save or scan it again.", code="pdf_damaged"
     )
 
 
 def _dictionaries(reader: PdfReader) -> Iterator[DictionaryObject]:
-    """Every dictionary that can be reached from the document, each once; what streams hold is not unpacked."""
+    """Yield each dictionary reachable from the trailer once, without decoding streams."""
     seen: set[int] = set()
-    waiting: list[object] = [reader.trailer]
-    while waiting:
-        found = waiting.pop()
-        if isinstance(found, IndirectObject):
-            if found.idnum in seen:
+    stack: list[object] = [reader.trailer]
+    while stack:
+        node = stack.pop()
+        if isinstance(node, IndirectObject):
+            if node.idnum in seen:
                 continue
-            seen.add(found.idnum)
-            found = found.get_object()
-        if isinstance(found, DictionaryObject):
-            yield found
-            waiting.extend(found.values())
-        elif isinstance(found, ArrayObject):
-            waiting.extend(found)
+            seen.add(node.idnum)
+            node = node.get_object()
+        if isinstance(node, DictionaryObject):
+            yield node
+            stack.extend(node.values())
+        elif isinstance(node, ArrayObject):
+            stack.extend(node)
 
 
-# What a scan begins with.
-BEGINS = (b"%PDF-", b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff")
+# The file signatures of PDF, PNG and JPEG.
+SCAN_SIGNATURES = (b"%PDF-", b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff")
 
 
-def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
-    """Why the file cannot be the sheet that was signed for the decision."""
+def validate_signed_sheet(*, decision: Decision, sheet: KeptFile) -> list[str]:
+    """Return errors if the file cannot be the signed sheet for this decision."""
     if not storage.is_intact(sheet.sha256):
         return [ErrorDetail("The signed sheet is missing or has been changed. Upload it again.", code="sheet_missing")]
-    found: list[str] = []
+    errors: list[str] = []
     data = storage.path(sheet.sha256).read_bytes()
-    if not data.startswith(BEGINS):
-        found.append(
+    if not data.startswith(SCAN_SIGNATURES):
+        errors.append(
             ErrorDetail(
                 f"“{sheet.name}” is not a scan. Upload the signed sheet as a PDF, PNG or JPEG.", code="sheet_not_scan"
             )
         )
-    if data.startswith(BEGINS[0]):
-        found += faults(sheet.name, data)
+    if data.startswith(SCAN_SIGNATURES[0]):
+        errors += validate_pdf(sheet.name, data)
     if sheet.kept_at < decision.recorded_at:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That file was uploaded before this decision was recorded. Upload the sheet signed for this decision.",
                 code="sheet_too_old",
@@ -95,7 +97,7 @@ def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
         Paper.objects.filter(file__sha256=sheet.sha256).exists()
         or Minutes.objects.filter(signed__sha256=sheet.sha256).exclude(meeting=_meeting_of(decision)).exists()
     ):
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That file is already stored as a paper or as another meeting’s minutes. Upload the signed sheet.",
                 code="sheet_is_paper",
@@ -105,13 +107,13 @@ def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
     if meeting := _meeting_of(decision):
         others = others.exclude(decision__agenda_item__meeting=meeting)
     if others.exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That file is the signed sheet for another decision. Upload the sheet for this one.",
                 code="sheet_reused",
             )
         )
-    return found
+    return errors
 
 
 def _meeting_of(decision: Decision) -> int | None:

@@ -61,7 +61,7 @@ _BATCH_SIZE = 5000
 @contextmanager
 def write_transaction() -> Iterator[None]:
     """Open a transaction that holds the ledger's write lock, so that data read inside it cannot go stale."""
-    with transaction.atomic(), reader.as_held():
+    with transaction.atomic(), reader.unredacted():
         _lock_chain()
         yield
 
@@ -175,7 +175,7 @@ def export(
     sha256 = hashlib.sha256()
     temporary = file.with_name(f".{file.name}.{os.getpid()}.making")
     try:
-        with temporary.open("wb") as out, reader.as_held():
+        with temporary.open("wb") as out, reader.unredacted():
             for line in progress(_lines(last, subjects)):
                 out.write(line)
                 sha256.update(line)

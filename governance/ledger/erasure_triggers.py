@@ -18,7 +18,7 @@ from django.db import connection
 
 from governance.ledger import registry
 from governance.models import Erasure, LedgerEntry, Pin
-from governance.models.redaction.columns import ERASED, texts
+from governance.models.redaction.columns import ERASED, text_columns
 
 # The triggers read the row and the text being erased from these.
 POSTGRESQL_SUBJECT, POSTGRESQL_WORDS = "governance.erasing", "governance.erased_words"
@@ -113,7 +113,7 @@ def _erasable() -> dict[str, ErasableTable]:
         model = registry.get_model(name)
         history = getattr(model, "history", None)
         kind, key = str(model._meta.model_name), str(model._meta.pk.column)
-        columns = texts(model)
+        columns = text_columns(model)
         if columns and policy.kept is registry.Mutability.APPEND_ONLY:
             tables[model._meta.db_table] = ErasableTable(kind, key, columns, is_history=False)
         if history is not None:

@@ -69,7 +69,7 @@ def serialize_rows(
 
 def serialize_unredacted(row: models.Model) -> dict[str, Any]:
     """Serialize a loaded row's unredacted values without another query."""
-    return _serialize(type(row), {name: reader.held(row, name) for name in _columns(type(row))})
+    return _serialize(type(row), {name: reader.stored_value(row, name) for name in _columns(type(row))})
 
 
 def serialize_redacted(row: models.Model) -> dict[str, Any]:

@@ -48,10 +48,10 @@ from governance.models import (
     WorkItem,
     Workshop,
 )
-from governance.models.decisions import ABOUT, kept_private
-from governance.models.redaction.cache import while_unchanged
+from governance.models.decisions import CONCERNS_PREFIXES, kept_private
+from governance.models.redaction.cache import cache_by_ledger_head
 from governance.models.redaction.hidden import Hidden, withheld
-from governance.models.redaction.reader import as_held
+from governance.models.redaction.reader import unredacted
 from governance.models.submissions import CLOSED, Access
 from governance.states import EditionState
 
@@ -60,7 +60,7 @@ def _decision_lookups(model: type[Model], decision: str = "") -> Iterator[tuple[
     """Yield the lookups that make a decision or a dependent row private: its own access, and that of what it
     concerns.
     """
-    for about in reversed(ABOUT):
+    for about in reversed(CONCERNS_PREFIXES):
         yield model, f"{decision}{about}access"
         yield model, f"{decision}{about}agenda_item__access"
 
@@ -127,10 +127,10 @@ def grounds(*subjects: str) -> dict[str, str]:
     return {subject: ground for subject, ground in by_subject.items() if not subjects or subject in subjects}
 
 
-@while_unchanged
+@cache_by_ledger_head
 def _grounds() -> dict[str, str]:
     by_subject = dict(_private_subjects())
-    with as_held():
+    with unredacted():
         hidden = list(Withholding.objects.filter(lifted_at__isnull=True))
     by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}
     return by_subject | {f"withholding:{takedown.pk}": takedown.get_ground_display() for takedown in hidden}

@@ -1,5 +1,4 @@
-"""Registers as CSV: one heading line, then a row each, safe to open in a spreadsheet; and what no file of an office program
-can hold."""
+"""Write CSV that is safe to open in a spreadsheet, and strip characters that office files cannot hold."""
 
 import csv
 import re
@@ -8,12 +7,12 @@ from io import StringIO
 
 from signpost.csv_safety import escape_formula
 
-# Signs that nobody sees, which come along with what is pasted from elsewhere. XML has none of them (1.0, section 2.2).
-_UNSEEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
+# Invisible characters that arrive with pasted text. XML 1.0 (section 2.2) forbids them.
+_CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
 
-def written(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
-    """The table as text, with the byte order mark by which spreadsheets know that it is UTF-8."""
+def to_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
+    """Return the table as CSV, with a byte order mark so that spreadsheets read it as UTF-8."""
     text = StringIO()
     table = csv.writer(text)
     table.writerow(map(escape_formula, columns))
@@ -21,6 +20,6 @@ def written(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     return f"\ufeff{text.getvalue()}"
 
 
-def without_unseen(text: str) -> str:
-    """A text as a Word or an Excel file can hold it."""
-    return _UNSEEN.sub(" ", text)
+def strip_control_characters(text: str) -> str:
+    """Replace the characters that Word and Excel files cannot hold with spaces."""
+    return _CONTROL_CHARACTERS.sub(" ", text)

@@ -15,18 +15,18 @@ from signpost.dates import format_date
 
 
 def is_skipped(moment: datetime) -> bool:
-    """Whether the clock on the wall never showed that time. Of an aware moment in the zone that the clock keeps."""
+    """Return whether an aware local time falls in the hour skipped when the clocks go forward."""
     return moment.astimezone(UTC).astimezone(moment.tzinfo).replace(tzinfo=None) != moment.replace(tzinfo=None)
 
 
-def comes_twice(moment: datetime) -> bool:
-    """Whether the clock showed that time twice in the night; the first is meant unless the moment says otherwise."""
+def is_ambiguous(moment: datetime) -> bool:
+    """Return whether a local time occurs twice because the clocks go back. The first is meant unless `fold` is set."""
     return not is_skipped(moment) and moment.replace(fold=0).utcoffset() != moment.replace(fold=1).utcoffset()
 
 
-def caution(moment: datetime) -> str:
-    """What whoever typed a time that comes twice should know; empty for any other."""
-    if not comes_twice(moment):
+def ambiguous_time_warning(moment: datetime) -> str:
+    """Return a warning if the time is ambiguous, or ""."""
+    if not is_ambiguous(moment):
         return ""
     return (
         f" The clocks go back in that night, and {moment:%H:%M} comes twice: the first is entered, before they go back."
@@ -39,27 +39,27 @@ _BANK_HOLIDAYS = UnitedKingdom(subdiv="ENG")
 
 
 class Days(ABC):
-    """The days that count for a period, whichever they are."""
+    """A calendar of the days that count towards a period."""
 
     @abstractmethod
     def includes(self, day: date) -> bool: ...
 
     def first_from(self, day: date) -> date:
-        """`day` itself, or the next that counts."""
+        """Return `day` if it counts, or else the next day that does."""
         while not self.includes(day):
             day += _DAY
         return day
 
     def after(self, day: date, count: int) -> date:
-        """Day number `count` of those that count after `day`; `day` is none of them. Raises ValueError below 1."""
+        """Return the `count`th counted day after `day`. Raise ValueError if `count` is below 1."""
         return self._walk(day, count, _DAY)
 
     def before(self, day: date, count: int) -> date:
-        """Day number `count`, backwards, of those before `day`. Raises ValueError below 1."""
+        """Return the `count`th counted day before `day`. Raise ValueError if `count` is below 1."""
         return self._walk(day, count, -_DAY)
 
     def between(self, first: date, last: date) -> int:
-        """How many lie between two days, neither of which is one of them."""
+        """Return the number of counted days strictly between two dates."""
         return sum(self.includes(first + number * _DAY) for number in range(1, (last - first).days))
 
     def _walk(self, day: date, count: int, step: timedelta) -> date:
@@ -73,8 +73,7 @@ class Days(ABC):
 
 @dataclass(frozen=True, slots=True)
 class WorkingDays(Days):
-    """The working days of one council: England's, without the days on which it is `closed` besides, such as
-    those between Christmas and New Year, or a day of mourning proclaimed since."""
+    """England's working days, less the days a council is `closed`, such as after Christmas or for national mourning."""
 
     closed: frozenset[date] = frozenset()
 
@@ -83,8 +82,6 @@ class WorkingDays(Days):
 
 
 class EveryDay(Days):
-    """All days."""
-
     def includes(self, day: date) -> bool:
         return True
 
@@ -94,12 +91,12 @@ EVERY_DAY = EveryDay()
 
 
 def is_bank_holiday(day: date) -> bool:
-    """Whether `day` is a bank holiday in England."""
+    """Return whether `day` is a bank holiday in England."""
     return day in _BANK_HOLIDAYS
 
 
-def when(at: datetime) -> str:
-    """A moment as people say it: the hour for today, else the day too."""
+def format_moment(at: datetime) -> str:
+    """Format a time for a message, with the date unless it is today."""
     local = timezone.localtime(at)
     clock = f"at {local:%H:%M}"
     return clock if local.date() == timezone.localdate() else f"on {format_date(local.date())} {clock}"

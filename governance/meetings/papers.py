@@ -137,7 +137,7 @@ def is_to_follow(paper: Paper) -> bool:
 
 def public_file(paper: Paper) -> KeptFile | None:
     """Return the paper's file, or None if it has none or the file, and so its name, is withheld."""
-    return None if paper.file is None or reader.hides(paper.file) else paper.file
+    return None if paper.file is None or reader.is_file_withheld(paper.file) else paper.file
 
 
 def difference(paper: Paper) -> Difference | None:

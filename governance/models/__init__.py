@@ -1,5 +1,8 @@
-"""The record. Imports run one way: people, files, bodies, documents, pins, submissions, meetings, decisions,
-then what hangs on them; the ledger stands alone."""
+"""Governance models.
+
+Imports run one way: files, bodies, documents, snapshots, submissions, meetings, decisions, then the models that
+depend on them. The ledger models depend on none of these.
+"""
 
 from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
 from governance.models.conditions import CallIn, Condition

@@ -1,6 +1,8 @@
-"""How the record may be written: one row at a time, by a module that enters it in the ledger. What
-would pass the ledger or the history by (update, bulk writes, deletion) is refused with a word on
-what to do instead; `governance/ledger/triggers.py` refuses the same in the database."""
+"""Base classes that allow only single-row saves, so that every change can be written to the ledger.
+
+Updates, bulk writes and deletions would bypass the ledger and history, so they raise an error.
+`governance/ledger/triggers.py` enforces this in the database.
+"""
 
 from collections.abc import Collection, Iterable
 from typing import Any, NoReturn, Self
@@ -10,52 +12,52 @@ from django.db import models
 from governance.models.redaction import reader
 
 
-class UngovernedWrite(TypeError):
-    """A program tried to change the record past its ledger."""
+class UngovernedWriteError(TypeError):
+    """Code tried to change governance data without going through the ledger."""
 
 
-def _refuse(model: type[models.Model], verb: str) -> NoReturn:
-    raise UngovernedWrite(
+def _reject_write(model: type[models.Model], verb: str) -> NoReturn:
+    raise UngovernedWriteError(
         f"{model.__name__} is part of the record: {verb} would leave no trace in its history or ledger. "
         "Call the function of the module that makes this change (submitting, convening, deciding, ...)."
     )
 
 
 class GovernedQuerySet(models.QuerySet):
-    """Reads freely; refuses every write that skips `save()`."""
+    """A queryset that rejects every write that skips `save()`."""
 
     def for_the_public(self) -> Self:
-        """The same rows as the public reads them: with notices in the place of what is withheld."""
-        found = self.all()
-        found._iterable_class = reader.RedactedIterable
-        return found
+        """Return the same rows with withheld text replaced by notices."""
+        queryset = self.all()
+        queryset._iterable_class = reader.RedactedIterable
+        return queryset
 
     def update(self, **values: Any) -> NoReturn:
-        _refuse(self.model, "update()")
+        _reject_write(self.model, "update()")
 
     async def aupdate(self, **values: Any) -> NoReturn:
-        _refuse(self.model, "update()")
+        _reject_write(self.model, "update()")
 
     def bulk_create(self, objs: Iterable[Any], *args: Any, **options: Any) -> NoReturn:
-        _refuse(self.model, "bulk_create()")
+        _reject_write(self.model, "bulk_create()")
 
     def bulk_update(self, objs: Iterable[Any], *args: Any, **options: Any) -> NoReturn:
-        _refuse(self.model, "bulk_update()")
+        _reject_write(self.model, "bulk_update()")
 
     def delete(self) -> NoReturn:
-        _refuse(self.model, "delete()")
+        _reject_write(self.model, "delete()")
 
-    # Django's own rule: related managers and templates may not call these.
+    # Django's markers, which stop templates and managers from calling these methods.
     update.alters_data = delete.alters_data = True  # type: ignore[attr-defined]
     delete.queryset_only = True  # type: ignore[attr-defined]
 
 
 class Ledgered(models.Model):
-    """One row at a time, and each change is entered in the ledger; nothing is deleted."""
+    """A model whose changes are each written to the ledger, and whose rows are never deleted."""
 
     objects = GovernedQuerySet.as_manager()
 
-    # Whether the public reads nothing of its words (`models.redaction`).
+    # Set on load if all the row's text is withheld from the public (see `models.redaction`).
     is_withheld = False
 
     class Meta:
@@ -63,25 +65,25 @@ class Ledgered(models.Model):
 
     def save(self, *args: Any, **options: Any) -> None:
         if self.__dict__.get("_held"):
-            _refuse(type(self), "save() of a row as the public reads it")
+            _reject_write(type(self), "save() of a row as the public reads it")
         super().save(*args, **options)
 
     @classmethod
     def from_db(cls, db: str | None, field_names: Collection[str], values: Collection[Any], **options: Any) -> Self:
-        """As whoever reads now may read it."""
-        return reader.as_read(super().from_db(db, field_names, values, **options))
+        """Redact the row for the current reader."""
+        return reader.redact_for_reader(super().from_db(db, field_names, values, **options))
 
     def delete(self, *args: Any, **options: Any) -> NoReturn:
-        _refuse(type(self), "delete()")
+        _reject_write(type(self), "delete()")
 
 
 class AppendOnly(Ledgered):
-    """Written once."""
+    """A model whose rows cannot change once saved."""
 
     class Meta:
         abstract = True
 
     def save(self, *args: Any, **options: Any) -> None:
         if not self._state.adding:
-            _refuse(type(self), "save() of an existing row")
+            _reject_write(type(self), "save() of an existing row")
         super().save(*args, **options)

@@ -34,7 +34,8 @@ class Person(Ledgered):
         related_name="person",
         verbose_name="user account",
     )
-    # Keys the digests of the words above in the ledger; anew with each change, so that they are erased with the words.
+    # Keys the ledger's digests of the fields above. It changes on every save, so that erasure makes them
+    # unverifiable.
     salt = models.CharField(max_length=32, default=new_salt, editable=False)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
@@ -49,12 +50,12 @@ class Person(Ledgered):
 
 class DatedQuerySet(GovernedQuerySet):
     def on(self, day: date) -> "DatedQuerySet":
-        """Those in force on `day`, both end days included."""
+        """Return the rows in force on `day`."""
         return self.filter(Q(valid_from__lte=day), Q(valid_to__isnull=True) | Q(valid_to__gte=day))
 
 
 class Dated(Ledgered):
-    """Something true from one day to another, both included; no end is "until further notice"."""
+    """A row that is valid for an inclusive date range. No end date means until further notice."""
 
     valid_from = models.DateField("start date")
     valid_to = models.DateField("end date", null=True, blank=True)
@@ -102,7 +103,7 @@ class Body(Ledgered):
     how_to_attend = models.TextField(
         blank=True, help_text="How the public can attend, ask a question or request another format."
     )
-    # What it was called before, the first name first: each {"name": "SEND Board", "until": "2026-06-11"}, that day included.
+    # Oldest first, as {"name": "SEND Board", "until": "2026-06-11"}. The date is inclusive.
     former_names = models.JSONField(default=list, blank=True, editable=False)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
@@ -115,18 +116,18 @@ class Body(Ledgered):
         return self.name
 
     @property
-    def former_names_said(self) -> set[str]:
-        """What it was called before, whichever way that is written."""
-        return {each["name"].casefold() for each in self.former_names}
+    def folded_former_names(self) -> set[str]:
+        """The former names, case-folded."""
+        return {former["name"].casefold() for former in self.former_names}
 
     def name_on(self, day: date) -> str:
-        """What it was called on `day`: what it did then goes on under that name."""
-        former = [each["name"] for each in self.former_names if each["until"] >= day.isoformat()]
+        """Return the body's name on `day`, which is the name shown for its business on that date."""
+        former = [entry["name"] for entry in self.former_names if entry["until"] >= day.isoformat()]
         return former[0] if former else self.name
 
 
 class Terms(Dated):
-    """What a body is and how many make a quorum, as its terms of reference say for a time."""
+    """A body's terms of reference for a period: its legal type, quorum and procedures."""
 
     class Quorum(models.TextChoices):
         RULE = "rule", "Minimum number of members"
@@ -146,7 +147,7 @@ class Terms(Dated):
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
     legal_kind = models.CharField("type of body", max_length=20, choices=LegalKind)
     quorum = models.CharField(max_length=15, choices=Quorum, default=Quorum.NOT_RECORDED)
-    # For example: at least 7, among them at least 1 councillor (governance/rules/quorum.py has the form).
+    # For example, at least 7 members including 1 councillor. See governance/rules/quorum.py for the format.
     quorum_rule = models.JSONField(default=dict, blank=True)
     clause = models.CharField(max_length=200, blank=True, help_text="The relevant clause, for example “paragraph 6”.")
     edition = models.ForeignKey(
@@ -166,7 +167,7 @@ class Terms(Dated):
         default=5,
         help_text="Clear days between the papers and the meeting (Local Government Act 1972, section 100B).",
     )
-    # Empty: its decisions cannot be called in.
+    # Blank if its decisions cannot be called in.
     call_in_days = models.PositiveSmallIntegerField(
         "call-in period",
         null=True,
@@ -202,18 +203,18 @@ class Post(models.TextChoices):
     CLERK = "clerk", "Clerk"
     LEAD_OFFICER = "lead_officer", "Lead officer"
     SCRUTINY_OFFICER = "scrutiny_officer", "Scrutiny officer"
-    # Who gives the answer of the body to what scrutiny recommends to it.
+    # Responds to scrutiny recommendations on behalf of the body.
     RESPONDER = "responder", "Responder"
     MONITORING_OFFICER = "monitoring_officer", "Monitoring officer"
     DATA_PROTECTION_OFFICER = "data_protection_officer", "Data protection officer"
 
 
-# Held for the whole council, at no body of its own.
+# Posts held for the whole council, not at one body.
 COUNCIL_WIDE = (Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER)
 
 
 class Appointment(Dated):
-    """What gives authority: a person holds a post at a body for a time."""
+    """A person's post at a body for a period. Appointments are the source of authority."""
 
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="appointments")
     body = models.ForeignKey(
@@ -296,16 +297,16 @@ class Membership(Dated):
 
     @property
     def public_name(self) -> str:
-        """What the public reads for this member: a name, a post or only the seat, as also once the others were erased."""
-        said = ""
+        """The member's public name, job title or seat. Falls back to the seat after erasure."""
+        label = ""
         if self.public_form == self.PublicForm.NAME:
-            said = self.person.name
+            label = self.person.name
         elif self.public_form == self.PublicForm.POST:
-            said = self.post_title
-        return said if said and ERASED not in said else self.seat_alone
+            label = self.post_title
+        return label if label and ERASED not in label else self.anonymous_name
 
     @property
-    def seat_alone(self) -> str:
-        """“a councillor”, “an NHS representative”: for who is not read by name."""
+    def anonymous_name(self) -> str:
+        """The seat as an anonymous label, such as “a councillor” or “an NHS representative”."""
         article = "an" if self.seat in (Seat.NHS, Seat.OTHER) else "a"
         return f"{article} {self.get_seat_display()}"

@@ -1,4 +1,4 @@
-"""What hangs on a decision: conditions to be met, and calls to look at it again."""
+"""Conditions attached to decisions, and call-ins."""
 
 from django.db import models
 from simple_history.models import HistoricalRecords
@@ -8,13 +8,12 @@ from governance.models.bodies import Person
 from governance.models.decisions import Decision
 from governance.models.files import KeptFile
 from governance.models.meetings import Meeting
-from governance.models.redaction.matching import plainly
+from governance.models.redaction.matching import normalize_text
 from governance.states import CallInState, ConditionState
 
 
 class Condition(Ledgered):
-    """Something that must be done for an approval to hold. A suspensive one holds the edition up until
-    it is met."""
+    """A requirement attached to an approval. A suspensive condition blocks the edition until it is met."""
 
     class Discharging(models.TextChoices):
         BODY = "body", "The body"
@@ -52,24 +51,25 @@ class Condition(Ledgered):
 
     @property
     def standing(self) -> str:
-        """Its state in words, also while a finding that it is met, or not, waits to be confirmed."""
+        """The status for display, including whether a discharge is awaiting sign-off."""
         if self.state == ConditionState.OPEN and self.discharge_id:
             return "Open, awaiting sign-off"
         return self.get_state_display()
 
     def says(self, text: str) -> bool:
-        """Whether these are its words, however they are typed."""
-        return plainly(self.text).strip(" .") == plainly(text).strip(" .")
+        """Return whether `text` matches the condition's text after normalisation."""
+        return normalize_text(self.text).strip(" .") == normalize_text(text).strip(" .")
 
 
 class CallIn(Ledgered):
-    """Members ask that an executive decision be looked at again before it takes effect (Local Government
-    Act 2000, section 9F)."""
+    """A request by members to review an executive decision before it takes effect (Local Government Act 2000,
+    section 9F).
+    """
 
     decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="call_ins")
     received_at = models.DateTimeField()
     grounds = models.TextField()
-    # The persons who signed, by number.
+    # The IDs of the people who signed.
     signatories = models.JSONField(default=list)
     state = models.CharField("status", max_length=15, choices=CallInState, default=CallInState.RECEIVED)
     heard_at = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="call_ins")

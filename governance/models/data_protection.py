@@ -13,7 +13,7 @@ from governance.models.meetings import Meeting
 
 
 class ErasureRequest(Ledgered):
-    """An officer asks that words, a file or a name be erased; a second one agrees or refuses."""
+    """An officer's request to erase text, a file or a name, which a second officer approves or refuses."""
 
     class Basis(models.TextChoices):
         PERSON = "person", "Request by the data subject (UK GDPR, article 17)"
@@ -26,14 +26,14 @@ class ErasureRequest(Ledgered):
         DONE = "done", "Erased"
         REFUSED = "refused", "Refused"
 
-    # As the ledger names it: "decision:7", "person:3", "paper:12".
+    # A ledger subject, such as "decision:7", "person:3" or "paper:12".
     subject = models.CharField("record", max_length=100, db_index=True)
     part = models.CharField(
         "field", max_length=50, blank=True, help_text="Leave blank to erase all the text in the record."
     )
-    # Where else a name goes that others have too, as the ledger names it.
+    # For a name that other people share, the other subjects to erase it from.
     also_in = models.JSONField(default=list, blank=True, editable=False)
-    # All that said such a name when this was asked: of what came to say it since, nobody knows yet whom it means.
+    # The mentions of a shared name that the requester reviewed. Later mentions may refer to anyone.
     offered = models.JSONField(default=list, blank=True, editable=False)
     basis = models.CharField(max_length=15, choices=Basis)
     reason = models.TextField(help_text="The reason is retained, so do not repeat the data to be erased.")
@@ -63,13 +63,13 @@ class ErasureRequest(Ledgered):
 
 
 class Erasure(AppendOnly):
-    """Words or bytes of one row were erased: the receipt. Day, basis and fingerprint stay. Append-only."""
+    """The receipt for erasing one row's text or file. It keeps the date, legal basis and hash."""
 
     request = models.ForeignKey(ErasureRequest, on_delete=models.PROTECT, related_name="erasures")
     subject = models.CharField(max_length=100, db_index=True)
-    # The digest under which the ledger had it, or of a file its bytes.
+    # The row's digest in the ledger, or a file's SHA-256.
     sha256 = models.CharField(max_length=64)
-    # The last entry whose payload may be gone.
+    # The last entry whose payload may have been deleted.
     up_to = models.PositiveBigIntegerField()
     at = models.DateTimeField()
 
@@ -81,7 +81,7 @@ class Erasure(AppendOnly):
 
     @property
     def notice(self) -> str:
-        """What stands in the place of the words; of a name, in the middle of what somebody else wrote."""
+        """The text shown in place of the erased text. For a name, it is worded to fit inside a sentence."""
         day = date_format(timezone.localdate(self.at), "j F Y")
         if self.request.subject.startswith("person:"):
             return f"(name erased on {day})"
@@ -89,7 +89,7 @@ class Erasure(AppendOnly):
 
 
 class LegalHold(Ledgered):
-    """Something must be kept longer than its time, such as for an inquiry: it is neither disposed of nor erased."""
+    """A hold that blocks a record's disposal and erasure, for example during an inquiry."""
 
     subject = models.CharField("record", max_length=100, db_index=True)
     reason = models.TextField()
@@ -111,7 +111,7 @@ class LegalHold(Ledgered):
 
 
 class Rectification(AppendOnly):
-    """A note to a decision, or to what is recorded of a meeting. Append-only: what it is about stays as it was."""
+    """A public note that corrects a decision or a meeting's record without changing it."""
 
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
     decision = models.ForeignKey(
@@ -138,5 +138,5 @@ class Rectification(AppendOnly):
 
     @property
     def sentence(self) -> str:
-        """As it stands beside what it is about."""
+        """The note with its date, for display."""
         return f"Note added on {date_format(timezone.localdate(self.noted_at), 'j F Y')}: {self.note}"

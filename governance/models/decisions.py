@@ -1,4 +1,4 @@
-"""What bodies resolved. Append-only: a correction is another decision."""
+"""Decisions and their confirmations. Decisions are append-only, so a correction is a new decision."""
 
 from datetime import date
 from functools import cached_property
@@ -20,116 +20,126 @@ from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Basis, Submission
 from governance.states import GRANTING, CallInState, Outcome
 
-# What is decided between the meetings of a body.
+# The bases of decisions made between meetings.
 OUTSIDE_A_MEETING = (Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE, Basis.INDIVIDUAL_EXECUTIVE)
 
-# The entry that stands for a decision in the ledger; its confirmation has one of its own.
-RECORDING = ("decision.recorded", "decision.struck_out", "decision.imported")
+# The ledger actions that create a decision. Confirmation has its own entry.
+RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.imported")
 
-# What is read in the place of words that were public before the decision was private.
+# Replaces text that was public before the decision became private.
 NOT_PUBLIC = "Not open to the public."
 
 
-class Fate(models.TextChoices):
-    """What took a decision back, in the words that stand beside it in a list."""
+class LaterStatus(models.TextChoices):
+    """How a decision was later undone, with the label shown in lists."""
 
     CORRECTED = "corrected", "corrected since"
     RESCINDED = "rescinded", "rescinded since"
     SENT_BACK = "sent_back", "not implemented: sent back to be decided again"
 
 
-# The ways from a decision to itself, to what it is about, such as the minutes that it corrects, and to what that is about.
-ABOUT = ("", "concerns__", "concerns__concerns__")
+# Lookup prefixes for a decision, the decision it concerns, and the one that concerns in turn.
+CONCERNS_PREFIXES = ("", "concerns__", "concerns__concerns__")
 
 
 def kept_private(way: str = "") -> Q:
-    """That a decision, or the one to which `way` leads, was taken in private between meetings and was not opened since."""
+    """Return a filter for decisions taken in private between meetings and not opened since. `way` is a lookup
+    prefix.
+    """
     return Q(**{f"{way}access__in": CLOSED, f"{way}opening__isnull": True})
 
 
 def taken_in_private(way: str = "") -> Q:
-    """The same, or that it was taken so at a meeting."""
+    """Return a filter for private decisions, at or between meetings. `way` is a lookup prefix."""
     return kept_private(way) | Q(**{f"{way}agenda_item__access__in": CLOSED})
 
 
 class DecisionQuerySet(GovernedQuerySet):
     def standing(self) -> "DecisionQuerySet":
-        """Without those that their recorder replaced before they were confirmed."""
+        """Exclude decisions that were re-recorded before confirmation."""
         return self.filter(replaced_by__isnull=True)
 
     def settled(self) -> "DecisionQuerySet":
-        """Those that count: confirmed here, or imported from a record that is itself the confirmation."""
+        """Return the decisions that count: those confirmed here or imported from an official record."""
         return self.standing().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
 
     def made(self) -> "DecisionQuerySet":
-        """Without those that nobody made: what was entered by mistake as a correction says, and what says so itself."""
+        """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
         mistaken = Q(concerns=OuterRef("pk"))
-        # Also when the minutes were corrected twice; not when a mistake hangs on it, such as a condition found met.
+        # Follow a second correction, but not a voided dependent decision such as a discharge.
         mistaken |= Q(concerns__concerns=OuterRef("pk"), concerns__kind=Decision.Kind.CORRECTION)
-        said = Decision.objects.settled().filter(mistaken, outcome=Outcome.ENTERED_BY_MISTAKE)
-        return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(Exists(said))
+        voiding = Decision.objects.settled().filter(mistaken, outcome=Outcome.ENTERED_BY_MISTAKE)
+        return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(Exists(voiding))
 
     def unconfirmed(self) -> "DecisionQuerySet":
-        """Drafts that wait for somebody's word. What was recorded anew waits for none, nor what has nothing left to
-        change."""
+        """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
         drafts = self.standing().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
         return drafts.exclude(pk__in=Decision.objects.without_ground().values("pk"))
 
     def made_private(self) -> dict[int, dict[str, str]]:
-        """The entries that were open and were recorded anew in private between meetings: by number, what anyone reads in
-        the place of their words, part by part. The same stands where others repeat these, so none of it is the public
-        wording: that would read as what they decided."""
+        """Map the ID of each open decision later re-recorded as private between meetings to its notices, by field.
+
+        The notices also replace repeats in other rows. They never use the public wording, which would read as what
+        those rows decided.
+        """
         now = self.standing().filter(kept_private(), replaces__isnull=False)
-        found: dict[int, dict[str, str]] = {}
+        notices: dict[int, dict[str, str]] = {}
         before = {pk: {"": NOT_PUBLIC, "title": title} for pk, title in now.values_list("replaces", "public_title")}
         while before:
             entries = list(self.filter(pk__in=before).values_list("pk", "access", "replaces"))
-            found |= {pk: before[pk] for pk, access, _ in entries if access not in CLOSED}
+            notices |= {pk: before[pk] for pk, access, _ in entries if access not in CLOSED}
             before = {earlier: before[pk] for pk, _, earlier in entries if earlier is not None}
-        return found
+        return notices
 
     def carried_out(self) -> "DecisionQuerySet":
-        """Without those that were called in and sent back, and what puts the minutes of these right."""
+        """Exclude decisions referred back on a call-in, and their corrections."""
         sent_back = CallInState.REFERRED_BACK
         correction = {"kind": Decision.Kind.CORRECTION}
         again = correction | {"concerns__kind": Decision.Kind.CORRECTION}
-        found = self.exclude(call_ins__state=sent_back).exclude(**correction, concerns__call_ins__state=sent_back)
-        return found.exclude(**again, concerns__concerns__call_ins__state=sent_back)
+        queryset = self.exclude(call_ins__state=sent_back).exclude(**correction, concerns__call_ins__state=sent_back)
+        return queryset.exclude(**again, concerns__concerns__call_ins__state=sent_back)
 
     def write_lock(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
-        """Those that still hold: settled, and since then neither rescinded, corrected nor sent back on a
-        call-in. For an edition that was in force from a day until a body took it back, those that held then."""
+        """Return settled decisions that have not been rescinded, corrected or referred back on a call-in.
+
+        With `in_force_from`, ignore rescissions and corrections confirmed on or after that date.
+        """
         undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
         later = Decision.objects.settled().filter(undone, concerns__isnull=False)
-        mine = self.settled().carried_out()
+        queryset = self.settled().carried_out()
         if in_force_from:
             later = later.filter(confirmation__confirmed_at__date__lt=in_force_from)
-            mine = mine.exclude(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=in_force_from)
-        return mine.exclude(pk__in=later.values("concerns"))
+            queryset = queryset.exclude(
+                kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=in_force_from
+            )
+        return queryset.exclude(pk__in=later.values("concerns"))
 
     def without_ground(self) -> "DecisionQuerySet":
-        """Those about an earlier decision that no longer holds: it was taken back, corrected or sent back. What is not
-        confirmed by then has nothing left to change."""
+        """Return decisions that depend on an earlier one that was rescinded, corrected or referred back.
+
+        If such a decision is still unconfirmed, it is moot.
+        """
         corrects_a_text = Q(kind=Decision.Kind.RESOLUTION, pin__isnull=False, submission__isnull=True)
-        hangs_on_it = ~Q(kind=Decision.Kind.RESOLUTION) | corrects_a_text
-        return self.filter(hangs_on_it, concerns__isnull=False).exclude(
+        is_dependent = ~Q(kind=Decision.Kind.RESOLUTION) | corrects_a_text
+        return self.filter(is_dependent, concerns__isnull=False).exclude(
             concerns__in=Decision.objects.write_lock().values("pk")
         )
 
     def rescinding_what_was_corrected(self) -> "DecisionQuerySet":
-        """Drafts of a rescission that were recorded before a correction of the same decision was confirmed: what they are
-        to take back is the correction, which still holds."""
+        """Return unconfirmed rescissions of a decision that has since been corrected. They should target the
+        correction.
+        """
         corrections = Decision.objects.write_lock().filter(kind=Decision.Kind.CORRECTION)
         drafts = self.standing().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
         return drafts.filter(concerns__in=corrections.values("concerns"))
 
     def with_fate(self) -> "DecisionQuerySet":
-        """The same, each with what took it back, so that a list asks the database no more often (`Decision.fate`)."""
+        """Annotate each decision with `fate`, so that lists avoid a query per row."""
         later = Decision.objects.settled().filter(concerns=OuterRef("pk"))
         fates = {
-            Fate.CORRECTED: Exists(later.filter(kind=Decision.Kind.CORRECTION)),
-            Fate.RESCINDED: Exists(later.filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)),
-            Fate.SENT_BACK: Exists(
+            LaterStatus.CORRECTED: Exists(later.filter(kind=Decision.Kind.CORRECTION)),
+            LaterStatus.RESCINDED: Exists(later.filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)),
+            LaterStatus.SENT_BACK: Exists(
                 Decision.objects.filter(pk=OuterRef("pk"), call_ins__state=CallInState.REFERRED_BACK)
             ),
         }
@@ -137,27 +147,29 @@ class DecisionQuerySet(GovernedQuerySet):
         return self.annotate(fate=Case(*cases, default=Value("")))
 
     def entered(self) -> "DecisionQuerySet":
-        """Those that the ledger knows: a row alone proves nothing."""
+        """Return the decisions that have a ledger entry. A row alone is not proof."""
         subject = Concat(Value("decision:"), Cast(OuterRef("pk"), models.CharField()))
-        return self.filter(Exists(LedgerEntry.objects.filter(subject=subject, action__in=RECORDING)))
+        return self.filter(Exists(LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS)))
 
     def open(self) -> "DecisionQuerySet":
-        """Those the public may see, as it may read them. What corrects or rescinds a private one is private, and so is that a
-        condition of the correction is met. What was decided in public stays so when its text is taken in private later."""
-        found = self.entered()
-        for way in ABOUT:
-            found = found.exclude(taken_in_private(way))
-        return found.for_the_public()
+        """Return the public decisions, redacted.
+
+        A correction or rescission of a private decision is private, as is the discharge of such a correction's
+        condition. A public decision stays public if its text is later considered in private.
+        """
+        queryset = self.entered()
+        for prefix in CONCERNS_PREFIXES:
+            queryset = queryset.exclude(taken_in_private(prefix))
+        return queryset.for_the_public()
 
     def open_in_part(self) -> "DecisionQuerySet":
-        """Those taken in private, at a meeting or between meetings: of them anyone may read the safe title, the ground
-        and the part that was written for everyone."""
-        found = self.entered().standing().with_fate().filter(taken_in_private()).exclude(public_wording="")
-        return found.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
+        """Return the private decisions that have a public title, ground and summary to show."""
+        queryset = self.entered().standing().with_fate().filter(taken_in_private()).exclude(public_wording="")
+        return queryset.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
 
 
 class Decision(AppendOnly):
-    """One resolution of one body on one item. Append-only."""
+    """One resolution of one body on one item."""
 
     class Kind(models.TextChoices):
         RESOLUTION = "resolution", "Resolution"
@@ -183,20 +195,20 @@ class Decision(AppendOnly):
     )
     title = models.CharField(max_length=255)
     kind = models.CharField(max_length=15, choices=Kind, default=Kind.RESOLUTION)
-    # What a rescission, a correction or a discharge is about.
+    # The decision that a rescission, correction or discharge applies to.
     concerns = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="later")
     outcome = models.CharField(max_length=30, choices=Outcome)
     wording = models.TextField("resolution")
     reasons = models.TextField(blank=True)
     alternatives = models.TextField("alternative options considered", blank=True)
     basis = models.CharField(max_length=25, choices=Basis, default=Basis.MEETING)
-    # What entitles whoever decided outside a meeting: a resolution held here, or a clause of the constitution.
+    # The authority for a decision between meetings: a recorded resolution, or a clause of the constitution.
     authorised_by = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="exercised")
     authority = models.CharField(max_length=300, blank=True)
     decided_by = models.ForeignKey(
         Person, null=True, on_delete=models.PROTECT, related_name="+", help_text="Who decided, outside a meeting."
     )
-    # What a resolution lets somebody decide for the body between its meetings, and until when.
+    # The authority that this resolution delegates between meetings, and its end date.
     delegates = models.CharField(max_length=25, choices=Basis, blank=True)
     delegates_until = models.DateField(null=True, blank=True)
     minute_number = models.CharField(max_length=20, blank=True)
@@ -220,16 +232,16 @@ class Decision(AppendOnly):
     urgency_agreed_by = models.CharField(max_length=200, blank=True)
     conflicts = models.TextField(blank=True, help_text="Conflicts of interest declared to the decision-maker.")
     dispensations = models.TextField(blank=True)
-    # Whether one between meetings was taken in private, and on which ground; at a meeting its item says so.
+    # Privacy of a decision between meetings. At a meeting, the agenda item holds this.
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     exempt_paragraph = models.PositiveSmallIntegerField(null=True)
     closed_reason = models.TextField("reason for exemption", blank=True)
-    # What everyone may read of a decision taken in private.
+    # The public version of a private decision.
     public_title = models.CharField(max_length=255, blank=True)
     public_wording = models.TextField("public summary", blank=True)
-    # Who was present for the item and whether that met the rule, in figures and words, as computed then.
+    # The quorum result, as figures and sentences, calculated when the decision was recorded.
     quorum = models.JSONField(default=dict)
-    # The seats whose holders counted for the item when it was recorded. Empty: nobody can know.
+    # The memberships that counted for the item when it was recorded, or null if unknown.
     counted = models.JSONField(null=True)
     # Late or missing papers, notice or implications, as sentences from `decisions/shortfalls.py`, and the clerk's reason.
     shortfalls = models.JSONField(default=list, blank=True)
@@ -255,7 +267,7 @@ class Decision(AppendOnly):
 
     @property
     def body_name(self) -> str:
-        """What the body was called when it decided; where nobody knows the day, when that was entered."""
+        """The body's name on the decision date, or on the recording date if that is unknown."""
         return self.body.name_on(self.decided_on or timezone.localdate(self.recorded_at))
 
     def __str__(self) -> str:
@@ -266,28 +278,28 @@ class Decision(AppendOnly):
 
     @property
     def has_public_page(self) -> bool:
-        """Whether its address leads to what anyone may read of it."""
+        """Whether the decision's URL shows anything to the public."""
         shown = Decision.objects.open().standing(), Decision.objects.open_in_part()
-        return any(found.filter(pk=self.pk).exists() for found in shown)
+        return any(queryset.filter(pk=self.pk).exists() for queryset in shown)
 
     @property
     def is_kept_private(self) -> bool:
-        """Whether it was taken in private between meetings and was not opened since (as `kept_private`)."""
+        """Whether it was taken in private between meetings and has not been opened since."""
         return self.access in CLOSED and not hasattr(self, "opening")
 
     @property
     def is_settled(self) -> bool:
-        """Whether it counts; until then it is a draft that its recorder may replace."""
+        """Whether it is confirmed or imported. Until then its recorder may replace it."""
         return self.basis == Basis.IMPORTED or hasattr(self, "confirmation")
 
     @property
     def is_mistake(self) -> bool:
-        """Whether it says that nobody decided what was entered before it."""
+        """Whether this entry voids the one it replaces."""
         return self.outcome == Outcome.ENTERED_BY_MISTAKE and self.kind == self.Kind.RESOLUTION
 
     @property
     def resolved(self) -> str:
-        """What was resolved, in a few words and in lower case; of one about another decision, what it did to that."""
+        """A short lower-case description of the outcome, or of its effect on an earlier decision."""
         outcome, was = self.get_outcome_display().lower(), "" if self.outcome in GRANTING else "not "
         match self.kind:
             case self.Kind.RESCISSION:
@@ -300,49 +312,49 @@ class Decision(AppendOnly):
 
     @property
     def original(self) -> "Decision":
-        """The decision whose outcome it gives: itself, or of a correction the one whose record it puts right, however often
-        that was put right before."""
-        return self.told_before[-1]
+        """The decision at the start of the chain of corrections, which may be this one."""
+        return self.correction_chain[-1]
 
     @property
-    def told_before(self) -> list["Decision"]:
-        """Itself and, of a correction, every entry whose record it puts right, back to the decision."""
-        told = [self]
-        while told[-1].kind == self.Kind.CORRECTION and told[-1].concerns is not None:
-            told.append(told[-1].concerns)
-        return told
+    def correction_chain(self) -> list["Decision"]:
+        """This decision followed by each version it corrects, back to the original."""
+        versions = [self]
+        while versions[-1].kind == self.Kind.CORRECTION and versions[-1].concerns is not None:
+            versions.append(versions[-1].concerns)
+        return versions
 
     @property
     def quorum_of_outcome(self) -> dict[str, Any]:
-        """The quorum that its outcome rests on. That a body could correct its minutes, its own says (`quorum`)."""
+        """The original decision's quorum. For a correction, `quorum` is that of the correcting meeting."""
         return self.original.quorum
 
     @property
     def is_for_information(self) -> bool:
-        """Whether too few were there to resolve anything, and it was only noted."""
+        """Whether the item was only noted because the meeting was inquorate."""
         return self.outcome == Outcome.NOTED and self.quorum_of_outcome.get("met") is False
 
     @property
     def heading_of_words(self) -> str:
-        """What its words are: of what was rejected they are what was proposed, and nobody resolved them."""
+        """The heading for the wording. The wording of a rejected motion is only a proposal."""
         if self.outcome == Outcome.REJECTED:
             return "What was proposed"
         return "What was noted" if self.is_for_information else "What was decided"
 
     @cached_property
     def fate(self) -> str:
-        """A `Fate`, or empty while it holds. Rows that were read `with_fate` know it already."""
+        """A `LaterStatus` value, or "" while the decision holds. `with_fate()` preloads it."""
         return Decision.objects.with_fate().values_list("fate", flat=True).get(pk=self.pk)
 
     @property
     def taken_back(self) -> str:
-        """What took it back, in words; empty while it holds."""
-        return Fate(self.fate).label if self.fate else ""
+        """The label of `fate`, or "" while the decision holds."""
+        return LaterStatus(self.fate).label if self.fate else ""
 
 
 class Confirmation(AppendOnly):
-    """The word that a recorded decision is what was resolved: the chair's, or a second officer's who has
-    seen the signed sheet. Append-only."""
+    """Sign-off that a decision was recorded correctly, by the chair or by a second officer who checked the signed
+    sheet.
+    """
 
     decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="confirmation")
     confirmed_at = models.DateTimeField()
@@ -351,7 +363,7 @@ class Confirmation(AppendOnly):
         "sign-off method", max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR
     )
     sheet = models.ForeignKey(KeptFile, null=True, on_delete=models.PROTECT, related_name="+")
-    # The fingerprint of the sheet that was compared.
+    # The hash of the sheet that was checked.
     sheet_sha256 = models.CharField(max_length=64, blank=True)
 
     def __str__(self) -> str:
@@ -359,8 +371,10 @@ class Confirmation(AppendOnly):
 
 
 class ConfirmationLink(Ledgered):
-    """A link for one use by which a chair without an account at hand confirms. Its code stands in the mail, never in
-    the address; only the digest of the code is held."""
+    """A one-time link that lets a chair confirm without signing in.
+
+    Its code is in the email body, never in the URL, and only the code's hash is stored.
+    """
 
     decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="confirmation_links")
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
@@ -376,8 +390,10 @@ class ConfirmationLink(Ledgered):
 
 
 class Opening(AppendOnly):
-    """A decision taken in private between meetings may be read by everyone from then on; the ledger has why. Append-only,
-    as the decision is, which keeps saying that it was taken in private."""
+    """The release to the public of a decision taken in private between meetings.
+
+    The decision is append-only, so its own access level does not change. The reason is in the ledger.
+    """
 
     decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="opening")
     opened_at = models.DateTimeField()
@@ -388,7 +404,7 @@ class Opening(AppendOnly):
 
 
 class DecisionNotice(AppendOnly):
-    """A decision was published, which is when the time for calling it in begins. Append-only."""
+    """The publication of a decision, which starts the call-in period."""
 
     decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="published_notice")
     published_at = models.DateTimeField()
@@ -399,8 +415,10 @@ class DecisionNotice(AppendOnly):
 
 
 class Override(AppendOnly):
-    """In a small council one person must sometimes do two duties. Two other officers say so, with the
-    reason, and the decision is flagged with it for good. Append-only."""
+    """An exception to separation of duties, which a small council sometimes needs.
+
+    Two other officers approve it with a reason, and the decision is flagged permanently.
+    """
 
     class Duty(models.TextChoices):
         RECORD = "record", "record the decision"
@@ -428,8 +446,7 @@ class Override(AppendOnly):
 
 
 class OverrideProposal(AppendOnly):
-    """An officer asks that one person do two duties on an item. Nothing follows until another officer agrees.
-    Append-only."""
+    """A request for an exception to separation of duties. It has no effect until another officer approves it."""
 
     agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="override_proposals")
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+", help_text="Who does both duties.")

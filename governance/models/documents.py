@@ -1,4 +1,4 @@
-"""Documents, their editions, and an edition's attempts along the approval route."""
+"""Documents, their editions, approval routes and approval rounds."""
 
 from datetime import date
 
@@ -14,7 +14,7 @@ from governance.states import EditionState
 
 
 class Document(Ledgered):
-    """Something that is written anew every few years, such as a strategy."""
+    """A document that is reissued every few years, such as a strategy."""
 
     class Kind(models.TextChoices):
         STRATEGY = "strategy", "Strategy"
@@ -46,7 +46,7 @@ class Document(Ledgered):
 
 
 class Edition(Ledgered):
-    """One version of a document; its page holds the draft, its pins hold what bodies decided."""
+    """One version of a document. Its page holds the draft, and its snapshots (`Pin`) hold the submitted text."""
 
     class Provenance(models.TextChoices):
         OURS = "", "Created in Signpost"
@@ -92,27 +92,28 @@ class Edition(Ledgered):
 
     @property
     def latest_passage(self) -> "Passage | None":
-        """The passage by which the edition stands as it does; those before it are history."""
+        """The latest approval round, which determines the edition's status."""
         return self.passages.order_by("-number").first()
 
     def is_past_its_end(self, on: date) -> bool:
-        """Whether the day until which the edition itself says it runs has gone by."""
+        """Return whether the edition's own end date is before `on`."""
         return self.period_ends is not None and self.period_ends < on
 
     @property
     def was_overtaken(self) -> bool:
-        """Whether a newer edition took its place before it came into force. Of one known from elsewhere, no day only says
-        that none is stated."""
+        """Whether it was superseded before coming into force. On an imported edition, a missing date only means
+        unknown.
+        """
         is_ours = self.provenance == self.Provenance.OURS
         return is_ours and self.state == EditionState.SUPERSEDED and self.effective_on is None
 
     @property
     def standing(self) -> str:
-        """How it stands today."""
+        """A description of today's status."""
         return self.standing_on(timezone.localdate())
 
     def standing_on(self, on: date) -> str:
-        """How it stands, said plainly: “In force, its end date passed in 2022, under review since 3 March 2025.”"""
+        """Describe the status, such as “In force, its end date passed in 2022, under review since 3 March 2025.”"""
         match self.state:
             case EditionState.SUPERSEDED if self.was_overtaken:
                 return "It never came into force: a newer edition was in force before its day."
@@ -136,8 +137,10 @@ class Edition(Ledgered):
 
 
 class Route(Ledgered):
-    """The bodies a kind of document goes to, in order. A passage takes a copy when it starts, so a
-    change here never moves a passage under way."""
+    """An approval route: the bodies that a document goes to, in order.
+
+    Each approval round copies the route when it starts, so changes do not affect rounds in progress.
+    """
 
     name = models.CharField(max_length=200, unique=True)
     assumption = models.TextField(blank=True, help_text="If no paper confirms this route, explain what it is based on.")
@@ -153,12 +156,12 @@ class Route(Ledgered):
 
 class RouteStageQuerySet(GovernedQuerySet):
     def standing(self) -> "RouteStageQuerySet":
-        """Those that were not taken off their route, in order."""
+        """Return the stages that have not been removed, in order."""
         return self.filter(taken_off_on=None).select_related("body").order_by("route", "number")
 
 
 class RouteStage(Ledgered):
-    """One body on a route. One that is taken off it stays in the record, with the day."""
+    """One body on an approval route. A removed stage is kept, with its removal date."""
 
     class Purpose(models.TextChoices):
         DECIDE = "decide", "to decide"
@@ -210,7 +213,7 @@ class RouteStage(Ledgered):
 
 
 class Passage(Ledgered):
-    """One attempt of one edition along its route. A material change starts a new one."""
+    """An approval round: one attempt to take an edition through its route. A material change starts a new round."""
 
     class Change(models.TextChoices):
         FIRST = "first", "First submission"
@@ -220,15 +223,15 @@ class Passage(Ledgered):
 
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="passages")
     number = models.PositiveSmallIntegerField(default=1)
-    # The route as it was when the passage started: a list of
-    # {"number", "body", "body_name", "purpose", "accepts", "notice_days", "effective_after_days", "amending"}.
+    # A copy of the route when the round started: a list of {"number", "body", "body_name", "purpose", "accepts",
+    # "notice_days", "effective_after_days", "amending"}.
     stages = models.JSONField()
     assumption = models.TextField(blank=True)
     started_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
     change = models.CharField(max_length=10, choices=Change, default=Change.FIRST)
     change_reason = models.TextField(blank=True, help_text="What has changed since the last submission, and why.")
-    # A minor change goes on where the edition was referred back; the bodies before keep their decisions.
+    # After a minor change, the round resumes at the stage that referred it back. Earlier decisions remain valid.
     first_stage = models.PositiveSmallIntegerField(default=1)
     change_agreed_by = models.ForeignKey(
         "governance.Person",

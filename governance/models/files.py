@@ -1,4 +1,4 @@
-"""Files of the record that belong to no pin: papers, signed minutes, signed sheets, evidence."""
+"""Files that are not part of a snapshot: papers, signed minutes, signed sheets and evidence."""
 
 from django.db import models
 
@@ -7,8 +7,7 @@ from governance.models.bodies import Person
 
 
 class KeptFile(AppendOnly):
-    """A file as it was when it was handed in. Append-only: its bytes stand in the content-addressed
-    store under `sha256`."""
+    """An uploaded file. Its content is in the content-addressed store under `sha256`."""
 
     name = models.CharField(max_length=255)
     media_type = models.CharField(max_length=100)

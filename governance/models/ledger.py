@@ -1,4 +1,4 @@
-"""The chained ledger (interchange 4). Append-only; only governance/ledger/chain.py writes it."""
+"""The hash-chained ledger. It is append-only, and only governance/ledger/chain.py writes to it."""
 
 from django.db import models
 
@@ -6,7 +6,7 @@ from governance.models.base import AppendOnly
 
 
 class LedgerEntry(AppendOnly):
-    """One link of the chain. It holds no words: what was said stands in its payload's row."""
+    """One link of the hash chain. It holds no free text, which is in its `LedgerPayload`."""
 
     seq = models.PositiveBigIntegerField(primary_key=True)
     version = models.PositiveSmallIntegerField()
@@ -28,8 +28,10 @@ class LedgerEntry(AppendOnly):
 
 
 class LedgerPayload(AppendOnly):
-    """What an entry recorded: canonical JSON with a random salt, apart from the chain so that it
-    can one day be withheld or erased while the chain still verifies."""
+    """An entry's content, as canonical JSON with a random salt.
+
+    It is stored outside the chain so that it can be withheld or erased while the chain still verifies.
+    """
 
     entry = models.OneToOneField(LedgerEntry, primary_key=True, on_delete=models.PROTECT, related_name="payload")
     canonical = models.TextField()

@@ -1,4 +1,4 @@
-"""Meetings, who was there, and what was on the agenda."""
+"""Meetings, attendance, agenda items, interests, papers and minutes."""
 
 from datetime import timedelta
 from typing import Self
@@ -16,13 +16,11 @@ from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Submission
 from governance.states import TO_COME, ItemState, MeetingState, Outcome, SubmissionState
 
-# For how long after its beginning a meeting may still be going on.
-LASTS = timedelta(hours=12)
+# How long after its start a meeting may still be in progress.
+MAX_MEETING_LENGTH = timedelta(hours=12)
 
 
 class Meeting(Ledgered):
-    """A body meets on a day."""
-
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="meetings")
     starts_at = models.DateTimeField()
     date_stated = models.CharField(
@@ -34,14 +32,14 @@ class Meeting(Ledgered):
     place = models.CharField("venue", max_length=200, blank=True)
     state = models.CharField("status", max_length=15, choices=MeetingState, default=MeetingState.SCHEDULED)
     source = models.CharField(max_length=300, blank=True, help_text="The paper that this record was taken from.")
-    # The meeting's number (MId) in Modern.gov and the address of its official record.
+    # The meeting's ID (MId) in Modern.gov, and the URL of its official record.
     modern_gov_id = models.PositiveIntegerField(null=True, blank=True)
     official_record_url = models.URLField("official record URL", blank=True)
     papers_published_at = models.DateTimeField(null=True, blank=True)
     short_notice_reason = models.TextField(
         "reason for late publication", blank=True, help_text="As agreed by the chair."
     )
-    # What a cancelled, postponed, inquorate or adjourned meeting goes on as.
+    # The meeting that continues a cancelled, postponed, inquorate or adjourned one.
     continued_as = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="continues")
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
@@ -51,17 +49,17 @@ class Meeting(Ledgered):
 
     @property
     def agenda(self) -> "AgendaItemQuerySet":
-        """What is on it now, without what was taken off."""
+        """The agenda items, excluding removed ones."""
         return self.items.listed()
 
     @property
     def is_unrecorded(self) -> bool:
-        """Whether its day has passed, and nobody has said yet whether it was held."""
-        return self.state in TO_COME and self.starts_at < timezone.now() - LASTS
+        """Whether the meeting is past and nobody has recorded whether it was held."""
+        return self.state in TO_COME and self.starts_at < timezone.now() - MAX_MEETING_LENGTH
 
     @property
     def body_name(self) -> str:
-        """What its body was called on its day."""
+        """The body's name on the meeting date."""
         return self.body.name_on(timezone.localdate(self.starts_at))
 
     def __str__(self) -> str:
@@ -86,9 +84,9 @@ class Attendance(Ledgered):
     mode = models.CharField(max_length=10, choices=Mode, default=Mode.IN_ROOM)
     arrived_at = models.TimeField("arrived", null=True, blank=True, help_text="Leave blank if present from the start.")
     left_at = models.TimeField("left", null=True, blank=True, help_text="Leave blank if present until the end.")
-    # Who left and came back: later stretches, each {"arrived": "19:10", "left": "19:40" or null, "mode": "online"}.
+    # Later periods of attendance, each {"arrived": "19:10", "left": "19:40" or null, "mode": "online"}.
     came_back = models.JSONField(default=list, blank=True)
-    # A substitute sits in a member's place.
+    # The member whom a substitute replaces.
     in_place_of = models.ForeignKey(
         Membership, null=True, blank=True, on_delete=models.PROTECT, related_name="substituted"
     )
@@ -106,13 +104,12 @@ class Attendance(Ledgered):
 
 class AgendaItemQuerySet(GovernedQuerySet):
     def listed(self) -> Self:
-        """Without what was taken off again."""
+        """Exclude items that were removed from the agenda."""
         return self.filter(state=ItemState.LISTED)
 
 
 class AgendaItem(Ledgered):
-    """Something on a meeting's agenda, with or without a governed edition. One that is taken off again stays in the
-    record alone."""
+    """An item on a meeting's agenda, with or without a submission. A removed item is kept but not listed."""
 
     class Purpose(models.TextChoices):
         DECIDE = "decide", "To decide"
@@ -136,7 +133,7 @@ class AgendaItem(Ledgered):
     submission = models.ForeignKey(
         Submission, null=True, blank=True, on_delete=models.PROTECT, related_name="agenda_items"
     )
-    # What it was about, when the body was not asked to decide on it.
+    # The edition under discussion, if the body is not asked to decide on it.
     edition = models.ForeignKey(
         Edition,
         null=True,
@@ -146,7 +143,7 @@ class AgendaItem(Ledgered):
         help_text="What it is about.",
     )
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
-    # For an item taken in private: the ground, and what everyone may read of it all the same.
+    # The exemption ground and public details of a private item.
     exempt_paragraph = models.PositiveSmallIntegerField(
         null=True, blank=True, help_text="Paragraph 1 to 7 of Schedule 12A, Part 1."
     )
@@ -185,21 +182,23 @@ class AgendaItem(Ledgered):
 
     @property
     def is_of_a_mistake(self) -> bool:
-        """Whether the body was to note what was entered as decided between its meetings, and was not."""
+        """Whether the item was to note a decision between meetings that has since been voided."""
         planned = getattr(self, "work_item", None)
         return planned is not None and planned.decision is not None and planned.decision.is_mistake
 
     @property
     def is_withdrawn(self) -> bool:
-        """Whether what it asks to decide on is before the body no more: withdrawn, off its route since the agenda came out,
-        let go by its chair between meetings, or decided before, as the minutes of that say since they were put right; or it
-        was to note a decision that nobody made. It stays on the agenda that people have, and says so."""
+        """Whether the item no longer needs a decision. It stays on the published agenda, marked as withdrawn.
+
+        This is so if the submission was withdrawn, left its route, was withdrawn by the chair between meetings, or
+        was already decided according to corrected minutes; or if the item was to note a voided decision.
+        """
         if self.is_of_a_mistake:
             return not self.decisions.exists()
         submission = self.submission
         if submission is None or submission.state not in (SubmissionState.WITHDRAWN, SubmissionState.DECIDED):
             return False
-        if self.decisions.exists():  # put off here, and withdrawn since
+        if self.decisions.exists():  # deferred here and withdrawn later
             return False
         if submission.state == SubmissionState.WITHDRAWN:
             return True
@@ -212,16 +211,18 @@ class AgendaItem(Ledgered):
 
 class InterestQuerySet(GovernedQuerySet):
     def standing(self) -> Self:
-        """What was declared, without what was entered by mistake."""
+        """Exclude interests that were voided as entered by mistake."""
         return self.filter(taken_back_on=None)
 
 
 class Interest(Ledgered):
-    """A member's declared interest in one item; one who left the room does not count for it. One that was entered by
-    mistake is taken back, and stays in the record alone."""
+    """A member's declared interest in an item. A member who left the room does not count towards its quorum.
+
+    An interest entered by mistake is voided, not deleted.
+    """
 
     class Kind(models.TextChoices):
-        """Of the Localism Act 2011, section 30, and the model code of conduct."""
+        """The categories in section 30 of the Localism Act 2011 and the model code of conduct."""
 
         PECUNIARY = "pecuniary", "Disclosable pecuniary"
         REGISTRABLE = "registrable", "Other registrable"
@@ -250,18 +251,21 @@ class Interest(Ledgered):
 
 class PaperQuerySet(GovernedQuerySet):
     def public(self) -> "PaperQuerySet":
-        """What anyone may read: published, and not private by itself or with its item."""
+        """Return the published papers that are not private and not on a private item, redacted."""
         open_ones = self.filter(published_at__isnull=False).exclude(access__in=CLOSED)
         return open_ones.exclude(agenda_item__access__in=CLOSED).for_the_public()
 
     def unpublished(self) -> "PaperQuerySet":
-        """Those that are here, and that nobody outside can read yet. Those to follow stand on the agenda by their title."""
+        """Return unpublished papers that have content. Papers marked "to follow" are already on the agenda by title."""
         return self.filter(published_at=None).exclude(pin=None, file=None)
 
 
 class Paper(Ledgered):
-    """What the members, and from its publication everyone, may read for an item: a pinned edition or a
-    file. A corrected paper is another one; the old is kept."""
+    """A paper for an agenda item: a snapshot or a file. Members can read it, and the public can once it is
+    published.
+
+    A corrected paper is a new row, and the old one is kept.
+    """
 
     meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="papers")
     number = models.PositiveSmallIntegerField()
@@ -270,7 +274,7 @@ class Paper(Ledgered):
     pin = models.ForeignKey(
         Pin, null=True, blank=True, on_delete=models.PROTECT, related_name="papers", verbose_name="submitted version"
     )
-    # Empty with no pin either: the paper is to follow.
+    # With neither a file nor a snapshot, the paper is "to follow".
     file = models.ForeignKey(KeptFile, null=True, blank=True, on_delete=models.PROTECT, related_name="papers")
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     is_background = models.BooleanField("background paper", default=False)
@@ -291,8 +295,10 @@ class Paper(Ledgered):
 
 
 class Minutes(Ledgered):
-    """What was written down of a meeting. Drafts become confirmed at a later meeting; a correction is
-    another version, and the signed file is kept as it was."""
+    """A version of a meeting's minutes.
+
+    A draft is confirmed at a later meeting. A correction is a new version, and the signed file is kept unchanged.
+    """
 
     class State(models.TextChoices):
         DRAFT = "draft", "Draft"
@@ -302,7 +308,7 @@ class Minutes(Ledgered):
     meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="minutes")
     version = models.PositiveSmallIntegerField(default=1)
     state = models.CharField(max_length=10, choices=State, default=State.DRAFT)
-    # A draft that its clerk still writes on: officers alone read it.
+    # A draft that the clerk is still writing, visible only to officers.
     is_unpublished = models.BooleanField("not published yet", default=False)
     text = models.TextField(blank=True)
     signed = models.ForeignKey(KeptFile, null=True, blank=True, on_delete=models.PROTECT, related_name="+")

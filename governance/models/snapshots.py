@@ -1,4 +1,4 @@
-"""Exactly what was put before a body: our own rows, which nothing changes afterwards."""
+"""Immutable snapshots of exactly what was submitted to a body."""
 
 from django.db import models
 from django.utils import timezone
@@ -9,7 +9,7 @@ from governance.models.documents import Edition
 
 
 class Pin(AppendOnly):
-    """The exact text of an edition at one moment. Append-only."""
+    """A snapshot of an edition's text."""
 
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="pins")
     revision = models.ForeignKey("wagtailcore.Revision", null=True, on_delete=models.PROTECT, related_name="+")
@@ -24,7 +24,7 @@ class Pin(AppendOnly):
         Person, null=True, on_delete=models.PROTECT, related_name="+", verbose_name="locked by"
     )
     authors = models.ManyToManyField(Person, through="PinAuthor", related_name="+")
-    # A text changed by a body in its meeting, or under an authority it gave for minor changes.
+    # Set if a body amended the text at its meeting, or delegated authority for minor changes.
     amends = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="amended_by")
     amended_under = models.ForeignKey("governance.Decision", null=True, on_delete=models.PROTECT, related_name="+")
 
@@ -37,7 +37,7 @@ class Pin(AppendOnly):
 
 
 class PinAuthor(AppendOnly):
-    """A person who wrote some of the pinned text, and so may not record or confirm its decision."""
+    """An author of the snapshot's text, who therefore may not record or confirm its decision."""
 
     pin = models.ForeignKey(Pin, on_delete=models.PROTECT, related_name="+")
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
@@ -47,7 +47,7 @@ class PinAuthor(AppendOnly):
 
 
 class PinnedFile(AppendOnly):
-    """An attachment as it was: its bytes stand in the content-addressed store under `sha256`."""
+    """A snapshot's attachment. Its content is in the content-addressed store under `sha256`."""
 
     pin = models.ForeignKey(Pin, on_delete=models.PROTECT, related_name="files")
     name = models.CharField(max_length=255)

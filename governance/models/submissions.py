@@ -1,4 +1,4 @@
-"""An edition before one body: the stages of a passage."""
+"""Submissions of an edition to a body, one for each stage of an approval round."""
 
 from django.db import models
 from django.db.models import Q
@@ -12,7 +12,7 @@ from governance.states import SubmissionState
 
 
 class Basis(models.TextChoices):
-    """What a decision rests on."""
+    """The procedure by which a decision was made."""
 
     MEETING = "meeting", "At a meeting"
     DELEGATED = "delegated", "Under delegated authority"
@@ -29,16 +29,16 @@ class Access(models.TextChoices):
     NOT_FOR_PUBLICATION = "not_for_publication", "Not for publication"
 
 
-# What anyone but those entitled may not read, whatever the ground.
+# Access levels that are not public.
 CLOSED = (Access.EXEMPT, Access.CONFIDENTIAL, Access.NOT_FOR_PUBLICATION)
 
 
-# Waiting for its body.
+# States in which a submission awaits a decision.
 OPEN_STATES = (SubmissionState.PROPOSED, SubmissionState.SCHEDULED, SubmissionState.PUBLISHED)
 
 
 class Submission(Ledgered):
-    """One pinned text put before one body, as one stage of a passage."""
+    """A snapshot submitted to one body, as one stage of an approval round."""
 
     passage = models.ForeignKey(
         Passage, on_delete=models.PROTECT, related_name="submissions", verbose_name="approval round"
@@ -50,7 +50,7 @@ class Submission(Ledgered):
     )
     basis = models.CharField(max_length=25, choices=Basis, default=Basis.MEETING)
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
-    # For what is put before its body in private; its item says the same.
+    # Details of a private submission, which its agenda item repeats.
     exempt_paragraph = models.PositiveSmallIntegerField(
         null=True, blank=True, help_text="Paragraph 1 to 7 of Schedule 12A, Part 1."
     )

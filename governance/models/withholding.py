@@ -1,4 +1,4 @@
-"""What the public may no longer read, and how long each class of record is kept."""
+"""Redactions of published content, and retention rules."""
 
 from django.db import models
 from django.db.models import Q
@@ -11,7 +11,7 @@ from governance.models.bodies import Person
 
 
 class Withholding(Ledgered):
-    """A part of the record that is hidden from the public, with its ground. Its hash stays in the chain."""
+    """A redaction: a row or field hidden from the public, with its ground. Its hash stays in the chain."""
 
     class Ground(models.TextChoices):
         PERSONAL = "personal", "Personal data"
@@ -21,9 +21,9 @@ class Withholding(Ledgered):
         HARM = "harm", "Risk of harm"
         ERROR = "error", "Published in error"
 
-    # As the ledger names it: "decision:7", "pin:3", "paper:12", "membership:4".
+    # A ledger subject, such as "decision:7", "pin:3", "paper:12" or "membership:4".
     subject = models.CharField("record", max_length=100, db_index=True)
-    # One column of it, such as "reasons"; empty for all of it.
+    # A column name such as "reasons", or blank for the whole row.
     part = models.CharField("field", max_length=50, blank=True)
     ground = models.CharField(max_length=15, choices=Ground)
     note = models.TextField(blank=True, help_text="Not shown to the public.")
@@ -47,13 +47,13 @@ class Withholding(Ledgered):
 
     @property
     def notice(self) -> str:
-        """What stands in the place of the words."""
+        """The text shown in place of the withheld text."""
         day = date_format(timezone.localdate(self.withheld_at), "j F Y")
         return f"Part withheld on {day}: {self.get_ground_display().lower()}."
 
 
 class RetentionRule(Ledgered):
-    """How long a class of record is kept, and by which authority."""
+    """The retention period for a class of record, and the authority for it."""
 
     record_class = models.SlugField(max_length=50, unique=True)
     name = models.CharField(max_length=100)

@@ -1,5 +1,4 @@
-"""What a body plans to do and what its meetings left to be done: work programme, forward plan, actions,
-and the implications that a paper must set out."""
+"""The work programme, meeting actions, the forward plan and report implications."""
 
 from datetime import date
 
@@ -16,7 +15,7 @@ from governance.models.submissions import CLOSED
 
 
 class WorkItem(Ledgered):
-    """Something a body means to take at a coming meeting; its work programme makes the draft agenda."""
+    """An item on a body's work programme, from which draft agendas are built."""
 
     class State(models.TextChoices):
         PLANNED = "planned", "Planned"
@@ -29,12 +28,12 @@ class WorkItem(Ledgered):
     wanted_by = models.DateField("target date", null=True, blank=True)
     meeting = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="programmed")
     note = models.TextField(blank=True)
-    # Where it came from: an item that asked for it, or another body that referred it.
+    # The agenda item, at this or a referring body, that asked for it.
     arose_from = models.ForeignKey(AgendaItem, null=True, blank=True, on_delete=models.PROTECT, related_name="led_to")
     agenda_item = models.OneToOneField(
         AgendaItem, null=True, blank=True, on_delete=models.PROTECT, related_name="work_item"
     )
-    # What was decided between meetings, for the body to note.
+    # A decision made between meetings, for the body to note.
     decision = models.ForeignKey(Decision, null=True, blank=True, on_delete=models.PROTECT, related_name="to_be_noted")
     state = models.CharField(max_length=10, choices=State, default=State.PLANNED)
 
@@ -46,7 +45,7 @@ class WorkItem(Ledgered):
 
     @property
     def body_name(self) -> str:
-        """What the body was called when it took the item; until then, what it is called."""
+        """The body's name at the meeting, or its current name if there is no meeting yet."""
         return self.meeting.body_name if self.meeting else self.body.name
 
     def __str__(self) -> str:
@@ -55,12 +54,12 @@ class WorkItem(Ledgered):
 
 class MeetingActionQuerySet(GovernedQuerySet):
     def public(self) -> "MeetingActionQuerySet":
-        """What anyone may read: not asked for at an item that was taken in private."""
+        """Return the actions that did not arise from a private item, redacted."""
         return self.filter(~Q(agenda_item__access__in=CLOSED)).for_the_public()
 
 
 class MeetingAction(Ledgered):
-    """Something a meeting asked a person to do by a day. The next meeting sees it first and closes it."""
+    """An action assigned at a meeting. The next meeting reviews and closes it under matters arising."""
 
     class State(models.TextChoices):
         OPEN = "open", "Open"
@@ -74,7 +73,7 @@ class MeetingAction(Ledgered):
     owner_title = models.CharField(
         "owner’s job title", max_length=200, blank=True, help_text="Shown to the public instead of a name."
     )
-    # What scrutiny recommends to an executive: which is to answer, from the day on which it was received.
+    # For a scrutiny recommendation: the body that must respond, and when it received the recommendation.
     asked_of = models.ForeignKey(
         Body, null=True, blank=True, on_delete=models.PROTECT, related_name="recommended_to_it"
     )
@@ -135,12 +134,12 @@ class PlannedDecision(Ledgered):
 
     @property
     def last_day(self) -> date:
-        """The last day on which it is to be decided."""
+        """The latest decision date."""
         return self.decide_to or self.decide_from
 
     @property
     def body_name(self) -> str:
-        """What the body was called when it decided; until then, what it is called."""
+        """The body's name on the decision date, or its current name if undecided."""
         return self.decision.body_name if self.decision else self.body.name
 
     def __str__(self) -> str:
@@ -153,7 +152,7 @@ class ImplicationType(Ledgered):
     body = models.ForeignKey(
         Body, null=True, blank=True, on_delete=models.PROTECT, related_name="implication_types", help_text="Empty: all."
     )
-    # Empty: for every kind of document.
+    # Blank applies to every type of document.
     document_kind = models.CharField(max_length=20, choices=Document.Kind, blank=True)
     code = models.SlugField(max_length=50)
     name = models.CharField(max_length=100)
@@ -170,7 +169,7 @@ class ImplicationType(Ledgered):
 
 
 class Implication(Ledgered):
-    """What an edition means for equality, finance or the law, and which post signed that off."""
+    """An edition's equality, financial or legal implications, and the post that signed them off."""
 
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="implications")
     kind = models.ForeignKey(ImplicationType, on_delete=models.PROTECT, related_name="implications")

@@ -1,4 +1,4 @@
-"""A body's place in a Wagtail workflow. It shows where an edition stands and locks its page; it decides nothing."""
+"""The Wagtail workflow task for a body. It shows an edition's progress and locks its page, but decides nothing."""
 
 from typing import Any, NoReturn
 
@@ -10,8 +10,7 @@ from governance.models.bodies import Body
 
 
 class BoardStageTask(Task):
-    """One body's stage. `turn` tells apart the stages of a body that a route visits more than once,
-    since a workflow holds each task once."""
+    """One body's stage. A workflow holds each task only once, so `turn` distinguishes repeat visits to a body."""
 
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
     turn = models.PositiveSmallIntegerField(default=1)
@@ -31,13 +30,13 @@ class BoardStageTask(Task):
         return []
 
     def on_action(self, task_state: TaskState, user: Any, action_name: str, **kwargs: Any) -> NoReturn:
-        """Raises PermissionDenied, whatever page the action was asked for on."""
+        """Always raise PermissionDenied."""
         raise PermissionDenied(
             "You cannot approve this here. The clerk records the board’s decision on the meeting page."
         )
 
     def deactivate(self, user: Any = None) -> None:
-        """Raises PermissionDenied while a page waits here: Wagtail would skip the board."""
+        """Raise PermissionDenied while a page is at this stage, because Wagtail would skip the board."""
         if self.task_states.filter(status=TaskState.STATUS_IN_PROGRESS).exists():
             raise PermissionDenied("You cannot disable this stage while an edition is awaiting this board’s decision.")
         super().deactivate(user=user)

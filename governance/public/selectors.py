@@ -32,7 +32,7 @@ from governance.models import (
     Terms,
     Workshop,
 )
-from governance.models.decisions import RECORDING, DecisionQuerySet
+from governance.models.decisions import RECORDING_ACTIONS, DecisionQuerySet
 from governance.rules import approval_routes, attendance, exempt_information
 from governance.states import (
     HAS_MET,
@@ -159,7 +159,7 @@ def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
     Raises LookupError if a decision is not in the ledger.
     """
     subjects = [f"decision:{decision.pk}" for decision in decisions]
-    entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING).order_by("-seq")
+    entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING_ACTIONS).order_by("-seq")
     records = dict(entries.values_list("subject", "hash"))
     editions = {edition for decision in decisions if (edition := _edition(decision))}
     readings = approval_status.get_public_access_by_edition(editions)
@@ -259,7 +259,7 @@ def get_entry_hash(decision: Decision) -> str:
 
 def get_entry(decision: Decision) -> LedgerEntry:
     """Return the ledger entry that recorded the decision. Raise LookupError if it has none."""
-    entry = LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING).order_by("seq").first()
+    entry = LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING_ACTIONS).order_by("seq").first()
     if entry is None:
         raise LookupError(f"The ledger does not know decision {decision.pk}.")
     return entry

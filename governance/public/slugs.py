@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import Http404
 
-from governance.models.redaction.reader import neutral_address
+from governance.models.redaction.reader import neutral_slug
 
 
 class GoneError(Exception):
@@ -24,7 +24,7 @@ def get_by_slug(address: str, rows: QuerySet) -> Any:
         return row
     number = address.rpartition("-")[2]
     row = rows.filter(pk=int(number)).first() if number.isdecimal() and len(number) < _MAX_PK_DIGITS else None
-    if row is None or row.slug != address or address != neutral_address(row):
+    if row is None or row.slug != address or address != neutral_slug(row):
         raise Http404
     return row
 

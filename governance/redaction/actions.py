@@ -1,5 +1,7 @@
-"""Taking published words, files or a name from the public at once, with a ground; and giving them back. The
-monitoring officer does this. What is withheld stays in the record, and its fingerprint in the chain."""
+"""Let the monitoring officer withhold published text, files or names immediately, and restore them.
+
+Withheld content stays in the database, and its hash stays in the chain.
+"""
 
 from collections.abc import Iterable
 
@@ -10,8 +12,8 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Appointment, Decision, Erasure, Membership, Paper, Person, Post, Withholding
-from governance.models.redaction.columns import NAMES, WORDS
-from governance.models.redaction.related_rows import belongings, by_kind, hanging_on
+from governance.models.redaction.columns import MEMBERSHIP_KIND, PUBLIC_TEXT_COLUMNS
+from governance.models.redaction.related_rows import by_kind, dependent_decisions, related_subjects
 from governance.redaction.references import row_of
 from governance.signals import record_changed
 from signpost.errors import ErrorDetail
@@ -20,9 +22,9 @@ from signpost.errors import ErrorDetail
 def withhold(
     *, subject: models.Model, ground: Withholding.Ground, by: Person, part: str = "", note: str = ""
 ) -> Withholding:
-    """From now on the public reads a notice in the place of `part` of the row, or of all its words."""
+    """Replace the field `part`, or all the row's text, with a notice for the public."""
     with chain.write_transaction():
-        raise_if_errors(refusals(subject=subject, ground=ground, part=part, by=by))
+        raise_if_errors(validate_withholding(subject=subject, ground=ground, part=part, by=by))
         withholding = Withholding(
             subject=subject_of(subject),
             part=part,
@@ -32,24 +34,25 @@ def withhold(
             withheld_by=by,
         )
         chain.save_with_entry(withholding, action="withholding.made", by=by)
-        for each in _elsewhere(subject):
-            carry(came_from=subject, onto=each, by=by)
-            tell(each)
+        for other in _copies_on_other_agendas(subject):
+            copy_redactions(came_from=subject, onto=other, by=by)
+            send_changed_signals(other)
         if isinstance(subject, Membership):
-            _show_the_seat_alone(subject.person, by)
-        tell(subject)
+            _anonymize_seats(subject.person, by)
+        send_changed_signals(subject)
         return withholding
 
 
-def refusals(*, subject: models.Model, by: Person, ground: str | None = None, part: str | None = None) -> list[str]:
-    """Why it is not withheld."""
-    reasons = _lacks(by)
+def validate_withholding(
+    *, subject: models.Model, by: Person, ground: str | None = None, part: str | None = None
+) -> list[str]:
+    errors = _validate_monitoring_officer(by)
     kind = subject._meta.model_name or ""
-    if kind not in WORDS and kind != NAMES:
-        return [*reasons, ErrorDetail("That record is not public, so there is nothing to withhold.", code="not_public")]
-    if part and part not in WORDS.get(kind, ()):
-        known = ", ".join(WORDS.get(kind, ())) or "none"
-        reasons.append(
+    if kind not in PUBLIC_TEXT_COLUMNS and kind != MEMBERSHIP_KIND:
+        return [*errors, ErrorDetail("That record is not public, so there is nothing to withhold.", code="not_public")]
+    if part and part not in PUBLIC_TEXT_COLUMNS.get(kind, ()):
+        known = ", ".join(PUBLIC_TEXT_COLUMNS.get(kind, ())) or "none"
+        errors.append(
             ErrorDetail(
                 f"There is no field “{part}” to withhold. Leave it blank to withhold everything, or use "
                 f"one of: {known}.",
@@ -57,32 +60,36 @@ def refusals(*, subject: models.Model, by: Person, ground: str | None = None, pa
             )
         )
     if ground is not None and ground not in Withholding.Ground.values:
-        reasons.append(ErrorDetail("Enter the ground for withholding it.", code="ground_required"))
+        errors.append(ErrorDetail("Enter the ground for withholding it.", code="ground_required"))
     if Withholding.objects.filter(subject=subject_of(subject), part=part or "", lifted_at__isnull=True).exists():
-        reasons.append(ErrorDetail("This is already withheld.", code="already_withheld"))
-    return reasons
+        errors.append(ErrorDetail("This is already withheld.", code="already_withheld"))
+    return errors
 
 
-def carry(*, came_from: models.Model, onto: models.Model, by: Person) -> None:
-    """What is withheld of a row stays so in the row in which its words come before the public anew, such as the same item
-    on another agenda. It is the same withholding, made at the same moment (`all_of`)."""
-    for made in Withholding.objects.filter(subject=subject_of(came_from), lifted_at__isnull=True):
-        part = made.part or "title"
-        is_there = Withholding.objects.filter(subject=subject_of(onto), part=made.part, lifted_at__isnull=True).exists()
-        if not is_there and getattr(came_from, part) and getattr(came_from, part) == getattr(onto, part):
-            again = Withholding(
+def copy_redactions(*, came_from: models.Model, onto: models.Model, by: Person) -> None:
+    """Copy a row's redactions to another row that republishes its text, such as the same item on another agenda.
+
+    The copies keep the original time and officer, so that `linked_redactions()` finds them.
+    """
+    for original in Withholding.objects.filter(subject=subject_of(came_from), lifted_at__isnull=True):
+        part = original.part or "title"
+        exists = Withholding.objects.filter(
+            subject=subject_of(onto), part=original.part, lifted_at__isnull=True
+        ).exists()
+        if not exists and getattr(came_from, part) and getattr(came_from, part) == getattr(onto, part):
+            copy = Withholding(
                 subject=subject_of(onto),
-                part=made.part,
-                ground=made.ground,
-                note=made.note,
-                withheld_at=made.withheld_at,
-                withheld_by=made.withheld_by,
+                part=original.part,
+                ground=original.ground,
+                note=original.note,
+                withheld_at=original.withheld_at,
+                withheld_by=original.withheld_by,
             )
-            chain.save_with_entry(again, action="withholding.made", by=by, why="It is withheld where it came from.")
+            chain.save_with_entry(copy, action="withholding.made", by=by, why="It is withheld where it came from.")
 
 
-def _elsewhere(subject: models.Model) -> Iterable[models.Model]:
-    """The same item, or the papers of it, on other agendas."""
+def _copies_on_other_agendas(subject: models.Model) -> Iterable[models.Model]:
+    """Return the same item, or its papers, on other agendas."""
     match subject:
         case AgendaItem():
             return on_other_agendas(subject)
@@ -92,37 +99,42 @@ def _elsewhere(subject: models.Model) -> Iterable[models.Model]:
 
 
 def on_other_agendas(item: AgendaItem) -> list[AgendaItem]:
-    """From which it came and to which it went: its meeting was called off or broke off, or the body put it off. It may have had
-    another title there."""
-    found, unseen = {item.pk: item}, [item]
+    """Return the same item on earlier and later agendas, after a cancellation, adjournment or deferral.
+
+    Its title may have been different there.
+    """
+    items, unseen = {item.pk: item}, [item]
     while unseen:
-        each = unseen.pop()
-        of_meetings = models.Q(meeting__continued_as=each.meeting_id) | models.Q(meeting__continues=each.meeting_id)
-        put_off = models.Q(led_to__agenda_item=each.pk) | models.Q(work_item__arose_from=each.pk)
-        called = {each.title, *each.history.values_list("title", flat=True)}
-        same = AgendaItem.objects.filter(of_meetings | put_off, meeting__body=each.meeting.body_id, title__in=called)
-        new = {other.pk: other for other in same.exclude(pk__in=found).distinct()}
-        found |= new
+        current = unseen.pop()
+        of_meetings = models.Q(meeting__continued_as=current.meeting_id) | models.Q(
+            meeting__continues=current.meeting_id
+        )
+        deferred = models.Q(led_to__agenda_item=current.pk) | models.Q(work_item__arose_from=current.pk)
+        titles = {current.title, *current.history.values_list("title", flat=True)}
+        same = AgendaItem.objects.filter(
+            of_meetings | deferred, meeting__body=current.meeting.body_id, title__in=titles
+        )
+        new = {other.pk: other for other in same.exclude(pk__in=items).distinct()}
+        items |= new
         unseen += new.values()
-    return [each for each in found.values() if each.pk != item.pk]
+    return [current for current in items.values() if current.pk != item.pk]
 
 
 def lift(*, withholding: Withholding, why: str, by: Person) -> Withholding:
-    """The public reads it again, on every agenda to which it came. A name stays as the seat alone: the clerk sets how a
-    member is shown."""
+    """Lift a redaction on every agenda it was copied to. A member stays anonymous until the clerk changes that."""
     with chain.write_transaction():
         withholding = Withholding.objects.select_for_update().get(pk=withholding.pk)
-        raise_if_errors(refusals_to_lift(withholding=withholding, why=why, by=by))
-        for each in all_of(withholding):
-            each.lifted_at = timezone.now()
-            chain.save_with_entry(each, action="withholding.lifted", by=by, why=why)
-            tell(row_of(each.subject))
+        raise_if_errors(validate_lift(withholding=withholding, why=why, by=by))
+        for redaction in linked_redactions(withholding):
+            redaction.lifted_at = timezone.now()
+            chain.save_with_entry(redaction, action="withholding.lifted", by=by, why=why)
+            send_changed_signals(row_of(redaction.subject))
         withholding.refresh_from_db()
         return withholding
 
 
-def all_of(withholding: Withholding) -> list[Withholding]:
-    """A withholding that stands, as it is and as it was carried along from one agenda to the next."""
+def linked_redactions(withholding: Withholding) -> list[Withholding]:
+    """Return an active redaction and its copies on other agendas, except erased ones."""
     kind = withholding.subject.partition(":")[0]
     same = Withholding.objects.filter(
         subject__startswith=f"{kind}:",
@@ -135,44 +147,42 @@ def all_of(withholding: Withholding) -> list[Withholding]:
     return list(same.exclude(subject__in=erased).order_by("pk"))
 
 
-def refusals_to_lift(*, withholding: Withholding, by: Person, why: str | None = None) -> list[str]:
-    """Why it stays withheld."""
-    reasons = _lacks(by)
+def validate_lift(*, withholding: Withholding, by: Person, why: str | None = None) -> list[str]:
+    errors = _validate_monitoring_officer(by)
     if withholding.lifted_at:
-        reasons.append(ErrorDetail("This is already public again.", code="already_restored"))
+        errors.append(ErrorDetail("This is already public again.", code="already_restored"))
     if Erasure.objects.filter(subject=withholding.subject).exists():
-        reasons.append(ErrorDetail("This has been erased, so it cannot be restored.", code="already_erased"))
+        errors.append(ErrorDetail("This has been erased, so it cannot be restored.", code="already_erased"))
     if why is not None and not why.strip():
-        reasons.append(ErrorDetail("Enter the reason for making it public again.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter the reason for making it public again.", code="reason_required"))
+    return errors
 
 
-def _lacks(by: Person) -> list[str]:
-    held = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER, person=by)
+def _validate_monitoring_officer(by: Person) -> list[str]:
+    appointments = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER, person=by)
     return (
         []
-        if held.exists()
+        if appointments.exists()
         else [
             ErrorDetail("Only the current monitoring officer or a deputy can do this.", code="not_monitoring_officer")
         ]
     )
 
 
-def _show_the_seat_alone(person: Person, by: Person) -> None:
-    """In every seat: a name that is withheld at one board is not read at another."""
+def _anonymize_seats(person: Person, by: Person) -> None:
+    """Anonymise the person in every seat, so that a name withheld at one board does not appear at another."""
     for seat in Membership.objects.filter(person=person).exclude(public_form=Membership.PublicForm.SEAT):
         seat.public_form = Membership.PublicForm.SEAT
         chain.save_with_entry(seat, action="membership.name_withheld", by=by)
 
 
-def tell(subject: models.Model) -> None:
-    """What shows the words of a row elsewhere, such as search, must know at once that they are read otherwise: of every
-    decision that may repeat them."""
+def send_changed_signals(subject: models.Model) -> None:
+    """Send `record_changed` for every decision that may repeat the row's text, so that search is updated at once."""
     named = subject_of(subject)
-    belongs = belongings([named])[named]
+    belongs = related_subjects([named])[named]
     near = by_kind(belongs)
     repeats = (
-        models.Q(pk__in=hanging_on(belongs))
+        models.Q(pk__in=dependent_decisions(belongs))
         | models.Q(agenda_item__meeting__in=near.get("meeting", ()))
         | models.Q(submission__passage__edition__in=near.get("edition", ()))
         | models.Q(submission__passage__edition__document__in=near.get("document", ()))

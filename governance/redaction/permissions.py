@@ -1,8 +1,13 @@
-"""Who reads in the admin what the public does not, taken in private or withheld since: whoever holds a post or a seat,
-today, at the body that took it or at a body before which the same text was put; the monitoring officer and the data
-protection officer; auditors, who change nothing. What was asked in private is read by who is to do it, too. No other group
-gives that right, and no superuser has it for being one. Everybody else reads the lawful public part, and that there is
-more, or that a part is withheld and on which ground."""
+"""Decide who may read private or withheld content in the admin.
+
+- Current members and officers of the body that took it, or of any body that received the same text.
+- The monitoring officer and the data protection officer.
+- Auditors, read-only.
+- The owner of an action from a private item, for that action.
+
+No other group grants this, and nor does being a superuser. Everyone else sees the lawful public part, with a notice
+that the rest is private or withheld and on which ground.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -26,37 +31,43 @@ from governance.models import (
     Person,
     Withholding,
 )
-from governance.models.redaction.cache import while_unchanged
-from governance.models.redaction.columns import ADDRESS, NAMES, NEVER_PUBLIC, WORDS
+from governance.models.redaction.cache import cache_by_ledger_head
+from governance.models.redaction.columns import MEMBERSHIP_KIND, NEVER_PUBLIC, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.hidden import Hidden, withheld
-from governance.models.redaction.reader import Reading, as_held, neutral_address, officer, put
+from governance.models.redaction.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
 from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import Access
 
 READ_ALL = "governance.read_private_record"
 
-# By kind of row, the ways to the bodies whose people read all of it: its own first, then those before which the same
-# text was put.
+# Lookups from each model to the bodies that may read it in full: its own first, then those that received the same
+# text.
 _OF_THE_TEXT = ("passage__submissions__body", "passage__edition__document__overseen_by")
-_PUT = tuple(f"submission__{way}" for way in _OF_THE_TEXT)
-_AT_THE_ITEM = ("agenda_item__meeting__body", *(f"agenda_item__{way}" for way in _PUT))
-_OF_THE_DECISION = ("decision__body", *(f"decision__{way}" for way in _PUT))
-# Also who decided on it: a body that changed the wording has it no more while those before it are asked again.
+_VIA_SUBMISSION = tuple(f"submission__{way}" for way in _OF_THE_TEXT)
+_AT_THE_ITEM = ("agenda_item__meeting__body", *(f"agenda_item__{way}" for way in _VIA_SUBMISSION))
+_OF_THE_DECISION = ("decision__body", *(f"decision__{way}" for way in _VIA_SUBMISSION))
+# Include bodies that decided on it: one that amended the text has no submission while earlier bodies reconsider it.
 _OF_THE_PIN = ("submissions__body", *(f"submissions__{way}" for way in _OF_THE_TEXT), "decisions__body")
-# By whom a text is read that no body has before it, since it amends one that a body had: as that one is.
+# An amended text with no submission has the same readers as the text it amends.
 _AMENDED = (
     "amends__submissions__passage__submissions__body",
     "amended_under__submission__passage__submissions__body",
     "edition__document__overseen_by",
 )
 BODIES: dict[str, tuple[str, ...]] = {
-    "agendaitem": ("meeting__body", *_PUT),
+    "agendaitem": ("meeting__body", *_VIA_SUBMISSION),
     "body": ("pk",),
     "callin": _OF_THE_DECISION,
     "condition": _OF_THE_DECISION,
     "confirmation": _OF_THE_DECISION,
     "consultation": ("edition__document__overseen_by", "edition__passages__submissions__body"),
-    "decision": ("body", *_PUT, *_AT_THE_ITEM, "concerns__body", *(f"concerns__{way}" for way in _PUT)),
+    "decision": (
+        "body",
+        *_VIA_SUBMISSION,
+        *_AT_THE_ITEM,
+        "concerns__body",
+        *(f"concerns__{way}" for way in _VIA_SUBMISSION),
+    ),
     "document": ("overseen_by", "editions__passages__submissions__body"),
     "edition": ("document__overseen_by", "passages__submissions__body"),
     "engagement": ("edition__document__overseen_by", "edition__passages__submissions__body"),
@@ -96,28 +107,28 @@ BODIES: dict[str, tuple[str, ...]] = {
     "rectification": ("body", *_OF_THE_DECISION),
     "submission": ("body", *_OF_THE_TEXT),
     "terms": ("body",),
-    "workitem": ("body", "arose_from__meeting__body", *(f"arose_from__{way}" for way in _PUT)),
+    "workitem": ("body", "arose_from__meeting__body", *(f"arose_from__{way}" for way in _VIA_SUBMISSION)),
 }
-# What of a private row anyone may read (section 100C of the Local Government Act 1972 and its grounds).
+# The public fields of a private row (section 100C of the Local Government Act 1972).
 PUBLIC_PART = {
     "agendaitem": ("public_title", "public_summary", "exclusion_resolution"),
     "submission": ("public_title",),
     "decision": ("public_title", "public_wording"),
 }
-# What is read in the place of a private text, where there is something.
-IN_PLACE = {
+# The public field to show in place of a private one, if it is filled in.
+PUBLIC_SUBSTITUTES = {
     ("agendaitem", "title"): "public_title",
     ("decision", "title"): "public_title",
     ("decision", "wording"): "public_wording",
 }
-# What of an edition stands on the page on which it is drafted, by kind of row.
+# Lookups from an edition to each model whose text also appears on the edition's draft page.
 _DRAFTED = {"document": "document", "edition": "pk", "pin": "pins", "submission": "passages__submissions"}
-# Never shown, only compared.
+# Fields that are compared but never displayed.
 _COMPARED = ("content", "manifest")
 
 
 class Reader(NamedTuple):
-    """A body whose people read a row."""
+    """A body whose members and officers may read a row."""
 
     pk: int
     name: str
@@ -125,68 +136,71 @@ class Reader(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Rights:
-    """What the people of some bodies may not read."""
+    """The content hidden from the members and officers of a set of bodies."""
 
-    # What was taken in private, as the ledger names it, each with what stands in its place.
+    # Private subjects, with their notices.
     private: dict[str, str]
-    # What is withheld.
+    # Withheld content.
     hidden: Hidden
-    # Of what nothing is read that is not public: private rows; the people whose name is withheld; and why something was
-    # withheld.
+    # Subjects hidden in full, apart from public fields: private rows, people whose name is withheld, and redaction
+    # notes.
     wholly: dict[str, str]
-    # The pages on which a text is drafted that is not read, or not all of it.
+    # Draft pages that are wholly or partly hidden.
     pages: frozenset[int]
-    # Those of a text that they do not even read is there, or of which they do not read the title.
+    # Draft pages whose existence or title is hidden.
     unlisted: frozenset[int]
 
 
-@while_unchanged
+@cache_by_ledger_head
 def rights_of(bodies: frozenset[int] | None) -> Rights:
-    """What the people of these bodies may not read; None stands for every body. All of it is worked out at once: what was
-    asked for later could be of a change that is taken back, and would be kept."""
+    """Return the content hidden from these bodies. None means every body.
+
+    Everything is computed eagerly, because a lazy value could cache data from a transaction that is later rolled
+    back.
+    """
     if bodies is None:
         return Rights({}, Hidden(), {}, frozenset(), frozenset())
-    with as_held():
-        hidden = replace(withheld(partial(_read_of, bodies)), erased={})
+    with unredacted():
+        hidden = replace(withheld(partial(_readable_subjects, bodies)), erased={})
         private = {
             subject: notice(read_by[0].name if read_by else "body")
-            for subject, read_by in readers_of_what_is_private().items()
+            for subject, read_by in private_row_readers().items()
             if not _is_among(bodies, read_by)
         }
         notices = {subject: next(iter(parts.values())) for subject, parts in hidden.parts.items()}
-        kept = [subject for subject, parts in hidden.parts.items() if {"", "title"} & parts.keys()]
+        untitled = [subject for subject, parts in hidden.parts.items() if {"", "title"} & parts.keys()]
         parts = [subject for subject in hidden.parts if not subject.startswith("document:")]
-        unlisted = _drafted_on([*kept, *(subject for subject in private if subject.startswith("edition:"))])
+        unlisted = _draft_pages([*untitled, *(subject for subject in private if subject.startswith("edition:"))])
         return Rights(
             private=private,
             hidden=hidden,
-            wholly=private | notices_beside(notices) if notices else private,
-            pages=unlisted | _drafted_on([*private, *parts]),
+            wholly=private | related_notices(notices) if notices else private,
+            pages=unlisted | _draft_pages([*private, *parts]),
             unlisted=unlisted,
         )
 
 
-def _read_of(bodies: frozenset[int] | None, subjects: Collection[str]) -> set[str]:
-    """Those of the subjects that are of one of these bodies, or whose text was put before one of them."""
+def _readable_subjects(bodies: frozenset[int] | None, subjects: Collection[str]) -> set[str]:
+    """Return the subjects that belong to one of these bodies, or whose text was submitted to one."""
     return {subject for subject, read_by in readers_of(subjects).items() if _is_among(bodies, read_by)}
 
 
 def _is_among(bodies: frozenset[int] | None, read_by: Iterable[Reader]) -> bool:
-    return bodies is None or any(each.pk in bodies for each in read_by)
+    return bodies is None or any(reader.pk in bodies for reader in read_by)
 
 
-def _drafted_on(subjects: Collection[str]) -> frozenset[int]:
-    """The pages on which the texts of these subjects are drafted."""
+def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
+    """Return the IDs of the subjects' draft pages."""
     if not subjects:
         return frozenset()
     numbers, hidden = by_kind(subjects), Q(pk__in=[])
-    for kind, way in _DRAFTED.items():
-        hidden |= Q(**{f"{way}__in": numbers.get(kind, [])})
+    for kind, lookup in _DRAFTED.items():
+        hidden |= Q(**{f"{lookup}__in": numbers.get(kind, [])})
     return frozenset(Edition.objects.filter(hidden, page__isnull=False).values_list("page", flat=True))
 
 
-class OfficerReading(Reading):
-    """What one account may read, hidden in every row that the request loads."""
+class OfficerRedactor(Redactor):
+    """Redact every row that a request loads according to one user's rights."""
 
     def __init__(self, user: Any) -> None:
         self.user = user
@@ -194,7 +208,7 @@ class OfficerReading(Reading):
 
     @cached_property
     def bodies(self) -> frozenset[int] | None:
-        """The bodies of whose texts they read all; None for every body."""
+        """The IDs of the bodies whose content the user may read in full, or None for all."""
         if self.user.has_perm(READ_ALL) and not self.user.is_superuser:
             return None
         today = timezone.localdate()
@@ -206,13 +220,12 @@ class OfficerReading(Reading):
 
     @cached_property
     def rights(self) -> Rights:
-        """What they do not read."""
         return rights_of(self.bodies)
 
-    def is_over(self, subject: str) -> bool:
-        """Whether the row is of one of their bodies, or its text was put before one of them."""
+    def can_read(self, subject: str) -> bool:
+        """Return whether the row belongs to one of the user's bodies, or its text was submitted to one."""
         if subject not in self._are_over:
-            self._are_over[subject] = bool(_read_of(self.bodies, [subject]))
+            self._are_over[subject] = bool(_readable_subjects(self.bodies, [subject]))
         return self._are_over[subject]
 
     @cached_property
@@ -220,25 +233,29 @@ class OfficerReading(Reading):
         return self.rights.hidden
 
     def redact(self, row: Any) -> Any:
-        """The row with what they do not read replaced. It is no longer fit to be saved."""
+        """Replace the text that the user may not read. The row can no longer be saved."""
         kind = str(row._meta.model_name)
         if isinstance(row, LedgerPayload):
-            return self._of_entry(row)
+            return self._redact_payload(row)
         row = super().redact(row)
-        if ADDRESS in WORDS.get(kind, ()) and ADDRESS in row.__dict__:
+        if SLUG_COLUMN in PUBLIC_TEXT_COLUMNS.get(kind, ()) and SLUG_COLUMN in row.__dict__:
             is_private = f"{kind}:{row.pk}" in self.rights.private
-            if (address := neutral_address(row) if is_private else self.address(row)) != row.slug:
-                put(row, ADDRESS, address)
-        if kind not in _KINDS or (said := self.rights.wholly.get(f"{kind}:{row.pk}")) is None or self._is_asked(row):
+            if (address := neutral_slug(row) if is_private else self.address(row)) != row.slug:
+                set_redacted(row, SLUG_COLUMN, address)
+        if (
+            kind not in _KINDS
+            or (placeholder := self.rights.wholly.get(f"{kind}:{row.pk}")) is None
+            or self._is_own_action(row)
+        ):
             return row
-        for column in words_of(kind):
-            is_said_in_public = column == "closed_reason" and row.access == Access.NOT_FOR_PUBLICATION
-            if row.__dict__.get(column) and not is_said_in_public:
-                put(row, column, self._in_place(row, kind, column) or said)
+        for column in private_columns(kind):
+            is_public_reason = column == "closed_reason" and row.access == Access.NOT_FOR_PUBLICATION
+            if row.__dict__.get(column) and not is_public_reason:
+                set_redacted(row, column, self._in_place(row, kind, column) or placeholder)
         return row
 
-    def _is_asked(self, row: Any) -> bool:
-        """Whether it is something that they were asked to do: who has no seat there must know what it is."""
+    def _is_own_action(self, row: Any) -> bool:
+        """Return whether the row is an action assigned to the user, who must see it even without a seat on the body."""
         owner = row.__dict__.get("owner_id") if isinstance(row, MeetingAction) else None
         return owner is not None and owner == self._person
 
@@ -247,136 +264,136 @@ class OfficerReading(Reading):
         return Person.objects.filter(user=self.user.pk).values_list("pk", flat=True).first()
 
     def address(self, row: Any) -> str:
-        """What leads to the public page, for those too who read its title."""
-        with as_held():
+        """Return the public slug, so that links work even for users who may read the title."""
+        with unredacted():
             return self._public.address(row)
 
     @cached_property
-    def _public(self) -> Reading:
-        return Reading()
+    def _public(self) -> Redactor:
+        return Redactor()
 
     def keeps_back(self, subject: str, text: str = "") -> str:
-        """What stands in the place of what was entered of a subject, or of a text about it; empty when they read it."""
+        """Return the notice that replaces a subject's payload or `text`, or "" if the user may read it."""
         if whole := self.rights.wholly.get(subject):
             return whole
         if parts := self.hidden.parts.get(subject):
             return next(iter(parts.values()))
-        with as_held():
-            found = self.hidden.repeated(text, subject) if text else None
-            return found.notice if found and not self.is_over(subject) else ""
+        with unredacted():
+            match = self.hidden.repeated(text, subject) if text else None
+            return match.notice if match and not self.can_read(subject) else ""
 
     def kept_back(self, kind: str) -> Q:
-        """The rows of a kind of which they do not read all."""
-        found = Q(pk__in=by_kind([*self.rights.wholly, *self.hidden.parts]).get(kind, ()))
-        if self.hidden.copies and (columns := WORDS.get(kind, ())):
+        """Return a filter for the rows of a model that the user cannot read in full."""
+        condition = Q(pk__in=by_kind([*self.rights.wholly, *self.hidden.parts]).get(kind, ()))
+        if self.hidden.copies and (columns := PUBLIC_TEXT_COLUMNS.get(kind, ())):
             rows = apps.get_model("governance", kind)._base_manager.values_list("pk", *columns)
             repeating = [
                 pk
                 for pk, *texts in rows
                 if any(copy.is_in(text) for copy in self.hidden.copies for text in texts if text)
             ]
-            found |= Q(pk__in=repeating)
-        return found
+            condition |= Q(pk__in=repeating)
+        return condition
 
-    def _of_entry(self, payload: LedgerPayload) -> LedgerPayload:
-        """What was entered of a row repeats its words."""
-        with as_held():
+    def _redact_payload(self, payload: LedgerPayload) -> LedgerPayload:
+        """Redact a ledger payload, which repeats its row's text."""
+        with unredacted():
             if not (self.rights.wholly or self.hidden):
                 return payload
             text = str(payload.canonical).replace('\\"', '"')
-            said = self.keeps_back(payload.entry.subject, text)
-        if said:
-            put(payload, "canonical", said)
+            placeholder = self.keeps_back(payload.entry.subject, text)
+        if placeholder:
+            set_redacted(payload, "canonical", placeholder)
         return payload
 
     def _in_place(self, row: Any, kind: str, column: str) -> str:
         if column == "html":
             return f"<p>{self.rights.wholly[f'{kind}:{row.pk}']}</p>"
-        return str(row.__dict__.get(IN_PLACE.get((kind, column), ""), ""))
+        return str(row.__dict__.get(PUBLIC_SUBSTITUTES.get((kind, column), ""), ""))
 
     def _without_copies(self, row: Any, text: str) -> str:
-        """What their own bodies wrote they read as it is, whatever it repeats."""
+        """Leave the text of the user's own bodies unchanged, even if it repeats withheld text."""
         read = super()._without_copies(row, text)
-        return text if read != text and self.is_over(f"{row._meta.model_name}:{row.pk}") else read
+        return text if read != text and self.can_read(f"{row._meta.model_name}:{row.pk}") else read
 
 
-def of(user: Any) -> OfficerReading:
-    """What `user` reads: asked once a request."""
-    now = officer()
-    return now if isinstance(now, OfficerReading) and now.user == user else OfficerReading(user)
+def redactor_for(user: Any) -> OfficerRedactor:
+    """Return the user's redactor, reusing the current request's if it is theirs."""
+    now = current_officer()
+    return now if isinstance(now, OfficerRedactor) and now.user == user else OfficerRedactor(user)
 
 
-def reads_draft(edition: Edition, user: Any) -> bool:
-    """Whether `user` reads all of what is drafted of the edition."""
-    return edition.page_id not in of(user).rights.pages
+def can_read_draft(edition: Edition, user: Any) -> bool:
+    """Return whether `user` may read the edition's whole draft."""
+    return edition.page_id not in redactor_for(user).rights.pages
 
 
-def opens_files_of(row: Model, user: Any) -> bool:
-    """Whether `user` opens the files that a row holds (signed minutes, a signed sheet, evidence): the people of its body."""
-    return of(user).is_over(subject_of(row))
+def can_open_files(row: Model, user: Any) -> bool:
+    """Return whether `user` may open the row's files (signed minutes, signed sheet or evidence), as one of its body."""
+    return redactor_for(user).can_read(subject_of(row))
 
 
 def private_pages(user: Any) -> frozenset[int]:
-    """The numbers of the pages on which texts are drafted of which `user` does not even read that they are there, or not
-    what they are called."""
-    return of(user).rights.unlisted
+    """Return the IDs of draft pages whose existence or title is hidden from `user`."""
+    return redactor_for(user).rights.unlisted
 
 
-def kept_from_anybody() -> frozenset[int]:
-    """The numbers of the pages on which texts are drafted that not everybody in the admin reads, or not all of them."""
+def restricted_pages() -> frozenset[int]:
+    """Return the IDs of draft pages that are wholly or partly hidden from at least some admin users."""
     return rights_of(frozenset()).pages
 
 
 def notice(body: str) -> str:
-    """What stands in the place of a private text."""
+    """Return the notice shown in place of private text."""
     return f"Private. Only members and officers of the {body} can read the full text."
 
 
-def words_of(kind: str) -> list[str]:
-    """The texts of a row that is read by right of a body alone."""
-    columns = [*WORDS.get(kind, ()), *NEVER_PUBLIC.get(kind, {})]
-    return [each for each in columns if each not in (*PUBLIC_PART.get(kind, ()), *_COMPARED, ADDRESS)]
+def private_columns(kind: str) -> list[str]:
+    """Return the text columns of a private row that only its bodies may read."""
+    columns = [*PUBLIC_TEXT_COLUMNS.get(kind, ()), *NEVER_PUBLIC.get(kind, {})]
+    return [column for column in columns if column not in (*PUBLIC_PART.get(kind, ()), *_COMPARED, SLUG_COLUMN)]
 
 
-def notices_beside(notices: dict[str, str]) -> dict[str, str]:
-    """By subject, what stands in the place of what says again, elsewhere, what is withheld of the subjects of `notices`:
-    of the person whose name it is, in every seat; and of the officer's note."""
-    found = {}
-    seats = [int(subject.partition(":")[2]) for subject in notices if subject.startswith(f"{NAMES}:")]
+def related_notices(notices: dict[str, str]) -> dict[str, str]:
+    """Return notices for other rows that reveal the withheld subjects: a member's person row, and the redaction
+    itself.
+    """
+    related = {}
+    seats = [int(subject.partition(":")[2]) for subject in notices if subject.startswith(f"{MEMBERSHIP_KIND}:")]
     for person, seat in Membership.objects.filter(pk__in=seats).values_list("person", "pk") if seats else ():
-        found[f"person:{person}"] = notices[f"{NAMES}:{seat}"]
-    made = Withholding.objects.filter(subject__in=notices)
-    return found | {f"withholding:{pk}": notices[subject] for pk, subject in made.values_list("pk", "subject")}
+        related[f"person:{person}"] = notices[f"{MEMBERSHIP_KIND}:{seat}"]
+    redactions = Withholding.objects.filter(subject__in=notices)
+    return related | {f"withholding:{pk}": notices[subject] for pk, subject in redactions.values_list("pk", "subject")}
 
 
 def readers_of(subjects: Collection[str]) -> dict[str, list[Reader]]:
-    """By subject, the bodies whose people read it: its own first."""
+    """Map each subject to the bodies that may read it, its own first."""
     rows = {apps.get_model("governance", kind): pks for kind, pks in by_kind(subjects).items() if kind in BODIES}
     return readers(model._base_manager.filter(pk__in=pks) for model, pks in rows.items())
 
 
-def readers_of_what_is_private() -> dict[str, list[Reader]]:
-    """The same of every row that was taken in private."""
+def private_row_readers() -> dict[str, list[Reader]]:
+    """Map every private row to the bodies that may read it."""
     with connection.cursor() as cursor:
-        cursor.execute(*_question_of_what_is_private())
+        cursor.execute(*_private_readers_sql())
         return _by_subject(cursor.fetchall())
 
 
 @cache
-def _question_of_what_is_private() -> tuple[str, tuple]:
-    """Its words and values are the same whoever asks: to put it into words takes longer than to answer it."""
-    sql, values = _asked(visibility.private_rows()).query.sql_with_params()
+def _private_readers_sql() -> tuple[str, tuple]:
+    """Return the SQL and parameters. They never change, and building the query takes longer than running it."""
+    sql, values = _union_query(visibility.private_rows()).query.sql_with_params()
     return sql, tuple(values)
 
 
 def readers(found: Iterable[QuerySet]) -> dict[str, list[Reader]]:
-    """The same of rows, whatever they are of: asked in one query."""
-    asked = list(found)
-    return _by_subject(_asked(asked) if asked else ())
+    """Map the rows of several querysets to the bodies that may read them, in one query."""
+    querysets = list(found)
+    return _by_subject(_union_query(querysets) if querysets else ())
 
 
-def _asked(found: Iterable[QuerySet]) -> QuerySet:
-    first, *more = (each for rows in found for each in _bodies(rows))
+def _union_query(querysets: Iterable[QuerySet]) -> QuerySet:
+    first, *more = (query for rows in querysets for query in _bodies(rows))
     return first.union(*more)
 
 
@@ -390,23 +407,23 @@ def _by_subject(answers: Iterable[tuple]) -> dict[str, list[Reader]]:
 
 
 def _bodies(rows: QuerySet) -> Iterator[QuerySet]:
-    """One query for each way from a row to a body, all of the same columns."""
+    """Yield one queryset per lookup from the rows to a body, all with the same columns."""
     kind = str(rows.model._meta.model_name)
-    ways = [(rows, way) for way in BODIES[kind]]
+    lookups = [(rows, lookup) for lookup in BODIES[kind]]
     if (pin := visibility.AMENDED.get(rows.model)) is not None:
         amended = rows.filter(**{f"{pin}submissions": None})
-        ways += [(amended, f"{pin}{way}") for way in _AMENDED]
-    for nearness, (found, way) in enumerate(ways):
-        named = "name" if way == "pk" else f"{way}__name"
-        yield found.order_by().values_list(
-            Value(kind, CharField()), F("pk"), Value(nearness, IntegerField()), F(way), F(named)
+        lookups += [(amended, f"{pin}{lookup}") for lookup in _AMENDED]
+    for rank, (queryset, lookup) in enumerate(lookups):
+        named = "name" if lookup == "pk" else f"{lookup}__name"
+        yield queryset.order_by().values_list(
+            Value(kind, CharField()), F("pk"), Value(rank, IntegerField()), F(lookup), F(named)
         )
 
 
 _KINDS = frozenset(
     {
         "person",
-        NAMES,
+        MEMBERSHIP_KIND,
         "withholding",
         "minutes",
         *(str(model._meta.model_name) for model in (*dict(visibility.PRIVATE), *visibility.PRIVATE_TEXTS)),

@@ -45,5 +45,5 @@ def attach_report(*, agenda_item: AgendaItem, title: str, name: str, data: bytes
     """Store a rendered report and make it a paper for the item. Later changes to the data do not alter the paper."""
     with chain.write_transaction():
         raise_if_errors(paper_actions.validate_paper(agenda_item=agenda_item, by=by, title=title))
-        file = file_actions.keep_file(name=name, data=data, by=by)
+        file = file_actions.store_file(name=name, data=data, by=by)
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)

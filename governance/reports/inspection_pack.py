@@ -20,7 +20,7 @@ from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
 from governance.models import Decision, Meeting, PinnedFile
-from governance.models.redaction.reader import as_the_public, hides
+from governance.models.redaction.reader import as_the_public, is_file_withheld
 from governance.reports import pack_pages, selectors
 from governance.rules import exempt_information
 from signpost.resources import package_path
@@ -85,7 +85,7 @@ class _Writer:
         stem = f"documents/{shelf.document.slug}"
         links = [self.add_page(f"{stem}.html", pack_pages.document(shelf))]
         for attachment in PinnedFile.objects.filter(pin=shelf.text) if shelf.text else ():
-            if not hides(attachment) and storage.is_intact(attachment.sha256):
+            if not is_file_withheld(attachment) and storage.is_intact(attachment.sha256):
                 path = Path(attachment.name)
                 name = f"{stem}/{attachment.pk}-{slugify(path.stem)[:80]}.{slugify(path.suffix) or 'bin'}"
                 self.archive.write(storage.path(attachment.sha256), name)

@@ -325,7 +325,7 @@ def decision_maker_name(decision: Decision) -> str:
     day = decision.decided_on or timezone.localdate(decision.recorded_at)
     seats = Membership.objects.on(day).filter(body=decision.body_id, **person_filter)
     seat = seats.select_related("person").order_by("pk").first()
-    if seat and seat.public_name != seat.seat_alone:
+    if seat and seat.public_name != seat.anonymous_name:
         return display_name(seat)
     appointments = Appointment.objects.on(day).filter(Q(body=decision.body_id) | Q(body=None), **person_filter)
     is_chair = Q(post__in=(Post.CHAIR, Post.VICE_CHAIR))

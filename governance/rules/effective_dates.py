@@ -37,7 +37,7 @@ def granted_by(decision: Decision) -> Decision:
     Correcting the minutes is not a new decision, so a correction shares the original's call-in period, unless the
     earlier version granted nothing or less than the route required.
     """
-    versions = decision.told_before
+    versions = decision.correction_chain
     if len(versions) == 1:
         return decision
     return next(

@@ -180,7 +180,7 @@ def test_a_word_file_that_unpacks_to_too_much_xml_is_not_parsed(monkeypatch):
     with zipfile.ZipFile(data, "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("word/document.xml", "<p/>" * MB)
 
-    assert "more than 1 MB of text" in file_actions.refusals(name="paper.docx", data=data.getvalue())[0]
+    assert "more than 1 MB of text" in file_actions.validate_file(name="paper.docx", data=data.getvalue())[0]
 
 
 @pytest.mark.django_db

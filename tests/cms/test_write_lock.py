@@ -68,7 +68,7 @@ def counts_in_pauses(monkeypatch):
 
 @pytest.fixture
 def body():
-    return registers.enter(row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY)
+    return registers.save_record(row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY)
 
 
 def clubs(**values):

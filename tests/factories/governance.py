@@ -83,7 +83,7 @@ def clock(moment: datetime) -> Iterator[None]:
 def person(name: str, *, signs_in: bool = False) -> Person:
     email = f"{slugify(name)}@example.org"
     user = get_user_model().objects.create_user(email) if signs_in else None
-    return registers.enter(row=Person(name=name, user=user), by=BY)
+    return registers.save_record(row=Person(name=name, user=user), by=BY)
 
 
 def council_officer(post: Post) -> Person:
@@ -104,7 +104,7 @@ def board(
 ) -> Board:
     """A board without a quorum in its terms, or with the given rule and a member for each of `seats`; `terms` is
     what else they say."""
-    body = registers.enter(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
+    body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
     appointments.agree_terms(
         body=body,
         legal_kind=kind,
@@ -147,7 +147,7 @@ def cabinet(name: str = "Cabinet") -> Board:
 
 def councillors(*names: str) -> list[Person]:
     """Councillors of the scrutiny board, who may call in what the executive decided."""
-    council = registers.body_named(name="Council", by=BY)
+    council = registers.get_or_create_body(name="Council", by=BY)
     return [member(council, Seat.COUNCILLOR, name).person for name in names]
 
 
@@ -158,9 +158,9 @@ def route(
     amending: RouteStage.Amending = RouteStage.Amending.CONCUR,
     named: str = "",
 ) -> Route:
-    made = registers.enter(row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY)
+    made = registers.save_record(row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY)
     for number, each in enumerate(boards, start=1):
-        registers.enter(
+        registers.save_record(
             row=RouteStage(
                 route=made,
                 number=number,

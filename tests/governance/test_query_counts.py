@@ -34,7 +34,7 @@ def held(cast, members, count: int) -> Meeting:
         for number in range(count)
     ]
     for item in items:
-        file = file_actions.keep_file(name="budget.txt", data=f"{meeting.pk}, {item.number}".encode(), by=cast.clerk)
+        file = file_actions.store_file(name="budget.txt", data=f"{meeting.pk}, {item.number}".encode(), by=cast.clerk)
         papers.attach_paper(agenda_item=item, file=file, title="Budget", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     for member in members:

@@ -34,7 +34,7 @@ from governance.models import (
     Seat,
     WorkItem,
 )
-from governance.models.base import UngovernedWrite
+from governance.models.base import UngovernedWriteError
 from governance.rules import notice_periods
 from governance.rules.notice_periods import LONDON
 from governance.scrutiny.actions import call_in as call_in_actions
@@ -398,7 +398,7 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
         action_items.assign_action(body=send.body, text=text, owner=leaving, by=send.clerk) for text in ("One.", "Two.")
     ]
 
-    with pytest.raises(UngovernedWrite):
+    with pytest.raises(UngovernedWriteError):
         MeetingAction.objects.filter(body=send.body).update(owner=staying)
     with raises_code(ActionError, "reason_required"):
         action_items.reassign_actions(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)

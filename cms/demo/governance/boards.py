@@ -129,7 +129,7 @@ def load(today: date) -> None:
 def _create_people() -> dict[str, Person]:
     """Create a Person for each governance account, keyed by the local part of its email address."""
     return {
-        account.email.split("@")[0]: registers.enter(
+        account.email.split("@")[0]: registers.save_record(
             row=Person(
                 name=f"{account.first_name} {account.last_name}",
                 organisation=COUNCIL,
@@ -217,7 +217,7 @@ def _create_bodies(people: dict[str, Person]) -> dict[str, Body]:
 
 
 def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **fields: Any) -> Body:
-    body = registers.enter(row=Body(name=name, slug=slug, **fields), by=COMMAND)
+    body = registers.save_record(row=Body(name=name, slug=slug, **fields), by=COMMAND)
     can_be_called_in = kind in (LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER)
     appointments.agree_terms(
         body=body,
@@ -239,7 +239,7 @@ def _seat_members(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair
     seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
-        person = registers.enter(row=Person(name=name, organisation=ORGANISATIONS.get(seat, "")), by=COMMAND)
+        person = registers.save_record(row=Person(name=name, organisation=ORGANISATIONS.get(seat, "")), by=COMMAND)
         seat_member(person=person, seat=seat, post_title=post_title)
 
 
@@ -287,7 +287,7 @@ def _create_documents(bodies: dict[str, Body]) -> dict[str, Document]:
 def _create_route(bodies: dict[str, Body], *, name: str) -> Route:
     accepts = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
     stages = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
-    return registers.enter_route(name=name, stages=stages, by=COMMAND)
+    return registers.create_route(name=name, stages=stages, by=COMMAND)
 
 
 def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:

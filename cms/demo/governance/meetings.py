@@ -56,7 +56,7 @@ def load(today: date) -> None:
 def _describe_bodies() -> None:
     for body in Body.objects.filter(slug__in=ABOUT):
         body.about, body.how_to_attend = ABOUT[body.slug], HOW_TO_ATTEND
-        registers.enter(row=body, by=Command("demo"))
+        registers.save_record(row=body, by=Command("demo"))
 
 
 def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
@@ -153,7 +153,7 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
     page.summary = "What the owner of the site asks for, and what the council could pay."
     page.save_revision(user=lead.user)
     record_health_inequalities(edition, lead)
-    route = registers.enter_route(
+    route = registers.create_route(
         name="Health and Wellbeing Board alone",
         assumption=INVENTED,
         stages=[{"body": health, "accepts": [Outcome.APPROVED]}],

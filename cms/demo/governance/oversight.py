@@ -77,14 +77,14 @@ def _erase_child_name(meeting: Meeting, clerk: Person, dpo: Person, monitoring: 
         by=clerk,
     )
     redaction_actions.withhold(subject=action, part="text", ground=Withholding.Ground.PERSONAL, by=monitoring)
-    request = erase.ask_erasure(
+    request = erase.request_erasure(
         subject=action,
         part="text",
         basis=ErasureRequest.Basis.PERSON,
         reason="A parent asked: an action of this meeting named a child.",
         by=dpo,
     )
-    erase.agree_erasure(request=request, by=monitoring)
+    erase.approve_erasure(request=request, by=monitoring)
 
 
 def _add_overdue_recommendation(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -> None:

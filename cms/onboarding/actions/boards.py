@@ -36,7 +36,7 @@ def create_boards(*, partnership: NewBoard, health: NewBoard, valid_from: date, 
 
 
 def _create_body(board: NewBoard, kind: LegalKind, deciding: Terms.Deciding, valid_from: date) -> Body:
-    body = registers.body_named(name=board.name, by=SET_UP)
+    body = registers.get_or_create_body(name=board.name, by=SET_UP)
     if not body.terms.exists():
         appointments.agree_terms(
             body=body,

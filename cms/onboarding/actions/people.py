@@ -121,4 +121,4 @@ def _get_or_create_person(details: NewPerson, account: User | None, *, by: Actor
         return matches[0]
     person = matches[0] if matches else Person(name=details.name, organisation=details.organisation)
     person.user = account
-    return registers.enter(row=person, by=by)
+    return registers.save_record(row=person, by=by)

@@ -200,7 +200,7 @@ def _moderate(
 
 def _readable(request: HttpRequest) -> QuerySet[Consultation]:
     """Return all consultations, except those on exempt drafts that this user may not read."""
-    hidden_pages = redaction_permissions.of(request.user).rights.pages
+    hidden_pages = redaction_permissions.redactor_for(request.user).rights.pages
     return Consultation.objects.exclude(edition__page__in=hidden_pages).select_related("edition")
 
 

@@ -433,7 +433,7 @@ def _second_officer_tasks(person: Person) -> Iterator[Task]:
         item = proposal.agenda_item
         sentence = f"Review a separation-of-duties override request: {item.title}, {item.meeting}"
         yield Task(timezone.localdate(proposal.expires_at), sentence, "Review", item)
-    requests = erase.waiting_for(person)
+    requests = erase.pending_requests_for(person)
     batch = requests.filter(basis=ErasureRequest.Basis.RETENTION)
     if first := batch.first():
         sentence = f"Review records proposed for disposal: {batch.count()}"
@@ -445,7 +445,7 @@ def _second_officer_tasks(person: Person) -> Iterator[Task]:
 
 def _legal_hold_tasks(person: Person, on: date) -> Iterator[Task]:
     """Yield legal holds that are due for review."""
-    for hold in dispose.to_look_at(person, on):
+    for hold in dispose.holds_due_for_review(person, on):
         sentence = f"Review a legal hold: {_subject_label(hold.subject)} ({hold.reason})"
         yield Task(hold.until or on, sentence, "Review", hold)
 

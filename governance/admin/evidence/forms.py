@@ -10,7 +10,7 @@ from governance.admin.forms.base import BaseActionForm, PrefilledForm
 from governance.admin.forms.fields import textarea, set_queryset
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
-from governance.models.redaction.reader import keeps_back, kept_back
+from governance.models.redaction.reader import redaction_notice, redacted_rows_filter
 from governance.states import EditionState
 
 ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
@@ -88,7 +88,7 @@ class EvidenceField(forms.ModelMultipleChoiceField):
         if isinstance(item, NationalDocument):
             return f"{item} ({item.published_year}{', superseded' if item.superseded_by_id else ''})"
         state = "" if item.edition.state == EditionState.IN_FORCE else f", {item.edition.get_state_display().lower()}"
-        return keeps_back(f"edition:{item.edition_id}") or f"{item} ({item.edition}{state})"
+        return redaction_notice(f"edition:{item.edition_id}") or f"{item} ({item.edition}{state})"
 
 
 class CitationsForm(BaseActionForm):
@@ -101,7 +101,7 @@ class CitationsForm(BaseActionForm):
     def choose(self, about: Priority) -> None:
         citations = list(about.citations.filter(is_removed=False).values(*self.fields))
         self.initial = {name: [each[name] for each in citations if each[name]] for name in self.fields}
-        current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(kept_back("edition")))
+        current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(redacted_rows_filter("edition")))
         for name, model in (("finding", Finding), ("judgement", Judgement)):
             # Superseded evidence is offered only while it is cited, so that saving does not drop it unseen.
             choices = model.objects.filter(current | Q(pk__in=self.initial[name]), is_removed=False)

@@ -22,7 +22,7 @@ from governance.models import (
     Person,
     Priority,
 )
-from governance.models.redaction.reader import kept_back
+from governance.models.redaction.reader import redacted_rows_filter
 from governance.permissions import validate_partnership_officer
 
 REMOVABLE: dict[str, Any] = {
@@ -180,7 +180,7 @@ def remove(request: HttpRequest, by: Person, kind: str, pk: int) -> HttpResponse
 def _editions() -> QuerySet[Edition]:
     """Return the JSNA and SEF editions that the officer may read."""
     editions = Edition.objects.filter(document__kind__in=(Document.Kind.JSNA, Document.Kind.SEF))
-    return editions.exclude(kept_back("edition")).select_related("document__overseen_by")
+    return editions.exclude(redacted_rows_filter("edition")).select_related("document__overseen_by")
 
 
 def _index_crumb() -> Crumb:

@@ -14,8 +14,8 @@ from governance.data_protection.actions import erase
 from governance.data_protection.retention import DueForDisposal
 from governance.ledger.serializers import subject_of
 from governance.models import Body, Edition, ErasureRequest, RetentionRule
-from governance.models.redaction.columns import texts
-from governance.redaction.references import called
+from governance.models.redaction.columns import text_columns
+from governance.redaction.references import column_label
 
 
 class SubjectAccessForm(forms.Form):
@@ -43,9 +43,9 @@ class EraseForm(BaseActionForm):
     )
 
     def choose(self, about: Any) -> None:
-        filled = [each for each in texts(type(about)) if getattr(about, each) and about._meta.get_field(each).editable]
-        set_choices(self, "part", [("", "All text"), *((each, called(about, each)) for each in filled)])
-        if ambiguous := erasure_scope.may_mean_others(erasure_scope.own(about)):
+        filled = [each for each in text_columns(type(about)) if getattr(about, each) and about._meta.get_field(each).editable]
+        set_choices(self, "part", [("", "All text"), *((each, column_label(about, each)) for each in filled)])
+        if ambiguous := erasure_scope.ambiguous_mentions(erasure_scope.target_for(about)):
             set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
         else:
             del self.fields["also_in"]
@@ -60,15 +60,15 @@ class ApproveErasureForm(BaseActionForm):
         seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
         seen.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, seen.help_text)
-        if row and erasure_scope.namesakes(erasure_scope.own(row)):
+        if row and erasure_scope.namesakes(erasure_scope.target_for(row)):
             seen.help_text = format_html(
                 "{} Someone else has the same name, so it will remain in records that are not listed here.",
                 seen.help_text,
             )
-        if not self.is_bound and (others := erase.loses_words_too(about)):
+        if not self.is_bound and (others := erase.affected_rows(about)):
             named = "; ".join(f"{each} ({subject_of(each)})" for each in others)
             seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
-            if needed := [each for each in others if isinstance(each, Edition) and erasure_scope.duties(each)]:
+            if needed := [each for each in others if isinstance(each, Edition) and erasure_scope.still_needed_errors(each)]:
                 seen.help_text = format_html(
                     "{} These editions are still in use and will permanently lose their title or other text: {}. To avoid "
                     "this, refuse the request and ask for a single field to be erased, such as the reasons.",

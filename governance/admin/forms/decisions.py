@@ -45,7 +45,7 @@ from governance.models import (
     Post,
     Submission,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING, Fate
+from governance.models.decisions import OUTSIDE_A_MEETING, LaterStatus
 from governance.rules import effective_dates, resolutions
 from governance.scrutiny.actions import call_in
 from governance.states import GRANTING, HAS_MET, CallInState, Outcome, SubmissionState
@@ -407,7 +407,7 @@ class BetweenMeetingsForm(BaseActionForm):
                 del self.fields[name]
         # A rescinded delegation was still valid until it was rescinded.
         resolved = Decision.objects.settled().with_fate().filter(body=about, outcome__in=GRANTING)
-        delegations = resolved.exclude(delegates="").filter(fate__in=["", Fate.RESCINDED])
+        delegations = resolved.exclude(delegates="").filter(fate__in=["", LaterStatus.RESCINDED])
         set_queryset(self, "authorised_by", delegations.select_related("agenda_item"))
 
     def clean_basis(self) -> Basis:

@@ -46,7 +46,7 @@ class WithholdForm(BaseActionForm):
 
 class LiftForm(ReasonForm):
     def choose(self, about: Withholding) -> None:
-        if (agendas := len(redaction_actions.all_of(about))) > 1:
+        if (agendas := len(redaction_actions.linked_redactions(about))) > 1:
             self.says = (
                 f"This was carried over to another agenda. The redaction will be lifted on all {agendas} agendas."
             )

@@ -16,7 +16,7 @@ def index(request: HttpRequest) -> HttpResponse:
         request,
         "tracker/index",
         "Tracker",
-        columns=presenters.get_columns(redaction_permissions.of(request.user).rights),
+        columns=presenters.get_columns(redaction_permissions.redactor_for(request.user).rights),
         year=year,
         priorities=[(progress, len(plan_selectors.overdue_actions([progress]))) for progress in plan],
     )

@@ -79,5 +79,5 @@ def _handle_form(
     if is_valid and run_action(request, "Saved.", partial(save, body, bound_form, by)):
         return redirect(body_url)
     crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), body_url)
-    errors = get_blocking_errors(appointments.refusals_to_keep, body=body, by=by)
+    errors = get_blocking_errors(appointments.validate_register_access, body=body, by=by)
     return render_admin(request, "form", title, *crumbs, form=bound_form, refusals=errors, button="Save")

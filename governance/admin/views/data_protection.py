@@ -26,15 +26,15 @@ from governance.ledger.serializers import subject_of
 from governance.lib import csv_export
 from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
 
-COLUMNS = [field.name for field in fields(subject_access.Found)]
+COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]
 
 
 @read_only_view
 def subject_access_search(request: HttpRequest) -> HttpResponse:
     """Show the search form and its results, or download the results."""
-    errors = get_blocking_errors(subject_access.refusals, by=get_current_person(request), on=timezone.localdate())
+    errors = get_blocking_errors(subject_access.validate_export, by=get_current_person(request), on=timezone.localdate())
     search_form = SubjectAccessForm(request.GET or None)
-    matches = subject_access.about(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
+    matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
     if matches and (file_format := request.GET.get("as")):
         return _download(file_format, matches)
     context: dict[str, Any] = {"refusals": errors, "form": search_form, "found": matches, "asked": bool(request.GET)}
@@ -44,14 +44,14 @@ def subject_access_search(request: HttpRequest) -> HttpResponse:
     return render_admin(request, "data_protection/subject_access", "Subject access search", **context)
 
 
-def _download(file_format: str, matches: list[subject_access.Found]) -> HttpResponse:
+def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> HttpResponse:
     """Return the results as JSON or CSV. The file name omits the name that was searched for."""
     name = f"held-{timezone.localdate()}"
     if file_format == "json":
         headers = {"Content-Disposition": f'attachment; filename="{name}.json"'}
         return JsonResponse({"held": [asdict(each) for each in matches]}, headers=headers)
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
-    text = csv_export.written(COLUMNS, [astuple(each) for each in matches])
+    text = csv_export.to_csv(COLUMNS, [astuple(each) for each in matches])
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
 
 
@@ -76,7 +76,7 @@ def request_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
     if batch_form.is_valid() and run_action(
         request,
         message,
-        lambda: dispose.put_forward(rows=batch_form.chosen(), reason=batch_form.cleaned_data["reason"], by=by),
+        lambda: dispose.request_disposal(rows=batch_form.chosen(), reason=batch_form.cleaned_data["reason"], by=by),
     ):
         return redirect("governance_admin:disposal")
     return _render_disposal(request, by, batch_form, status=HTTPStatus.UNPROCESSABLE_ENTITY)
@@ -112,7 +112,7 @@ def receipt(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _get_due() -> list[retention.DueForDisposal]:
     """Return the records due for disposal, oldest first, with held and already requested ones last."""
-    return sorted(retention.due(), key=lambda line: line.waits or bool(line.kept_because))
+    return sorted(retention.due_for_disposal(), key=lambda line: line.waits or bool(line.kept_because))
 
 
 def _render_disposal(
@@ -125,7 +125,7 @@ def _render_disposal(
     ]
     pending = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
     waiting = [
-        (each, get_blocking_errors(erase.refusals_to_agree, by=by, request=each), action_registry.get_record_url(each))
+        (each, get_blocking_errors(erase.validate_erasure_approval, by=by, request=each), action_registry.get_record_url(each))
         for each in pending[:BATCH_SIZE]
     ]
     return render_admin(
@@ -144,5 +144,5 @@ def _render_disposal(
         ),
         can_agree=any(not errors for _, errors, _ in waiting),
         holds=[(each, action_registry.get_record_url(each)) for each in LegalHold.objects.filter(lifted_at=None)],
-        refusals=get_blocking_errors(erase.lacks, by=by),
+        refusals=get_blocking_errors(erase.validate_officer, by=by),
     )

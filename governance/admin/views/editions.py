@@ -133,7 +133,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         workshop=workshop,
         workshop_links=workshop_links(workshop, by),
         referral=amend.find_referral(edition),
-        draft=draft_diff.compare(edition, is_read=redaction_permissions.reads_draft(edition, request.user)),
+        draft=draft_diff.compare(edition, is_read=redaction_permissions.can_read_draft(edition, request.user)),
         difference=_difference(edition),
         texts=[
             (pin, possible) for pin in edition.pins.all() if (possible := action_registry.get_available("pin", pin, by))

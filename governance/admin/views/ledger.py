@@ -40,7 +40,7 @@ def entries(request: HttpRequest) -> HttpResponse:
         rows = [dict(zip(COLUMNS, line, strict=True)) for line in lines]
         return JsonResponse({"entries": rows}, headers={"Content-Disposition": f'attachment; filename="{name}.json"'})
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
-    return HttpResponse(csv_export.written(COLUMNS, lines), content_type="text/csv; charset=utf-8", headers=headers)
+    return HttpResponse(csv_export.to_csv(COLUMNS, lines), content_type="text/csv; charset=utf-8", headers=headers)
 
 
 def _row(line: timeline.Line) -> tuple[object, ...]:

@@ -24,7 +24,7 @@ from governance.admin.forms.base import BaseActionForm
 from governance.admin.forms.meeting_actions import AnswerRecommendationForm, ProgressForm
 from governance.meetings.actions import action_items
 from governance.models import CLOSED, Appointment, Body, Meeting, MeetingAction, Membership, Paper, Person, Post
-from governance.models.redaction.reader import held
+from governance.models.redaction.reader import stored_value
 from governance.scrutiny.actions import recommendations
 
 PAPERS, ACTIONS = "governance.view_paper", "governance.view_meetingaction"
@@ -119,7 +119,7 @@ def _form(action: MeetingAction, data: QueryDict | None = None) -> BaseActionFor
     if action.asked_of:
         return AnswerRecommendationForm(data, about=action, auto_id=f"action-{action.pk}-%s")
     # Do not prefill a redaction notice, which would be saved over the real text.
-    progress = action.progress if held(action, "progress") == action.progress else ""
+    progress = action.progress if stored_value(action, "progress") == action.progress else ""
     return ProgressForm(data, about=action, auto_id=f"action-{action.pk}-%s", initial={"progress": progress})
 
 

@@ -15,7 +15,7 @@ from governance.ledger import registry as ledger_registry
 from governance.ledger import visibility
 from governance.ledger.serializers import serialize_redacted, subject_of
 from governance.models import KeptFile, Withholding
-from governance.models.redaction.columns import WORDS
+from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
 from governance.models.redaction.reader import redacted
 from governance.public.views.documents import serve_file
 from governance.redaction import permissions as redaction_permissions
@@ -41,7 +41,7 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         facts=_field_values(row),
         public=_public_values(row),
         withheld=Withholding.objects.filter(subject=subject_of(row)),
-        files=_file_links(row) if redaction_permissions.opens_files_of(row, request.user) else [],
+        files=_file_links(row) if redaction_permissions.can_open_files(row, request.user) else [],
         acts=action_registry.get_available(action_registry.get_kind(row), row, get_current_person(request)),
         history=timeline.of_record(row),
     )
@@ -52,7 +52,7 @@ def file(request: HttpRequest, kind: str, pk: int, column: str) -> FileResponse:
     """Serve a record's file (signed minutes, a signed sheet or evidence) to the people of its body."""
     row = get_object_or_404(KINDS[kind]._base_manager, pk=pk) if kind in KINDS else None
     kept_file = getattr(row, column) if column in _file_fields(type(row)) else None
-    if row is None or kept_file is None or not redaction_permissions.opens_files_of(row, request.user):
+    if row is None or kept_file is None or not redaction_permissions.can_open_files(row, request.user):
         raise Http404
     return serve_file(kept_file)
 
@@ -79,7 +79,7 @@ def _field_values(row: Model) -> list[tuple[str, str]]:
 
 def _public_values(row: Any) -> list[tuple[str, str]]:
     """Return the text fields as the public sees them, with notices in place of redacted text."""
-    columns = WORDS.get(row._meta.model_name, ())
+    columns = PUBLIC_TEXT_COLUMNS.get(row._meta.model_name, ())
     public_row = redacted(type(row)._base_manager.get(pk=row.pk)) if columns else row
     pairs = [(_label(row._meta.get_field(column)), getattr(public_row, column)) for column in columns]
     return [(label, text) for label, text in pairs if text]

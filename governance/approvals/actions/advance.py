@@ -271,7 +271,7 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
     _carry_over_met_conditions(original, corrected, by=by)
     _lapse_conditions(original, by=by)
     if approval_routes.is_undecided(corrected):
-        forward_plan_actions.reopen_entries(taken_by=original.told_before, by=by)
+        forward_plan_actions.reopen_entries(taken_by=original.correction_chain, by=by)
     if (
         corrected.outcome == Outcome.DEFERRED != original.outcome
         and original.submission is None

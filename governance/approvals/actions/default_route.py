@@ -28,7 +28,7 @@ def create_default_route(
         if partnership_board == health_board:
             errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
         raise_if_errors(
-            errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)]
+            errors or [error for body in boards for error in appointments.validate_register_access(by=by, body=body)]
         )
         workshop = {
             "body": workshop_body or _get_or_create_workshop_body(by=by),
@@ -36,7 +36,7 @@ def create_default_route(
             "accepts": [Outcome.NOTED],
         }
         stages = [workshop, *({"body": body, "accepts": BOARD_ACCEPTS} for body in boards)]
-        route = registers.enter_route(name=NAME, assumption=assumption, stages=stages, by=by)
+        route = registers.create_route(name=NAME, assumption=assumption, stages=stages, by=by)
         for body in boards:
             _require_health_inequalities(body=body, by=by)
         return route
@@ -49,11 +49,11 @@ def validate_default_route(*, by: Actor) -> list[str]:
                 f"Strategies already have a route that starts with a workshop: “{existing}”.", code="route_exists"
             )
         ]
-    return appointments.refusals_to_keep(by=by)
+    return appointments.validate_register_access(by=by)
 
 
 def _get_or_create_workshop_body(*, by: Actor) -> Body:
-    body = registers.body_named(name=WORKSHOP_NAME, by=by)
+    body = registers.get_or_create_body(name=WORKSHOP_NAME, by=by)
     if not body.terms.exists():
         appointments.agree_terms(body=body, legal_kind=LegalKind.WORKSHOP, valid_from=timezone.localdate(), by=by)
     return body

@@ -1,4 +1,4 @@
-"""Terms of reference, posts and seats: what authority and quorum rest on, so each is in the ledger."""
+"""Actions for terms of reference, appointments and seats. Authority and quorum depend on them, so all are audited."""
 
 from collections.abc import Collection, Mapping
 from datetime import date, time
@@ -38,9 +38,12 @@ from governance.states import CallInState
 from signpost.errors import ErrorDetail
 
 
-def refusals_to_keep(*, by: Actor, body: Body | None = None) -> list[str]:
-    """Why `by` may not write down how a body works and who sits on it: its clerk does, or any clerk while it has none who
-    can sign in. Without a body: why not the registers at all. A command was run by who set the site up."""
+def validate_register_access(*, by: Actor, body: Body | None = None) -> list[str]:
+    """Return errors unless `by` may maintain the body's terms and members.
+
+    Its clerk may, or any clerk while it has none who can sign in. Without `body`, any clerk may. Management commands
+    are trusted, because the site administrator runs them.
+    """
     if not isinstance(by, Person):
         return []
     today = timezone.localdate()
@@ -75,8 +78,10 @@ def agree_terms(
     call_in_until: time | None = None,
     call_in_members: int = 3,
 ) -> Terms:
-    """What a body is, what makes its quorum and how it works, from a day on. `edition` is the terms of
-    reference themselves, when they are held here, and `clause` where they say so."""
+    """Add terms of reference for a body, starting on `valid_from`.
+
+    `edition` is the terms document, if it is held here, and `clause` cites the relevant part.
+    """
     with chain.write_transaction():
         agreed = Terms(
             body=body,
@@ -96,59 +101,58 @@ def agree_terms(
             call_in_until=call_in_until,
             call_in_members=call_in_members,
         )
-        raise_if_errors(_faults(agreed) + refusals_to_keep(by=by, body=body) + refusals_of_terms(agreed))
+        raise_if_errors(_model_errors(agreed) + validate_register_access(by=by, body=body) + validate_terms(agreed))
         return chain.save_with_entry(agreed, action="terms.agreed", by=by)
 
 
 def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Terms:
-    """Puts right terms that were typed otherwise than they were agreed, for all their days. `agreed`: what is otherwise,
-    by the name of its field."""
+    """Correct terms that were entered wrongly, for their whole period. `agreed` maps field names to new values."""
     with chain.write_transaction():
         row = Terms.objects.select_for_update().get(pk=mistaken.pk)
-        raise_if_errors(refusals_to_amend_terms(mistaken=row, by=by))
-        in_time = _called_in_in_time(row.body)
+        raise_if_errors(validate_terms_amendment(mistaken=row, by=by))
+        in_time = _timely_call_ins(row.body)
         for name, value in agreed.items():
             setattr(row, name, value)
-        raise_if_errors(_faults(row) + refusals_of_terms(row))
+        raise_if_errors(_model_errors(row) + validate_terms(row))
         chain.save_with_entry(row, action="terms.amended", by=by)
-        raise_if_errors(_would_be_too_late(in_time - _called_in_in_time(row.body)))
+        raise_if_errors(_late_call_in_errors(in_time - _timely_call_ins(row.body)))
         return row
 
 
-def refusals_to_amend_terms(*, mistaken: Terms, by: Person) -> list[str]:
-    """Why the terms stay as they were typed: what is confirmed rests on them."""
-    reasons = refusals_to_keep(by=by, body=mistaken.body)
-    if _rests_on(mistaken):
-        reasons.append(
+def validate_terms_amendment(*, mistaken: Terms, by: Person) -> list[str]:
+    """Return errors unless `by` is the clerk and no decision has been confirmed under the terms."""
+    errors = validate_register_access(by=by, body=mistaken.body)
+    if _has_confirmed_decisions(mistaken):
+        errors.append(
             ErrorDetail(
                 "These terms of reference cannot be changed because decisions have been confirmed under them. End "
                 "them and add new terms.",
                 code="terms_in_use",
             )
         )
-    return reasons
+    return errors
 
 
-def _called_in_in_time(body: Body) -> set[CallIn]:
-    """The requests to call in what the body decided that came while its terms allow it."""
-    found = CallIn.objects.filter(decision__body=body).exclude(state=CallInState.REFUSED).select_related("decision")
-    return {call_in for call_in in found if effective_dates.was_received_in_time(call_in)}
+def _timely_call_ins(body: Body) -> set[CallIn]:
+    """Return the body's call-ins that were received within the call-in period."""
+    call_ins = CallIn.objects.filter(decision__body=body).exclude(state=CallInState.REFUSED).select_related("decision")
+    return {call_in for call_in in call_ins if effective_dates.was_received_in_time(call_in)}
 
 
-def _would_be_too_late(call_ins: Collection[CallIn]) -> list[str]:
-    """What councillors called in stays called in, whatever was typed of the time for it."""
+def _late_call_in_errors(call_ins: Collection[CallIn]) -> list[str]:
+    """Return an error for each valid call-in that a change to the call-in period would make late."""
     return [
         ErrorDetail(
-            f"{each.decision} was called in within the period set by these terms. Leave the call-in period "
+            f"{call_in.decision} was called in within the period set by these terms. Leave the call-in period "
             "unchanged, or end these terms and add new ones.",
             code="call_in_would_be_late",
         )
-        for each in call_ins
+        for call_in in call_ins
     ]
 
 
-def _rests_on(dated: Terms | Appointment | Membership) -> bool:
-    """Whether something is confirmed that the body decided on one of its days."""
+def _has_confirmed_decisions(dated: Terms | Appointment | Membership) -> bool:
+    """Return whether the body has a confirmed decision dated within this period."""
     return _confirmed_under(dated).exists()
 
 
@@ -157,28 +161,27 @@ def _confirmed_under(dated: Terms | Appointment | Membership) -> DecisionQuerySe
     return decided.filter(decided_on__lte=dated.valid_to) if dated.valid_to else decided
 
 
-def refusals_of_terms(agreed: Terms) -> list[str]:
-    """Terms follow one another, somebody can meet their quorum, and they give the body nothing that its
-    kind does not have."""
-    reasons: list[str] = []
+def validate_terms(agreed: Terms) -> list[str]:
+    """Check that the quorum is achievable, the powers suit the type of body, and no other terms overlap."""
+    errors: list[str] = []
     if agreed.quorum == Terms.Quorum.RULE:
-        # Terms often begin long before they are entered here, and the seats only then.
+        # Terms often start long before they are entered, but seats only from the date of entry.
         today = timezone.localdate()
         latest = max(agreed.valid_from, min(agreed.valid_to or today, today))
-        reasons = quorum.validate_rule(agreed.quorum_rule) or quorum.validate_rule_achievable(
+        errors = quorum.validate_rule(agreed.quorum_rule) or quorum.validate_rule_achievable(
             agreed.quorum_rule, body=agreed.body, on=latest
         )
     powers = terms_of_reference.powers_of(agreed)
     kind = agreed.get_legal_kind_display().lower()
     if agreed.casting_vote and not powers.votes:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"This type of body ({kind}) does not vote, so it cannot have a casting vote.",
                 code="casting_vote_not_applicable",
             )
         )
     if agreed.call_in_days and not powers.call_in:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Only executive decisions can be called in, and this body’s type is {kind}. Leave the call-in "
                 "period blank.",
@@ -186,22 +189,22 @@ def refusals_of_terms(agreed: Terms) -> list[str]:
             )
         )
     if agreed.call_in_until and not agreed.call_in_days:
-        reasons.append(
+        errors.append(
             ErrorDetail("Enter the number of call-in days as well as the deadline time.", code="call_in_days_required")
         )
     if agreed.edition and agreed.edition.document.kind != Document.Kind.TERMS:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"“{agreed.edition}” is not a terms of reference document. Choose an edition of the terms of "
                 "reference.",
                 code="not_terms_of_reference",
             )
         )
-    return reasons + _overlapping(agreed)
+    return errors + _validate_no_terms_overlap(agreed)
 
 
-def _overlapping(agreed: Terms) -> list[str]:
-    others = _meanwhile(agreed.body.terms.exclude(pk=agreed.pk), agreed)
+def _validate_no_terms_overlap(agreed: Terms) -> list[str]:
+    others = _filter_overlapping(agreed.body.terms.exclude(pk=agreed.pk), agreed)
     return (
         [
             ErrorDetail(
@@ -214,25 +217,28 @@ def _overlapping(agreed: Terms) -> list[str]:
     )
 
 
-def _meanwhile(rows: QuerySet, dated: Dated) -> QuerySet:
-    """Those in force on some day on which `dated` is."""
-    found = rows.filter(Q(valid_to__isnull=True) | Q(valid_to__gte=dated.valid_from))
-    return found.filter(valid_from__lte=dated.valid_to) if dated.valid_to else found
+def _filter_overlapping(rows: QuerySet, dated: Dated) -> QuerySet:
+    """Filter `rows` to those whose period overlaps that of `dated`."""
+    candidates = rows.filter(Q(valid_to__isnull=True) | Q(valid_to__gte=dated.valid_from))
+    return candidates.filter(valid_from__lte=dated.valid_to) if dated.valid_to else candidates
 
 
 def appoint(
     *, person: Person, body: Body | None, post: Post, by: Actor, valid_from: date, valid_to: date | None = None
 ) -> Appointment:
-    """Gives a person a post at a body, and with it the authority of that post; for the whole council without one."""
+    """Appoint a person to a post at a body, or to a council-wide post if `body` is None."""
     with chain.write_transaction():
         appointment = Appointment(person=person, body=body, post=post, valid_from=valid_from, valid_to=valid_to)
-        raise_if_errors(_faults(appointment) + _not_theirs_to_keep(appointment, by) + refusals(person=person, by=by))
-        raise_if_errors(_held_already(appointment))
+        raise_if_errors(
+            _model_errors(appointment)
+            + _validate_can_change(appointment, by)
+            + validate_not_self_appointment(person=person, by=by)
+        )
+        raise_if_errors(_validate_no_appointment_overlap(appointment))
         return chain.save_with_entry(appointment, action="appointment.made", by=by)
 
 
-def refusals(*, person: Person, by: Actor) -> list[str]:
-    """Why `by` may not give `person` a post."""
+def validate_not_self_appointment(*, person: Person, by: Actor) -> list[str]:
     if person != by:
         return []
     return [
@@ -244,10 +250,10 @@ def refusals(*, person: Person, by: Actor) -> list[str]:
     ]
 
 
-def _held_already(appointment: Appointment) -> list[str]:
+def _validate_no_appointment_overlap(appointment: Appointment) -> list[str]:
     same = Appointment.objects.filter(person=appointment.person_id, body=appointment.body_id, post=appointment.post)
     same = same.exclude(pk=appointment.pk)
-    if not _meanwhile(same, appointment).exists():
+    if not _filter_overlapping(same, appointment).exists():
         return []
     where = appointment.body or "council"
     return [
@@ -272,7 +278,7 @@ def seat_member(
     substitute: bool = False,
     public_form: Membership.PublicForm | None = None,
 ) -> Membership:
-    """Gives a person a seat on a body, or makes them a substitute for its members."""
+    """Add a member or substitute to a body."""
     with chain.write_transaction():
         membership = Membership(
             person=person,
@@ -285,8 +291,8 @@ def seat_member(
             valid_from=valid_from,
             valid_to=valid_to,
         )
-        raise_if_errors(_faults(membership) + refusals_to_keep(by=by, body=body))
-        raise_if_errors(refusals_of_seat(membership) + _seats_themselves(membership, by))
+        raise_if_errors(_model_errors(membership) + validate_register_access(by=by, body=body))
+        raise_if_errors(validate_seat(membership) + _validate_not_self_membership(membership, by))
         return chain.save_with_entry(membership, action="membership.began", by=by)
 
 
@@ -297,14 +303,14 @@ def default_public_form(person: Person, seat: Seat) -> Membership.PublicForm:
     different choice is stored on their latest seat.
     """
     anonymous = (Seat.PARENT_CARER, Seat.YOUNG_PERSON)
-    if seat in anonymous or _withheld(person, Membership.PublicForm.NAME):
+    if seat in anonymous or _validate_public_form(person, Membership.PublicForm.NAME):
         return Membership.PublicForm.SEAT
     latest = person.memberships.order_by("pk").last()
     return Membership.PublicForm(latest.public_form) if latest else Membership.PublicForm.NAME
 
 
-def _seats_themselves(membership: Membership, by: Actor) -> list[str]:
-    """Who has a seat reads what the body takes in private, and while it has no clerk those of other bodies keep its seats."""
+def _validate_not_self_membership(membership: Membership, by: Actor) -> list[str]:
+    """Stop another body's clerk from adding themselves, which would give them access to this body's private items."""
     today, body = timezone.localdate(), membership.body
     if membership.person != by or permissions.holds(membership.person, post=Post.CLERK, body=body, on=today):
         return []
@@ -320,10 +326,10 @@ def _seats_themselves(membership: Membership, by: Actor) -> list[str]:
 def amend_member(
     *, membership: Membership, public_form: Membership.PublicForm, by: Person, post_title: str = ""
 ) -> Membership:
-    """Puts right how the public reads who holds a seat, at every meeting."""
+    """Change how a member is shown to the public, including for past meetings."""
     with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
-        raise_if_errors(refusals_to_amend_member(membership=membership, public_form=public_form, by=by))
+        raise_if_errors(validate_member_amendment(membership=membership, public_form=public_form, by=by))
         membership.public_form, membership.post_title = public_form, post_title
         chain.save_with_entry(membership, action="membership.amended", by=by)
         for pk in membership.body.decisions.order_by("pk").values_list("pk", flat=True):
@@ -331,17 +337,17 @@ def amend_member(
         return membership
 
 
-def refusals_to_amend_member(
+def validate_member_amendment(
     *, membership: Membership, by: Person, public_form: Membership.PublicForm | None = None
 ) -> list[str]:
-    """Why a member is shown as before: the clerk says how, but not past the monitoring officer."""
-    reasons = refusals_to_keep(by=by, body=membership.body)
-    return reasons + (_withheld(membership.person, public_form) if public_form else [])
+    """Return errors unless `by` is the clerk and the change respects any redaction of the member's name."""
+    errors = validate_register_access(by=by, body=membership.body)
+    return errors + (_validate_public_form(membership.person, public_form) if public_form else [])
 
 
-def _withheld(person: Person, public_form: str) -> list[str]:
-    """A post names who holds it as surely as a name does."""
-    seats = [subject_of(each) for each in person.memberships.all()]
+def _validate_public_form(person: Person, public_form: str) -> list[str]:
+    """Allow only the seat to be shown if the person's name is withheld. A job title identifies them too."""
+    seats = [subject_of(membership) for membership in person.memberships.all()]
     is_withheld = Withholding.objects.filter(subject__in=seats, lifted_at=None).exists()
     if public_form == Membership.PublicForm.SEAT or not is_withheld:
         return []
@@ -355,10 +361,10 @@ def _withheld(person: Person, public_form: str) -> list[str]:
 
 
 def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Person) -> Membership:
-    """Puts right whether who holds a seat votes, or only in a member's place, for all its days."""
+    """Correct a membership's voting and substitute flags, for its whole period."""
     with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
-        raise_if_errors(refusals_to_amend_vote(membership=membership, by=by))
+        raise_if_errors(validate_vote_amendment(membership=membership, by=by))
         membership.voting, membership.substitute = voting, substitute
         chain.save_with_entry(membership, action="membership.vote_amended", by=by)
         if not substitute:
@@ -368,27 +374,29 @@ def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Pe
         return membership
 
 
-def refusals_to_amend_vote(*, membership: Membership, by: Person) -> list[str]:
-    """Why the seat counts as it was typed: the quorum of what is confirmed rests on it."""
-    reasons = refusals_to_keep(by=by, body=membership.body)
-    if _rests_on(membership):
-        reasons.append(
+def validate_vote_amendment(*, membership: Membership, by: Person) -> list[str]:
+    """Return errors unless `by` is the clerk and no confirmed decision's quorum depends on the membership."""
+    errors = validate_register_access(by=by, body=membership.body)
+    if _has_confirmed_decisions(membership):
+        errors.append(
             ErrorDetail(
                 "This cannot be changed because decisions have been confirmed during this membership. End the "
                 "membership and add a new one.",
                 code="membership_in_use",
             )
         )
-    return reasons
+    return errors
 
 
-def refusals_of_seat(membership: Membership) -> list[str]:
-    """Nobody holds the same seat twice at a time. One person may hold two: a councillor who is a parent carer too. Whose
-    name is withheld is shown by no new seat."""
-    withheld = _withheld(membership.person, membership.public_form)
+def validate_seat(membership: Membership) -> list[str]:
+    """Reject an overlapping membership in the same seat, or one that would reveal a withheld name.
+
+    One person may hold two different seats, such as councillor and parent carer.
+    """
+    withheld = _validate_public_form(membership.person, membership.public_form)
     same = Membership.objects.filter(person=membership.person_id, body=membership.body_id, seat=membership.seat)
     same = same.exclude(pk=membership.pk)
-    if not _meanwhile(same, membership).exists():
+    if not _filter_overlapping(same, membership).exists():
         return withheld
     label = membership.get_seat_display()
     return [
@@ -401,48 +409,48 @@ def refusals_of_seat(membership: Membership) -> list[str]:
     ]
 
 
-def give_to_another(*, held: Appointment | Membership, person: Person, by: Person) -> Appointment | Membership:
-    """A post or a seat was entered for the wrong person: it is that of `person` from its first day, and at once."""
+def reassign(*, held: Appointment | Membership, person: Person, by: Person) -> Appointment | Membership:
+    """Reassign an appointment or seat that was entered for the wrong person, from its start date."""
     with chain.write_transaction():
         row = type(held).objects.select_for_update().get(pk=held.pk)
-        raise_if_errors(refusals_to_give(held=row, by=by))
+        raise_if_errors(validate_reassignment(held=row, by=by))
         row.person = person
         if isinstance(row, Appointment):
-            raise_if_errors(refusals(person=person, by=by) + _held_already(row))
+            raise_if_errors(validate_not_self_appointment(person=person, by=by) + _validate_no_appointment_overlap(row))
         else:
-            raise_if_errors(refusals_of_seat(row) + _seats_themselves(row, by))
+            raise_if_errors(validate_seat(row) + _validate_not_self_membership(row, by))
         return chain.save_with_entry(row, action=f"{row._meta.model_name}.given_to_another", by=by)
 
 
-def refusals_to_give(*, held: Appointment | Membership, by: Person) -> list[str]:
-    """Why it stays with whom it was entered for: they have acted since, or something rests on it."""
-    reasons = _not_theirs_to_keep(held, by)
+def validate_reassignment(*, held: Appointment | Membership, by: Person) -> list[str]:
+    """Return errors unless `by` is the clerk, the holder has not acted since, and nothing depends on the row."""
+    errors = _validate_can_change(held, by)
     entered = LedgerEntry.objects.filter(subject=subject_of(held)).order_by("seq").values("seq")[:1]
     has_acted = LedgerEntry.objects.filter(actor=actor_reference(held.person), seq__gt=entered).exists()
-    has_come = isinstance(held, Membership) and held.attendance.exists()
-    if has_acted or has_come or _rests_on(held):
-        reasons.append(
+    has_attended = isinstance(held, Membership) and held.attendance.exists()
+    if has_acted or has_attended or _has_confirmed_decisions(held):
+        errors.append(
             ErrorDetail(
                 f"This cannot be reassigned because other records now refer to {held.person}. End it and add the "
                 "other person.",
                 code="holder_has_records",
             )
         )
-    return reasons
+    return errors
 
 
 def end(*, dated: Terms | Appointment | Membership, on: date, by: Actor) -> None:
-    """The last day of terms, a post or a seat."""
+    """Set the end date of terms, an appointment or a membership."""
     with chain.write_transaction():
         row = type(dated).objects.select_for_update().get(pk=dated.pk)
-        raise_if_errors(_not_theirs_to_keep(row, by) + refusals_to_end(row, on=on))
+        raise_if_errors(_validate_can_change(row, by) + validate_end_date(row, on=on))
         row.valid_to = on
         chain.save_with_entry(row, action=f"{row._meta.model_name}.ended", by=by)
     dated.valid_to = on
 
 
-def _not_theirs_to_keep(dated: Terms | Appointment | Membership, by: Actor) -> list[str]:
-    """No clerk has power over who acts for the whole council."""
+def _validate_can_change(dated: Terms | Appointment | Membership, by: Actor) -> list[str]:
+    """Check that `by` may change the row. Clerks cannot change council-wide appointments."""
     if dated.body is None and isinstance(by, Person):
         return [
             ErrorDetail(
@@ -450,11 +458,13 @@ def _not_theirs_to_keep(dated: Terms | Appointment | Membership, by: Actor) -> l
                 code="council_wide_post",
             )
         ]
-    return refusals_to_keep(by=by, body=dated.body)
+    return validate_register_access(by=by, body=dated.body)
 
 
-def refusals_to_end(dated: Dated, *, on: date) -> list[str]:
-    """What has ended stays as it was, and so does what was decided under terms, and who came in a seat."""
+def validate_end_date(dated: Dated, *, on: date) -> list[str]:
+    """Reject an end date if the row has already ended, or it precedes the start, a confirmed decision or an
+    attendance.
+    """
     today = timezone.localdate()
     if dated.valid_to and dated.valid_to < today:
         return [ErrorDetail(f"This already ended on {dated.valid_to:%-d %B %Y}.", code="already_ended")]
@@ -474,8 +484,8 @@ def refusals_to_end(dated: Dated, *, on: date) -> list[str]:
             )
         ]
     if isinstance(dated, Membership):
-        came = dated.attendance.filter(state=Attendance.State.PRESENT, meeting__starts_at__date__gt=on)
-        if last := came.select_related("meeting").order_by("meeting__starts_at").last():
+        attended = dated.attendance.filter(state=Attendance.State.PRESENT, meeting__starts_at__date__gt=on)
+        if last := attended.select_related("meeting").order_by("meeting__starts_at").last():
             day = timezone.localdate(last.meeting.starts_at)
             return [
                 ErrorDetail(
@@ -486,7 +496,7 @@ def refusals_to_end(dated: Dated, *, on: date) -> list[str]:
     return []
 
 
-def _faults(row: Dated) -> list[str]:
+def _model_errors(row: Dated) -> list[str]:
     try:
         row.full_clean()
     except ValidationError as invalid:

@@ -1,5 +1,8 @@
-"""Who is in the registers: people and the accounts that act as them, bodies, routes and their stages. Each decides
-who may act or whom a text goes to, so each is in the ledger; of a person only digests, since a name must be erasable."""
+"""Actions for the registers of people, bodies, approval routes and stages.
+
+These determine who may act and where a text goes, so all are audited. The ledger stores only digests of a person's
+details, so that they can be erased.
+"""
 
 from collections.abc import Iterable
 from typing import Any, TypeVar
@@ -22,125 +25,129 @@ from signpost.errors import ErrorDetail
 Row = TypeVar("Row", Person, Body, Route, RouteStage)
 
 
-def enter(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False) -> Row:
-    """A person, a body, a route or one of its stages: new, or as it was changed. A body that is renamed keeps its former
-    name for what it did under it, unless that was only spelt wrong."""
+def save_record(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False) -> Row:
+    """Validate and save a new or changed person, body, route or stage.
+
+    A renamed body keeps its former name for its earlier business, unless `is_respelt` marks a spelling correction.
+    """
     with chain.write_transaction():
         if isinstance(row, Body) and not is_respelt:
-            _keep_former_name(row)
-        raise_if_errors(_faults(row) + refusals(row=row, by=by))
+            _store_former_name(row)
+        raise_if_errors(_model_errors(row) + validate_record(row=row, by=by))
         if isinstance(row, Person):
             row.salt = new_salt()
         verb = "entered" if row._state.adding else "changed"
         return chain.save_with_entry(row, action=f"{row._meta.model_name}.{verb}", by=by, why=why)
 
 
-def _keep_former_name(body: Body) -> None:
-    """The new name counts from tomorrow: what is decided today was put to the body under the old one."""
+def _store_former_name(body: Body) -> None:
+    """Store the old name as valid until today, because today's business was put to the body under that name."""
     before, today = Body.objects.filter(pk=body.pk).first(), timezone.localdate().isoformat()
-    if before is None or before.name == body.name or any(each["until"] == today for each in before.former_names):
+    if before is None or before.name == body.name or any(former["until"] == today for former in before.former_names):
         return
     body.former_names = [*before.former_names, {"name": before.name, "until": today}]
 
 
-def enter_route(*, name: str, stages: Iterable[dict[str, Any]], by: Actor, assumption: str = "") -> Route:
-    """A route with its stages in their order; of each the body, and what else is not as usual."""
+def create_route(*, name: str, stages: Iterable[dict[str, Any]], by: Actor, assumption: str = "") -> Route:
+    """Create a route. Each item of `stages` holds the body and any other field values for one stage, in order."""
     with chain.write_transaction():
-        route = enter(row=Route(name=name, assumption=assumption), by=by)
+        route = save_record(row=Route(name=name, assumption=assumption), by=by)
         for number, stage in enumerate(stages, start=1):
-            enter(row=RouteStage(route=route, number=number, **stage), by=by)
+            save_record(row=RouteStage(route=route, number=number, **stage), by=by)
         return route
 
 
-def take_off(*, stage: RouteStage, reason: str, by: Person) -> RouteStage:
-    """The body is asked no more along the route, from today. An edition that is under way keeps the route with which it
-    set out, and the stage stays in the record."""
+def remove_stage(*, stage: RouteStage, reason: str, by: Person) -> RouteStage:
+    """Remove a stage from its route, keeping the row. Approval rounds in progress keep their own copy of the route."""
     with chain.write_transaction():
         stage = RouteStage.objects.select_for_update().get(pk=stage.pk)
-        raise_if_errors(refusals_to_take_off(stage=stage, reason=reason, by=by))
+        raise_if_errors(validate_stage_removal(stage=stage, reason=reason, by=by))
         stage.taken_off_on = timezone.localdate()
         return chain.save_with_entry(stage, action="routestage.taken_off", by=by, why=reason)
 
 
-def refusals_to_take_off(*, stage: RouteStage, by: Person, reason: str | None = None) -> list[str]:
-    """Why it stays on its route."""
-    found = refusals_to_keep(row=stage, by=by) + _taken_off(stage)
+def validate_stage_removal(*, stage: RouteStage, by: Person, reason: str | None = None) -> list[str]:
+    errors = validate_can_edit(row=stage, by=by) + _validate_not_removed(stage)
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter a reason for removing this stage.", code="reason_required"))
-    return found
+        errors.append(ErrorDetail("Enter a reason for removing this stage.", code="reason_required"))
+    return errors
 
 
-def person_of_account(*, user: Any, by: Actor) -> Person:
-    """Who acts with an account; entered under its name if they are not there yet."""
+def get_or_create_person(*, user: Any, by: Actor) -> Person:
+    """Return the person linked to `user`, creating one if needed."""
     with chain.write_transaction():
-        held = Person.objects.filter(user=user).first()
-        return held or enter(row=Person(name=str(user), user=user), by=by)
+        person = Person.objects.filter(user=user).first()
+        return person or save_record(row=Person(name=str(user), user=user), by=by)
 
 
 def find_body(name: str) -> Body | None:
-    """By its name, however that is written, or by one that it alone had: a paper of then says that."""
-    if found := Body.objects.filter(name__iexact=name).first():
-        return found
-    spoken = name.casefold()
-    former = [each for each in Body.objects.exclude(former_names=[]) if spoken in each.former_names_said]
+    """Return the body with this name, ignoring case, or the only body that used to have it. Old papers use old
+    names.
+    """
+    if body := Body.objects.filter(name__iexact=name).first():
+        return body
+    folded = name.casefold()
+    former = [
+        candidate for candidate in Body.objects.exclude(former_names=[]) if folded in candidate.folded_former_names
+    ]
     return former[0] if len(former) == 1 else None
 
 
-def body_named(*, name: str, by: Actor) -> Body:
-    """The body that has that name, or had it; entered if it is not there yet."""
+def get_or_create_body(*, name: str, by: Actor) -> Body:
+    """Return the body with this current or former name, creating it if needed."""
     with chain.write_transaction():
-        return find_body(name) or enter(row=Body(name=name, slug=slugify(name)[:100]), by=by)
+        return find_body(name) or save_record(row=Body(name=name, slug=slugify(name)[:100]), by=by)
 
 
-def part_from_account(*, user: Any, by: Actor | None = None) -> None:
-    """The person stays when their account goes, and nobody acts as them. Without `by` the site does it, since the
-    account is being deleted."""
+def unlink_account(*, user: Any, by: Actor | None = None) -> None:
+    """Unlink a user account that is being deleted from its person. The actor defaults to the system."""
     with chain.write_transaction():
         for person in Person.objects.select_for_update().filter(user=user):
             person.user, person.salt = None, new_salt()
             chain.save_with_entry(person, action="person.account_deleted", by=by or System("accounts"))
 
 
-def refusals(*, row: Row, by: Actor) -> list[str]:
-    """Why `by` does not enter the row so: a clerk of a body that it is about does, or any clerk where it is about none
-    yet. A command was run by who set the site up."""
-    found = refusals_to_keep(row=row, by=by) if isinstance(by, Person) else []
+def validate_record(*, row: Row, by: Actor) -> list[str]:
+    """Validate a change to a register. Management commands skip the permission check."""
+    errors = validate_can_edit(row=row, by=by) if isinstance(by, Person) else []
     if isinstance(row, Person) and isinstance(by, Person):
-        return found or _refusals_of_account(row, by)
+        return errors or _validate_account_link(row, by)
     if isinstance(row, RouteStage) and row.route_id and row.body_id:
-        return found or _taken_off(row) or _circles_with(row)
-    return found
+        return errors or _validate_not_removed(row) or _validate_stage_position(row)
+    return errors
 
 
-def refusals_to_keep(*, row: Row, by: Person) -> list[str]:
-    """Why `by` is not the one to write the row, whatever they would write."""
-    about = bodies_about(row)
-    if not about:
-        return appointments.refusals_to_keep(by=by)
-    found = [appointments.refusals_to_keep(by=by, body=body) for body in about]
-    return [] if any(not reasons for reasons in found) else found[0]
+def validate_can_edit(*, row: Row, by: Person) -> list[str]:
+    """Return errors unless `by` is the clerk of a body related to the row, or any clerk if there is no such body."""
+    bodies = related_bodies(row)
+    if not bodies:
+        return appointments.validate_register_access(by=by)
+    results = [appointments.validate_register_access(by=by, body=body) for body in bodies]
+    return [] if any(not errors for errors in results) else results[0]
 
 
-def bodies_about(row: Row) -> list[Body]:
-    """The bodies whose clerks write the row."""
+def related_bodies(row: Row) -> list[Body]:
+    """Return the bodies whose clerks may edit the row."""
     if row.pk is None and not isinstance(row, RouteStage):
         return []
     match row:
         case Person():
-            held = Q(appointments__person=row) | Q(memberships__person=row)
-            return list(Body.objects.filter(held).distinct())
+            is_related = Q(appointments__person=row) | Q(memberships__person=row)
+            return list(Body.objects.filter(is_related).distinct())
         case Route():
-            # Of a route without a stage, those that had one.
-            asked = row.stages.standing() if row.stages.standing().exists() else row.stages.all()
-            return list(Body.objects.filter(pk__in=asked.values_list("body", flat=True)))
+            # If every stage has been removed, use the removed stages.
+            stages = row.stages.standing() if row.stages.standing().exists() else row.stages.all()
+            return list(Body.objects.filter(pk__in=stages.values_list("body", flat=True)))
         case RouteStage():
-            return bodies_about(row.route) if row.route_id else []
+            return related_bodies(row.route) if row.route_id else []
     return [row]
 
 
-def _refusals_of_account(person: Person, by: Person) -> list[str]:
-    """Nobody makes themselves somebody else: not by taking a person's place, nor by giving it away. An account takes
-    over every post its person holds, so the clerk of each body agrees: the same one."""
+def _validate_account_link(person: Person, by: Person) -> list[str]:
+    """Prevent impersonation through linking or relinking an account.
+
+    An account gains every post that its person holds, so `by` must be able to act as clerk for each of those bodies.
+    """
     before = Person.objects.filter(pk=person.pk).values_list("user_id", flat=True).first()
     if person.user_id == before:
         return []
@@ -164,7 +171,7 @@ def _refusals_of_account(person: Person, by: Person) -> list[str]:
             )
         ]
     posts = Body.objects.filter(appointments__person=person).distinct()
-    lacking = [body for body in posts if appointments.refusals_to_keep(by=by, body=body)]
+    lacking = [body for body in posts if appointments.validate_register_access(by=by, body=body)]
     return [
         ErrorDetail(
             f"This person holds a post at the {body}. Ask its clerk to link the account.", code="account_for_other_body"
@@ -173,7 +180,7 @@ def _refusals_of_account(person: Person, by: Person) -> list[str]:
     ]
 
 
-def _taken_off(stage: RouteStage) -> list[str]:
+def _validate_not_removed(stage: RouteStage) -> list[str]:
     if stage.taken_off_on is None:
         return []
     return [
@@ -185,15 +192,15 @@ def _taken_off(stage: RouteStage) -> list[str]:
     ]
 
 
-def _circles_with(stage: RouteStage) -> list[str]:
-    """Whether the route would come back to where it was with the stage as it is now."""
+def _validate_stage_position(stage: RouteStage) -> list[str]:
+    """Check that saving the stage would not create a loop or misplace a workshop."""
     if stage.number is None:
         return []
     stages = [*stage.route.stages.standing().exclude(pk=stage.pk), stage]
     return approval_routes.validate_no_loops(stages) + approval_routes.validate_workshop_position(stages)
 
 
-def _faults(row: Row) -> list[str]:
+def _model_errors(row: Row) -> list[str]:
     try:
         row.full_clean()
     except ValidationError as invalid:

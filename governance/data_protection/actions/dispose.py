@@ -1,6 +1,8 @@
-"""Disposing of what was kept as long as it must be: an officer looks a batch through and puts it forward, a second one
-agrees, and each row is erased. What is needed longer is held, with the reason. Nothing is disposed of by itself. How long
-each class of record is kept is entered and changed here too."""
+"""Actions for retention rules, disposal and legal holds.
+
+One officer reviews and proposes a batch of expired rows, and a second approves their erasure. Nothing is disposed of
+automatically.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -18,14 +20,17 @@ from governance.models import Erasure, ErasureRequest, LegalHold, Person, Retent
 from signpost.errors import ErrorDetail
 
 
-def enter_rules(*, by: Actor) -> None:
-    """The rules that are not there yet; what the council changed stays. Can be run again."""
+def create_default_rules(*, by: Actor) -> None:
+    """Create any missing default retention rules, leaving existing ones unchanged."""
     with chain.write_transaction():
-        entered = set(RetentionRule.objects.values_list("record_class", flat=True))
-        for each in CLASSES:
-            if each.code not in entered:
+        existing = set(RetentionRule.objects.values_list("record_class", flat=True))
+        for record_class in CLASSES:
+            if record_class.code not in existing:
                 rule = RetentionRule(
-                    record_class=each.code, name=each.name, months=each.months, authority=TO_BE_CONFIRMED
+                    record_class=record_class.code,
+                    name=record_class.name,
+                    months=record_class.months,
+                    authority=TO_BE_CONFIRMED,
                 )
                 chain.save_with_entry(rule, action="retention.entered", by=by)
 
@@ -33,17 +38,17 @@ def enter_rules(*, by: Actor) -> None:
 def change_rule(
     *, retention_rule: RetentionRule, months: int | None, authority: str, reason: str, by: Person
 ) -> RetentionRule:
-    """A class of record is kept another time than before; `months` of None: for good."""
+    """Change a retention period. `months=None` means permanently."""
     with chain.write_transaction():
         rule = RetentionRule.objects.select_for_update().get(pk=retention_rule.pk)
         raise_if_errors(
-            refusals_to_change_rule(retention_rule=rule, months=months, authority=authority, reason=reason, by=by)
+            validate_rule_change(retention_rule=rule, months=months, authority=authority, reason=reason, by=by)
         )
         rule.months, rule.authority = months, authority
         return chain.save_with_entry(rule, action="retention.changed", by=by, why=reason)
 
 
-def refusals_to_change_rule(
+def validate_rule_change(
     *,
     retention_rule: RetentionRule,
     by: Person,
@@ -51,99 +56,101 @@ def refusals_to_change_rule(
     authority: str | None = None,
     reason: str | None = None,
 ) -> list[str]:
-    """Why the class is kept as long as before."""
-    reasons = erase.lacks(by)
-    if months is not None and any(each.code == retention_rule.record_class and each.months is None for each in CLASSES):
-        reasons.append(
+    errors = erase.validate_officer(by)
+    if months is not None and any(
+        record_class.code == retention_rule.record_class and record_class.months is None for record_class in CLASSES
+    ):
+        errors.append(
             ErrorDetail(
                 f"{retention_rule} are kept permanently. Leave the number of months blank.", code="permanent_record"
             )
         )
     if months is not None and months < 1:
-        reasons.append(
+        errors.append(
             ErrorDetail("Enter at least 1 month, or leave it blank to keep them permanently.", code="months_invalid")
         )
     if authority is not None and not authority.strip():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "Enter the law, retention schedule or council decision that sets this period.",
                 code="authority_required",
             )
         )
     if reason is not None and not reason.strip():
-        reasons.append(ErrorDetail("Enter the reason for the change.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter the reason for the change.", code="reason_required"))
+    return errors
 
 
-def put_forward(*, rows: Sequence[Model], reason: str, by: Person) -> list[ErasureRequest]:
-    """Asks for the disposal of each of the rows; of all or none. Raises ActionError with what stands in the way of any."""
+def request_disposal(*, rows: Sequence[Model], reason: str, by: Person) -> list[ErasureRequest]:
+    """Request disposal of all the rows, or raise ActionError and request none."""
     with chain.write_transaction():
-        raise_if_errors(refusals(rows=rows, reason=reason, by=by))
+        raise_if_errors(validate_disposal_batch(rows=rows, reason=reason, by=by))
         basis = ErasureRequest.Basis.RETENTION
-        return [erase.ask_erasure(subject=row, basis=basis, reason=reason, by=by) for row in rows]
+        return [erase.request_erasure(subject=row, basis=basis, reason=reason, by=by) for row in rows]
 
 
-def refusals(*, rows: Sequence[Model], by: Person, reason: str | None = None) -> list[str]:
-    """Why the batch cannot be put forward."""
+def validate_disposal_batch(*, rows: Sequence[Model], by: Person, reason: str | None = None) -> list[str]:
     if not rows:
         return [ErrorDetail("Choose the records to dispose of.", code="nothing_selected")]
-    reasons: dict[str, None] = {}
+    errors: dict[str, None] = {}
     for row in rows:
-        for why in erase.refusals(subject=row, basis=ErasureRequest.Basis.RETENTION, reason=reason, by=by):
-            reasons[why if len(rows) == 1 else f"{row}: {why}"] = None
-    return list(reasons)
+        for error in erase.validate_erasure_request(
+            subject=row, basis=ErasureRequest.Basis.RETENTION, reason=reason, by=by
+        ):
+            errors[error if len(rows) == 1 else f"{row}: {error}"] = None
+    return list(errors)
 
 
 def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
-    """The second officer agrees to a batch: each is erased in a transaction of its own. Raises ActionError with what was
-    not, and why; the others are done."""
-    receipts, refused = [], []
+    """Approve a batch of requests, each in its own transaction.
+
+    If any fail, raise ActionError listing them. The others are still erased.
+    """
+    receipts, errors = [], []
     for request in requests:
         try:
-            receipts += erase.agree_erasure(request=request, by=by)
-        except ActionError as why:
-            refused += [f"{request.subject}: {reason}" for reason in why.reasons]
-    raise_if_errors(refused)
+            receipts += erase.approve_erasure(request=request, by=by)
+        except ActionError as error:
+            errors += [f"{request.subject}: {reason}" for reason in error.reasons]
+    raise_if_errors(errors)
     return receipts
 
 
-def hold(*, subject: Model, reason: str, by: Person, until: date | None = None) -> LegalHold:
-    """Keeps a row longer than its time: it is neither disposed of nor erased before somebody lifts the hold. On the day
-    `until`, the officers are asked whether it is still needed."""
+def place_hold(*, subject: Model, reason: str, by: Person, until: date | None = None) -> LegalHold:
+    """Place a legal hold, which blocks disposal and erasure until it is lifted. `until` is its review date."""
     with chain.write_transaction():
-        raise_if_errors(refusals_to_hold(subject=subject, reason=reason, until=until, by=by))
+        raise_if_errors(validate_hold(subject=subject, reason=reason, until=until, by=by))
         placed = LegalHold(
             subject=subject_of(subject), reason=reason, until=until, placed_by=by, placed_at=timezone.now()
         )
         return chain.save_with_entry(placed, action="hold.placed", by=by)
 
 
-def refusals_to_hold(*, subject: Model, by: Person, reason: str | None = None, until: date | None = None) -> list[str]:
-    """Why it is not held."""
-    reasons = erase.lacks(by)
+def validate_hold(*, subject: Model, by: Person, reason: str | None = None, until: date | None = None) -> list[str]:
+    errors = erase.validate_officer(by)
     if LegalHold.objects.filter(subject=subject_of(subject), lifted_at=None).exists():
-        reasons.append(ErrorDetail("This record is already under a legal hold.", code="already_held"))
+        errors.append(ErrorDetail("This record is already under a legal hold.", code="already_held"))
     if reason is not None and not reason.strip():
-        reasons.append(ErrorDetail("Enter the reason for the legal hold.", code="reason_required"))
-    return reasons + _refusals_of_day(until)
+        errors.append(ErrorDetail("Enter the reason for the legal hold.", code="reason_required"))
+    return errors + _validate_review_date(until)
 
 
-def to_look_at(officer: Person, on: date) -> QuerySet[LegalHold]:
-    """The holds whose day has come, for this officer to lift or to leave in place."""
+def holds_due_for_review(officer: Person, on: date) -> QuerySet[LegalHold]:
+    """Return the legal holds that are due for this officer to review."""
     due = LegalHold.objects.filter(lifted_at=None, until__lte=on).order_by("until")
-    return due.none() if erase.lacks(officer) else due
+    return due.none() if erase.validate_officer(officer) else due
 
 
-def keep_hold(*, placed: LegalHold, why: str, by: Person, until: date | None = None) -> LegalHold:
-    """It is still needed, and looked at again on another day, or on none."""
+def extend_hold(*, placed: LegalHold, why: str, by: Person, until: date | None = None) -> LegalHold:
+    """Continue a legal hold, with a new review date or none."""
     with chain.write_transaction():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
-        raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by) + _refusals_of_day(until))
+        raise_if_errors(validate_hold_change(placed=placed, why=why, by=by) + _validate_review_date(until))
         placed.until = until
         return chain.save_with_entry(placed, action="hold.kept", by=by, why=why)
 
 
-def _refusals_of_day(until: date | None) -> list[str]:
+def _validate_review_date(until: date | None) -> list[str]:
     return (
         [ErrorDetail("The review date must be in the future.", code="review_date_past")]
         if until and until <= timezone.localdate()
@@ -152,19 +159,17 @@ def _refusals_of_day(until: date | None) -> list[str]:
 
 
 def lift_hold(*, placed: LegalHold, why: str, by: Person) -> LegalHold:
-    """It is no longer kept longer than its time."""
     with chain.write_transaction():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
-        raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by))
+        raise_if_errors(validate_hold_change(placed=placed, why=why, by=by))
         placed.lifted_at = timezone.now()
         return chain.save_with_entry(placed, action="hold.lifted", by=by, why=why)
 
 
-def refusals_to_lift(*, placed: LegalHold, by: Person, why: str | None = None) -> list[str]:
-    """Why the hold stays as it is."""
-    reasons = erase.lacks(by)
+def validate_hold_change(*, placed: LegalHold, by: Person, why: str | None = None) -> list[str]:
+    errors = erase.validate_officer(by)
     if placed.lifted_at:
-        reasons.append(ErrorDetail("This legal hold has already been lifted.", code="hold_already_lifted"))
+        errors.append(ErrorDetail("This legal hold has already been lifted.", code="hold_already_lifted"))
     if why is not None and not why.strip():
-        reasons.append("Say why.")
-    return reasons
+        errors.append("Say why.")
+    return errors

@@ -1,6 +1,8 @@
-"""Somebody says that what is recorded of them is not right (UK GDPR, articles 5(1)(d) and 16). What was decided or minuted
-stays as it was; a note beside it, for anyone to read, says what is right. Where the record itself is wrong the body
-corrects its minutes (`decisions.actions.record`, `meetings.actions.minutes`)."""
+"""Add public rectification notes (UK GDPR, articles 5(1)(d) and 16).
+
+The decision or minutes stay unchanged, and the note gives the correct facts. If the minutes themselves are wrong,
+the body corrects them instead.
+"""
 
 from datetime import date
 
@@ -16,12 +18,12 @@ from signpost.errors import ErrorDetail
 
 
 def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person) -> Rectification:
-    """Puts a note beside a decision, or beside what is recorded of a meeting."""
+    """Add a rectification note to a decision or meeting."""
     with chain.write_transaction():
-        raise_if_errors(refusals(about=about, note=note, asked_on=asked_on, by=by))
-        beside: dict[str, Decision | Meeting] = {str(about._meta.model_name): about}
+        raise_if_errors(validate_note(about=about, note=note, asked_on=asked_on, by=by))
+        target: dict[str, Decision | Meeting] = {str(about._meta.model_name): about}
         rectification = Rectification(
-            body=about.body, note=note, asked_on=asked_on, noted_at=timezone.now(), noted_by=by, **beside
+            body=about.body, note=note, asked_on=asked_on, noted_at=timezone.now(), noted_by=by, **target
         )
         raise_if_errors(double_submit.validate_not_duplicate(rectification))
         chain.save_with_entry(rectification, action="rectification.noted", by=by)
@@ -30,21 +32,20 @@ def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person
         return rectification
 
 
-def refusals(
+def validate_note(
     *, about: Decision | Meeting, by: Person, note: str | None = None, asked_on: date | None = None
 ) -> list[str]:
-    """Why no note is added."""
-    found = erase.lacks(by)
+    errors = erase.validate_officer(by)
     if isinstance(about, Decision) and Decision.objects.filter(replaces=about).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision has been re-recorded. Add the note to the new record.", code="decision_re_recorded"
             )
         )
     if note is not None and not note.strip():
-        found.append(
+        errors.append(
             ErrorDetail("Enter what is wrong and what is correct. The note will be public.", code="note_required")
         )
     if asked_on and asked_on > timezone.localdate():
-        found.append(ErrorDetail("The date of the request cannot be in the future.", code="date_in_future"))
-    return found
+        errors.append(ErrorDetail("The date of the request cannot be in the future.", code="date_in_future"))
+    return errors

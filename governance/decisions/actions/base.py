@@ -9,7 +9,7 @@ from governance.documents import approval_status, workflow
 from governance.documents.actions import snapshots
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger import chain
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
 from governance.rules.types import Resolution, model_fields
@@ -153,7 +153,7 @@ def validate_is_latest(last: Decision, replaces: Decision) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"This decision was re-recorded {when(last.recorded_at)}: {last.get_outcome_display().lower()}.",
+            f"This decision was re-recorded {format_moment(last.recorded_at)}: {last.get_outcome_display().lower()}.",
             code="decision_re_recorded",
         )
     ]

@@ -15,7 +15,7 @@ from governance.decisions.actions import base as decision_base
 from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import AgendaItem, Basis, Condition, Decision, KeptFile, Person, Pin, Post
 from governance.rules import separation_of_duties
 from governance.rules.types import Mandate, Resolution
@@ -143,7 +143,7 @@ def validate_discharge(
     if condition.discharge and condition.discharge != replaces:
         errors.append(
             ErrorDetail(
-                f"This condition was recorded as met {when(condition.discharge.recorded_at)} and is awaiting "
+                f"This condition was recorded as met {format_moment(condition.discharge.recorded_at)} and is awaiting "
                 "confirmation.",
                 code="discharge_pending",
             )

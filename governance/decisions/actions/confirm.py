@@ -24,7 +24,7 @@ from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
 from governance.files import validators
 from governance.ledger import chain
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import (
     Body,
     Confirmation,
@@ -97,7 +97,7 @@ def validate_sheet_confirmation(*, decision: Decision, by: Person, sheet: KeptFi
         )
     return (
         errors
-        + (validators.refusals(decision=decision, sheet=sheet) if sheet else [])
+        + (validators.validate_signed_sheet(decision=decision, sheet=sheet) if sheet else [])
         + _validate_confirmable(decision, by)
     )
 
@@ -167,7 +167,7 @@ def confirm_by_link(*, link: ConfirmationLink, by: Person) -> Confirmation:
 def validate_link_confirmation(*, link: ConfirmationLink, by: Person) -> list[str]:
     errors: list[str] = []
     if link.used_at is not None:
-        errors.append(ErrorDetail(f"This link was used {when(link.used_at)}.", code="link_used"))
+        errors.append(ErrorDetail(f"This link was used {format_moment(link.used_at)}.", code="link_used"))
     elif link.expires_at <= timezone.now():
         errors.append(ErrorDetail("This link has expired. Ask the clerk for a new one.", code="link_expired"))
     if link.person_id != by.pk:
@@ -249,7 +249,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
     if Confirmation.objects.filter(decision=decision).exists():
         errors.append(
             ErrorDetail(
-                f"The chair already confirmed this decision {when(decision.confirmation.confirmed_at)}.",
+                f"The chair already confirmed this decision {format_moment(decision.confirmation.confirmed_at)}.",
                 code="already_confirmed",
             )
         )

@@ -13,7 +13,7 @@ from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.meetings.actions import private_session, work_programme
 from governance.models import (
     CLOSED,
@@ -33,7 +33,7 @@ from governance.models import (
     Submission,
     WorkItem,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING, Fate
+from governance.models.decisions import OUTSIDE_A_MEETING, LaterStatus
 from governance.redaction import actions as redaction_actions
 from governance.rules import (
     approval_routes,
@@ -125,7 +125,7 @@ def decide_outside_a_meeting(
             _list_for_noting(decision, by=by)
         else:
             _update_noting_item(decision, by=by)
-            redaction_actions.tell(replaces)
+            redaction_actions.send_changed_signals(replaces)
         if submission and privacy.access in CLOSED:
             for name, value in model_fields(privacy).items():
                 setattr(submission, name, value)
@@ -359,7 +359,7 @@ def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mand
     return (
         [
             ErrorDetail(
-                f"This decision was already recorded {when(last.recorded_at)}. You can find it under “Decisions”.",
+                f"This decision was already recorded {format_moment(last.recorded_at)}. You can find it under “Decisions”.",
                 code="already_recorded",
             )
         ]
@@ -576,7 +576,7 @@ def _was_in_effect(resolution: Decision, day: date) -> bool:
     if Decision.objects.write_lock().filter(pk=resolution.pk).exists():
         return True
     rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
-    return resolution.fate == Fate.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)
+    return resolution.fate == LaterStatus.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)
 
 
 def _validate_delegation_scope(resolution: Decision, basis: Basis, day: date) -> list[str]:
@@ -640,7 +640,7 @@ def _validate_submission_open(
         )
     elif submission.state not in waiting:
         last = submission.decisions.standing().order_by("-pk").first()
-        outcome_then = f": {last.get_outcome_display().lower()}, recorded {when(last.recorded_at)}" if last else ""
+        outcome_then = f": {last.get_outcome_display().lower()}, recorded {format_moment(last.recorded_at)}" if last else ""
         errors.append(
             ErrorDetail(
                 f"This submission is no longer open. Its status is “{submission.get_state_display()}”{outcome_then}.",

@@ -14,7 +14,7 @@ from governance.documents import approval_status
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import (
     CLOSED,
     OPEN_STATES,
@@ -270,7 +270,7 @@ def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision |
     if replaces is None:
         return [
             ErrorDetail(
-                f"The clerk already recorded a decision on this item {when(last.recorded_at)}: {last.resolved}.",
+                f"The clerk already recorded a decision on this item {format_moment(last.recorded_at)}: {last.resolved}.",
                 code="already_recorded",
             )
         ]

@@ -15,7 +15,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Pin, Post, Submission
-from governance.models.redaction.reader import Reading, held
+from governance.models.redaction.reader import Redactor, stored_value
 from governance.signals import record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
@@ -186,8 +186,8 @@ def current_text(document: Document) -> GovernedPage | None:
     if pin is None or pin.revision is None:
         return None
     # A copy would put redacted text back in front of readers.
-    reading = Reading()
-    is_redacted = reading.redact(Pin.objects.get(pk=pin.pk)).html != held(pin, "html")
+    reading = Redactor()
+    is_redacted = reading.redact(Pin.objects.get(pk=pin.pk)).html != stored_value(pin, "html")
     if is_redacted or pin.files.filter(sha256__in=reading.hidden.files).exists():
         return None
     return pin.revision.as_object()

@@ -104,7 +104,7 @@ def get_snapshot_data(pin: Pin) -> dict[str, Any]:
     return {
         "schema": pin.schema,
         "content": json.loads(pin.content),
-        "html": reader.held(pin, "html"),
+        "html": reader.stored_value(pin, "html"),
         "manifest": json.loads(pin.manifest),
     }
 
@@ -118,8 +118,8 @@ def fingerprint(pin: Pin) -> str:
 def is_fully_readable(pin: Pin) -> bool:
     """Return whether the snapshot is intact and none of its text or files are redacted for the current reader."""
     rows = [(pin, ("title", "html")), *((file, ("name",)) for file in pin.files.all())]
-    is_unredacted = all(getattr(row, column) == reader.held(row, column) for row, columns in rows for column in columns)
-    return is_unredacted and is_intact(pin) and not any(reader.hides(file) for file in pin.files.all())
+    is_unredacted = all(getattr(row, column) == reader.stored_value(row, column) for row, columns in rows for column in columns)
+    return is_unredacted and is_intact(pin) and not any(reader.is_file_withheld(file) for file in pin.files.all())
 
 
 def is_intact(pin: Pin) -> bool:

@@ -17,7 +17,7 @@ from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
 from governance.states import MeetingState, Outcome
 from signpost.errors import ErrorDetail
@@ -240,7 +240,7 @@ def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str 
     if existing := Decision.objects.standing().filter(agenda_item=agenda_item).first():
         errors.append(
             ErrorDetail(
-                f"A decision on this item was already recorded {when(existing.recorded_at)}: {existing.resolved}.",
+                f"A decision on this item was already recorded {format_moment(existing.recorded_at)}: {existing.resolved}.",
                 code="already_recorded",
             )
         )

@@ -41,8 +41,8 @@ class Command(BaseCommand):
         if end:
             self._end(user, selected_post, body, by=by)
             return
-        person = registers.person_of_account(user=user, by=by)
-        board = registers.body_named(name=body, by=by) if body else None
+        person = registers.get_or_create_person(user=user, by=by)
+        board = registers.get_or_create_body(name=body, by=by) if body else None
         today, where = timezone.localdate(), f"the {board}" if board else "the council"
         if permissions.holds(person, post=selected_post, body=board, on=today):
             self.stdout.write(f"{person} is {selected_post.label.lower()} of {where} already.")

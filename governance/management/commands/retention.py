@@ -12,7 +12,7 @@ class Command(BaseCommand):
     help = "Lists what has been kept as long as its rule says. Disposes of nothing: officers do, in the admin."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        due = retention.due()
+        due = retention.due_for_disposal()
         for line in due:
             # Print no names, because a scheduler may email this output.
             against = f"; kept: {len(line.kept_because)} in the way" if line.kept_because else ""

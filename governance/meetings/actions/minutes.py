@@ -26,7 +26,7 @@ from governance.models import (
     Post,
 )
 from governance.models.decisions import DecisionQuerySet
-from governance.models.redaction.boilerplate import is_stock
+from governance.models.redaction.boilerplate import is_boilerplate
 from governance.rules import exempt_information
 from governance.states import HAS_MET, MeetingState
 from signpost.errors import ErrorDetail
@@ -282,7 +282,7 @@ def _validate_no_disclosure(meeting: Meeting, text: str) -> list[str]:
         # A title that is part of the public title discloses nothing.
         private = [] if _normalise(item.title) in _normalise(item.public_title) else [f"{item.number}{item.title}"]
         private += [
-            decision.wording for decision in item.decisions.standing() if not is_stock(decision.wording.casefold())
+            decision.wording for decision in item.decisions.standing() if not is_boilerplate(decision.wording.casefold())
         ]
         if any(
             phrase and phrase in normalised and not _is_already_public(meeting, phrase)

@@ -180,7 +180,7 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
                     is_background=paper.is_background,
                     by=by,
                 )
-                redaction_actions.carry(came_from=paper, onto=attached, by=by)
+                redaction_actions.copy_redactions(came_from=paper, onto=attached, by=by)
                 copies.append(attached)
         return copies
 

@@ -25,7 +25,7 @@ from governance.models import (
     Submission,
 )
 from governance.models.decisions import kept_private, taken_in_private
-from governance.models.redaction.related_rows import hanging_on
+from governance.models.redaction.related_rows import dependent_decisions
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
@@ -326,7 +326,7 @@ def _open_item(item: AgendaItem, *, reason: str, by: Person) -> None:
 
 def _reindex_decisions(record: AgendaItem | Decision) -> None:
     """Send `record_changed` for every decision whose privacy depends on `record`."""
-    for pk in sorted(hanging_on([subject_of(record)])):
+    for pk in sorted(dependent_decisions([subject_of(record)])):
         record_changed.send(sender=Decision, pk=pk)
 
 

@@ -415,7 +415,7 @@ def _copy_item(item: AgendaItem, onto: Meeting, *, by: Person) -> AgendaItem:
         edition=item.edition,
         came_from=item,
     )
-    redaction_actions.carry(came_from=item, onto=moved, by=by)
+    redaction_actions.copy_redactions(came_from=item, onto=moved, by=by)
     papers.carry_papers(item=item, onto=moved, by=by)
     if work_item := getattr(item, "work_item", None):
         work_item.agenda_item, work_item.meeting = moved, onto

@@ -123,7 +123,7 @@ def add_to_agenda(*, work_item: WorkItem, meeting: Meeting, by: Person, recommen
             by=by,
         )
         if last := planned.agenda_item or source:
-            redaction_actions.carry(came_from=last, onto=item, by=by)
+            redaction_actions.copy_redactions(came_from=last, onto=item, by=by)
         if source and is_repeat and source.decisions.filter(outcome=Outcome.DEFERRED).exists():
             papers.carry_papers(item=source, onto=item, by=by)
         planned.agenda_item, planned.meeting = item, meeting
@@ -175,7 +175,7 @@ def _copy_item(source: AgendaItem, meeting: Meeting, by: Person) -> AgendaItem:
         presented_by=source.presented_by,
         by=by,
     )
-    redaction_actions.carry(came_from=source, onto=item, by=by)
+    redaction_actions.copy_redactions(came_from=source, onto=item, by=by)
     return item
 
 

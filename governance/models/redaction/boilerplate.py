@@ -1,19 +1,21 @@
-"""What any decision may say: that it was approved, that no alternatives were considered, on which clause it rests. Such a
-line tells nothing of the matter, so it is no copy of another decision that says the same."""
+"""Recognise boilerplate that any decision might contain, such as "approved" or "no alternatives were considered".
+
+Such a line reveals nothing, so it is not treated as a repeat of withheld text.
+"""
 
 import re
 from collections.abc import Iterable
 
 from governance.states import Outcome
 
-_OF_ANY_SENTENCE = """
+_STOP_WORDS = """
     a an the this that these those it its they them their there we our
     is are was were be been being has have had do does may might can could shall will would
     not no none nothing nobody any all each every both other others another same such only also again further still now
     and or but nor if so than then as at by for from in into of off on out over to under up with within
     since until after before between above below which what when where how
 """
-_OF_ANY_DECISION = """
+_PROCEDURAL_WORDS = """
     accept accepted adopt adopted agree agreed amend amended approve approved carry carried confirm confirmed consider
     considered declare declared decline declined defer deferred delegate delegated discuss discussed endorse endorsed
     accepts adopts agrees amends approves confirms considers declares declines defers delegates discusses endorses notes
@@ -30,30 +32,29 @@ _OF_ANY_DECISION = """
     board body cabinet committee council meeting meetings member members officer officers panel partnership
     first following full last next previous
 """
-# What somebody did, or did without somebody, is told of this decision alone, unless the line is as short as the name of a
-# post.
-_OF_SOMEBODY = """
+# Words that refer to a person make a line specific to one decision, unless it is no longer than a job title.
+_ROLE_WORDS = """
     chair councillor director executive leader monitoring scrutiny vice without
 """
-_AS_SHORT_AS_A_POST = 4
+_MAX_JOB_TITLE_WORDS = 4
 
 
 def _words(text: str) -> frozenset[str]:
     return frozenset(text.split())
 
 
-_COMMON = _words(f"{_OF_ANY_SENTENCE} {_OF_ANY_DECISION} {' '.join(Outcome.labels).casefold()}")
-_COMMON_IN_FEW = _COMMON | _words(_OF_SOMEBODY)
-# The number of a clause or an item; a longer one may be a sum, a year or a case.
+_COMMON = _words(f"{_STOP_WORDS} {_PROCEDURAL_WORDS} {' '.join(Outcome.labels).casefold()}")
+_COMMON_IN_SHORT_LINES = _COMMON | _words(_ROLE_WORDS)
+# Skip one- and two-digit numbers, which are clauses or items. Longer ones may be amounts, years or case numbers.
 _WORD = re.compile(r"(?!\d{1,2}\b)\w+")
 
 
-def is_stock(plain: str, titles: Iterable[str] = ()) -> bool:
-    """Whether a line, in small letters, has no word of its own, beside those of `titles` that anyone may read."""
-    words = _said(plain)
-    common = _COMMON_IN_FEW if len(words) <= _AS_SHORT_AS_A_POST else _COMMON
-    return common.union(*map(_said, titles)).issuperset(words)
+def is_boilerplate(plain: str, titles: Iterable[str] = ()) -> bool:
+    """Return whether a lower-case line has only common words and words from the public `titles`."""
+    words = _tokenize(plain)
+    common = _COMMON_IN_SHORT_LINES if len(words) <= _MAX_JOB_TITLE_WORDS else _COMMON
+    return common.union(*map(_tokenize, titles)).issuperset(words)
 
 
-def _said(plain: str) -> list[str]:
+def _tokenize(plain: str) -> list[str]:
     return _WORD.findall(plain.replace("'s ", " "))

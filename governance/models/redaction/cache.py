@@ -1,5 +1,4 @@
-"""What was worked out from the record is kept for as long as the record stays as it is: until the next entry of the
-ledger, without which nothing of it changes."""
+"""A cache keyed on the ledger head. Governance data cannot change without a new ledger entry."""
 
 from collections.abc import Callable, Hashable
 from functools import lru_cache, wraps
@@ -7,40 +6,39 @@ from typing import TypeVar
 
 from django.db import connection
 
-Answer = TypeVar("Answer")
+Result = TypeVar("Answer")
 
-# So many answers of one question are kept by a process.
-MOST = 64
+# The number of results cached per function in each process.
+MAX_SIZE = 64
 
 
-def while_unchanged(work: Callable[..., Answer]) -> Callable[..., Answer]:
-    """`work`, done once for the same arguments until something is entered in the ledger. They are hashable, and what
-    comes out is shared by whoever asks: nobody changes it."""
+def cache_by_ledger_head(work: Callable[..., Result]) -> Callable[..., Result]:
+    """Cache `work` until the next ledger entry. Arguments must be hashable, and callers must not mutate the result."""
 
-    @lru_cache(maxsize=MOST)
-    def kept(head: str, *arguments: Hashable) -> Answer:
+    @lru_cache(maxsize=MAX_SIZE)
+    def cached(head: str, *arguments: Hashable) -> Result:
         return work(*arguments)
 
     newest = ""
 
     @wraps(work)
-    def asked(*arguments: Hashable) -> Answer:
+    def wrapper(*arguments: Hashable) -> Result:
         nonlocal newest
-        # Asked before the record is read: what is entered meanwhile is then known too early and never too late. Each
-        # entry is salted, so that one which was rolled back has left a head that never comes again.
+        # Read the head before the data, so that a concurrent write is seen early and never late. Entries are salted,
+        # so the head of a rolled-back entry never recurs.
         head = _head()
         if head != newest:
-            # What was erased since is remembered nowhere.
-            kept.cache_clear()
+            # Do not keep erased text in memory.
+            cached.cache_clear()
             newest = head
-        return kept(head, *arguments) if head else work(*arguments)
+        return cached(head, *arguments) if head else work(*arguments)
 
-    return asked
+    return wrapper
 
 
 def _head() -> str:
-    """The hash of the ledger's last entry; nothing before the first."""
+    """Return the hash of the last ledger entry, or "" if there is none."""
     with connection.cursor() as cursor:
         cursor.execute("SELECT hash FROM governance_ledgerentry ORDER BY seq DESC LIMIT 1")
-        found = cursor.fetchone()
-    return found[0] if found else ""
+        row = cursor.fetchone()
+    return row[0] if row else ""

@@ -2,9 +2,9 @@
 
 from django.db.models import CharField, Model, TextField
 
-# By model, the columns with people's words that anyone may read; withholding all of a row withholds these. Every other
-# text of the record is in NEVER_PUBLIC or NO_WORDS: a test walks the models.
-WORDS: dict[str, tuple[str, ...]] = {
+# The public free-text columns of each model. Withholding a whole row withholds these. A test checks that every other
+# text column is in NEVER_PUBLIC or NON_TEXT_COLUMNS.
+PUBLIC_TEXT_COLUMNS: dict[str, tuple[str, ...]] = {
     "decision": (
         "title",
         "wording",
@@ -73,10 +73,10 @@ WORDS: dict[str, tuple[str, ...]] = {
     "pinnedfile": ("name",),
     "indicator": ("title", "definition", "source", "caveats"),
 }
-# A membership is withheld by its name: the public then reads the seat alone.
-NAMES = "membership"
+# Withholding a membership hides the member's name, so that the public sees only the seat.
+MEMBERSHIP_KIND = "membership"
 
-# Texts that no public page, file or feed is made of, and why.
+# Text columns that no public page, file or feed uses, with the reason.
 NEVER_PUBLIC: dict[str, dict[str, str]] = {
     "person": {"name": "read as a seat’s public form alone", "organisation": "shown to officers"},
     "membership": {"post_title": "read as a seat’s public form alone"},
@@ -116,10 +116,10 @@ NEVER_PUBLIC: dict[str, dict[str, str]] = {
         "slug": "made of what the body is called",
     },
 }
-# The column of an address, which is made of a title: it goes where the title goes.
-ADDRESS = "slug"
-# Short codes, days as a source states them, and digests: nobody’s words.
-NO_WORDS = frozenset(
+# A slug is derived from the title, so it is withheld and erased with it.
+SLUG_COLUMN = "slug"
+# Codes, dates as stated in a source, and digests. These hold no free text.
+NON_TEXT_COLUMNS = frozenset(
     {
         *("code", "record_class", "subject", "part", "media_type", "sha256", "secret_sha256"),
         *("sheet_sha256", "fingerprint"),
@@ -128,17 +128,17 @@ NO_WORDS = frozenset(
     }
 )
 
-# Figures and sentences that the record itself computes; a withheld name may stand in them.
+# Generated figures and sentences, which may contain a withheld name.
 COMPUTED = {"decision": ("quorum",)}
 
-# What stands in the database where words were.
+# The marker stored in place of erased text.
 ERASED = "[erased]"
 
 
-def texts(model: type[Model]) -> tuple[str, ...]:
-    """The columns of a model of the record in which somebody's words may stand."""
+def text_columns(model: type[Model]) -> tuple[str, ...]:
+    """Return the names of a model's free-text columns."""
     return tuple(
         field.name
         for field in model._meta.concrete_fields
-        if isinstance(field, CharField | TextField) and not field.choices and field.name not in NO_WORDS
+        if isinstance(field, CharField | TextField) and not field.choices and field.name not in NON_TEXT_COLUMNS
     )

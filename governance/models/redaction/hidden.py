@@ -7,66 +7,75 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.models.redaction.cache import while_unchanged
-from governance.models.redaction.columns import ADDRESS, NAMES, WORDS
-from governance.models.redaction.matching import Copy, copies_of, plainly, says_something
-from governance.models.redaction.related_rows import belongings, by_kind, editions_of, may_tell_of
+from governance.models.redaction.cache import cache_by_ledger_head
+from governance.models.redaction.columns import MEMBERSHIP_KIND, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
+from governance.models.redaction.related_rows import by_kind, editions_of, related_subjects, repeat_scopes
 
-# What is said of a document may stand in each of its editions; what one edition says, another may say as well.
+# Text about a document may be repeated in any of its editions. An edition's text is hidden only in that edition,
+# because another may say the same independently.
 _OF_THE_DOCUMENT = ("document", "planneddecision", "agendaitem")
 _OF_THE_EDITION = ("edition", "pin")
-# The title of a text is theirs; every other row repeats it.
+# These models own a text's title. Other rows only repeat it.
 _SAY_THEIR_TITLE = ("document", *_OF_THE_EDITION)
 
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """What the public does not read: by subject, the parts with the notice in place of each; the words themselves;
-    the files by what they hold; and what was erased."""
+    """Everything hidden from a reader.
+
+    `parts` maps subjects to notices by field, `copies` matches repeats of the text, `files` holds content hashes and
+    `erased` maps subjects to erasure notices.
+    """
 
     parts: dict[str, dict[str, str]] = field(default_factory=dict)
-    copies: tuple[Copy, ...] = ()
+    copies: tuple[TextMatcher, ...] = ()
     files: frozenset[str] = frozenset()
     erased: dict[str, str] = field(default_factory=dict)
 
     def __bool__(self) -> bool:
         return bool(self.parts or self.erased)
 
-    def repeated(self, text: str, subject: str) -> Copy | None:
-        """The withheld words that a text about `subject` repeats, where it does."""
-        return next((each for each in self.copies if each.is_repeated_in(text, lambda: may_tell_of(subject))), None)
+    def repeated(self, text: str, subject: str) -> TextMatcher | None:
+        """Return the first withheld text that is repeated in `text`, which belongs to `subject`."""
+        return next(
+            (matcher for matcher in self.copies if matcher.is_repeated_in(text, lambda: repeat_scopes(subject))), None
+        )
 
 
 def withheld(read: Callable[[Collection[str]], Collection[str]] = lambda subjects: ()) -> Hidden:
-    """What is withheld or erased now, or was open before it was private, but for what whoever reads is told `read` of those
-    subjects. Asks once, and once for each kind of row of which something is withheld."""
+    """Return everything that is withheld, erased or was made private after being public.
+
+    `read` returns the subjects that the reader may see anyway. The number of queries grows with the number of models
+    that have withheld rows, not the number of rows.
+    """
     parts = withheld_parts()
     for subject in read(list(parts)):
         del parts[subject]
     receipts = _model("Erasure")._base_manager.select_related("request").order_by("pk")
-    erased = {each.subject: each.notice for each in receipts}
-    copies = tuple(copy for kind, rows in by_kind(parts).items() for copy in _copies(kind, rows, parts))
+    erased = {receipt.subject: receipt.notice for receipt in receipts}
+    copies = tuple(copy for kind, rows in by_kind(parts).items() for copy in _build_matchers(kind, rows, parts))
     return Hidden(parts, copies, frozenset(_files(parts)), erased)
 
 
 def withheld_parts() -> dict[str, dict[str, str]]:
-    """By row, its parts that are withheld now, or were open before it was private, with the notice in place of each."""
-    parts = {f"decision:{pk}": dict(said) for pk, said in _model("Decision").objects.made_private().items()}
-    for each in _model("Withholding")._base_manager.filter(lifted_at__isnull=True):
-        parts.setdefault(each.subject, {})[each.part] = each.notice
-    _withhold_their_texts(parts)
+    """Map each subject to notices for its fields that are withheld or were made private after being public."""
+    parts = {f"decision:{pk}": dict(notices) for pk, notices in _model("Decision").objects.made_private().items()}
+    for takedown in _model("Withholding")._base_manager.filter(lifted_at__isnull=True):
+        parts.setdefault(takedown.subject, {})[takedown.part] = takedown.notice
+    _add_edition_snapshots(parts)
     return parts
 
 
-def _withhold_their_texts(parts: dict[str, dict[str, str]]) -> None:
-    """An edition that is withheld whole is so with every text that was pinned of it, and the files of these."""
+def _add_edition_snapshots(parts: dict[str, dict[str, str]]) -> None:
+    """Add the snapshots, and so their files, of each edition that is withheld in full."""
     whole = {pk: parts[f"edition:{pk}"].get("") for pk in by_kind(parts).get("edition", ())}
     if pks := [pk for pk, notice in whole.items() if notice]:
         for pin, edition in _model("Pin")._base_manager.filter(edition__in=pks).values_list("pk", "edition"):
             parts.setdefault(f"pin:{pin}", {}).setdefault("", str(whole[edition]))
 
 
-@while_unchanged
+@cache_by_ledger_head
 def withheld_from_all() -> Hidden:
     return withheld()
 
@@ -75,24 +84,24 @@ def _model(name: str) -> Any:
     return apps.get_model("governance", name)
 
 
-def _copies(kind: str, numbers: list[int], parts: dict[str, dict[str, str]]) -> Iterator[Copy]:
-    """The words of the withheld parts, to be found where they are repeated."""
-    if kind == NAMES:
+def _build_matchers(kind: str, numbers: list[int], parts: dict[str, dict[str, str]]) -> Iterator[TextMatcher]:
+    """Yield matchers for the withheld text, to find repeats of it."""
+    if kind == MEMBERSHIP_KIND:
         seats = _model(kind)._base_manager.filter(pk__in=numbers)
         for seat in seats.values("person__name", "seat"):
-            notice = _model(kind)(seat=seat["seat"]).seat_alone
-            yield from copies_of(seat["person__name"], notice=notice, is_name=True)
+            notice = _model(kind)(seat=seat["seat"]).anonymous_name
+            yield from matchers_for(seat["person__name"], notice=notice, is_name=True)
         return
     subjects = [f"{kind}:{number}" for number in numbers]
     within, titles = scopes(subjects), titles_of_open_texts(subjects, parts)
-    for row in _model(kind)._base_manager.filter(pk__in=numbers).values("pk", *WORDS[kind]):
+    for row in _model(kind)._base_manager.filter(pk__in=numbers).values("pk", *PUBLIC_TEXT_COLUMNS[kind]):
         subject = f"{kind}:{row['pk']}"
         hidden = parts[subject]
-        for column in WORDS[kind]:
-            if column == ADDRESS and not says_something(row[column]):
+        for column in PUBLIC_TEXT_COLUMNS[kind]:
+            if column == SLUG_COLUMN and not has_letters(row[column]):
                 continue
             if notice := hidden.get(column) or hidden.get(""):
-                yield from copies_of(
+                yield from matchers_for(
                     row[column],
                     notice=notice,
                     within=within[subject],
@@ -102,10 +111,14 @@ def _copies(kind: str, numbers: list[int], parts: dict[str, dict[str, str]]) -> 
 
 
 def titles_of_open_texts(subjects: Collection[str], parts: dict[str, dict[str, str]]) -> dict[str, frozenset[str]]:
-    """By row, in plain letters, what the texts that it is about are called, while anyone may read that and it is none of the
-    withheld `parts`. These are words of the text, also where an item or a decision says them."""
+    """Map each subject to the normalised titles of the public, unredacted texts that it concerns.
+
+    These titles belong to the text, even where an item or decision repeats them.
+    """
     about = {
-        row: found for row, found in editions_of(subjects).items() if row.partition(":")[0] not in _SAY_THEIR_TITLE
+        row: edition_ids
+        for row, edition_ids in editions_of(subjects).items()
+        if row.partition(":")[0] not in _SAY_THEIR_TITLE
     }
     hidden = by_kind(row for row, notices in parts.items() if {"", "title"} & notices.keys())
     private = _model("Submission")._base_manager.exclude(access="open").values("passage__edition")
@@ -119,25 +132,27 @@ def titles_of_open_texts(subjects: Collection[str], parts: dict[str, dict[str, s
             | Q(pins__in=hidden.get("pin", ()))
         )
     )
-    called: dict[int, set[str]] = {}
+    titles_by_edition: dict[int, set[str]] = {}
     for pk, *titles in editions.values_list("pk", "title", "document__title", "pins__title"):
-        called.setdefault(pk, set()).update(plainly(title).strip() for title in titles if title)
-    return {row: frozenset().union(*(called.get(pk, ()) for pk in about.get(row, ()))) for row in subjects}
+        titles_by_edition.setdefault(pk, set()).update(normalize_text(title).strip() for title in titles if title)
+    return {row: frozenset().union(*(titles_by_edition.get(pk, ()) for pk in about.get(row, ()))) for row in subjects}
 
 
 def scopes(subjects: Collection[str]) -> dict[str, frozenset[str]]:
-    """By row, what its words may be repeated in, such as `meeting:3`."""
-    return {subject: _scope(subject.partition(":")[0], belongs) for subject, belongs in belongings(subjects).items()}
+    """Map each subject to the scopes in which its text may be repeated, such as `meeting:3`."""
+    return {
+        subject: _scope(subject.partition(":")[0], belongs) for subject, belongs in related_subjects(subjects).items()
+    }
 
 
 def _scope(kind: str, belongs: Iterable[str]) -> frozenset[str]:
     if kind in _OF_THE_EDITION:
-        return frozenset(each for each in belongs if each.startswith("edition:"))
-    return frozenset(each for each in belongs if kind in _OF_THE_DOCUMENT or not each.startswith("document:"))
+        return frozenset(subject for subject in belongs if subject.startswith("edition:"))
+    return frozenset(subject for subject in belongs if kind in _OF_THE_DOCUMENT or not subject.startswith("document:"))
 
 
 def _files(parts: dict[str, dict[str, str]]) -> Iterator[str]:
-    """The SHA-256 of every file that is withheld, by itself or with what it belongs to."""
+    """Yield the SHA-256 of each file that is withheld, directly or with its paper or snapshot."""
     owners = (("keptfile", "KeptFile", "pk"), ("paper", "KeptFile", "papers"), ("pinnedfile", "PinnedFile", "pk"))
     hidden = by_kind(parts)
     for kind, model, path in (*owners, ("pin", "PinnedFile", "pin")):

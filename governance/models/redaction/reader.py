@@ -1,6 +1,9 @@
-"""The record as the public reads it: notices in the place of what is withheld or erased, and in the place of the same
-words wherever a row of the same meeting or edition repeats them. A public request reads every row so, however it was
-fetched (`as_the_public`); the admin reads what is held."""
+"""Redact rows as they are loaded.
+
+Withheld or erased text is replaced with a notice, as are repeats of it in rows of the same meeting or edition. A
+public request redacts every row, however it was fetched (`as_the_public`). The admin redacts according to the
+officer's rights (`as_officer`).
+"""
 
 import json
 from collections.abc import Iterator
@@ -12,22 +15,22 @@ from typing import Any
 from django.db.models import Q
 from django.db.models.query import ModelIterable
 
-from governance.models.redaction.columns import ADDRESS, COMPUTED, ERASED, WORDS
+from governance.models.redaction.columns import COMPUTED, ERASED, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.hidden import Hidden, withheld_from_all
-from governance.models.redaction.matching import says_something
-from governance.models.redaction.related_rows import may_tell_of
+from governance.models.redaction.matching import has_letters
+from governance.models.redaction.related_rows import repeat_scopes
 
 
-class Reading:
-    """One reader: asks once what is hidden, and hides it in every row that is read."""
+class Redactor:
+    """A redactor for the public. It loads what is hidden once and applies it to each row."""
 
     @cached_property
     def hidden(self) -> Hidden:
-        with as_held():
+        with unredacted():
             return withheld_from_all()
 
     def redact(self, row: Any) -> Any:
-        """The row with notices in the place of what is withheld. It is no longer fit to be saved."""
+        """Replace the row's withheld text with notices. The row can no longer be saved."""
         if row.__dict__.get("_read_as") is self or not self.hidden:
             return row
         row._read_as = self
@@ -35,28 +38,30 @@ class Reading:
         subject = f"{kind}:{row.pk}"
         parts = self.hidden.parts.get(subject, {})
         row.is_withheld = "" in parts
-        for column in WORDS.get(kind, ()):
+        for column in PUBLIC_TEXT_COLUMNS.get(kind, ()):
             if (text := row.__dict__.get(column)) and (read := self._read(row, subject, column, text)) != text:
-                put(row, column, read)
+                set_redacted(row, column, read)
         for column in COMPUTED.get(kind, ()):
             if text := json.dumps(row.__dict__.get(column), ensure_ascii=False):
                 read = self._without_copies(row, text)
                 if read != text:
-                    put(row, column, json.loads(read))
+                    set_redacted(row, column, json.loads(read))
         return row
 
     def address(self, row: Any) -> str:
-        """The address of a row: what it is made of, or a neutral one where that says what is withheld."""
-        slug, parts = str(held(row, ADDRESS)), self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
-        is_withheld = any(part in parts for part in ("", "title", ADDRESS))
-        is_withheld = is_withheld or any(each.is_named_in(slug, lambda: _tells_of(row)) for each in self.hidden.copies)
-        return neutral_address(row) if is_withheld and says_something(slug) else slug
+        """Return the row's slug, or a neutral one if it would reveal withheld text."""
+        slug, parts = str(stored_value(row, SLUG_COLUMN)), self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
+        is_withheld = any(part in parts for part in ("", "title", SLUG_COLUMN))
+        is_withheld = is_withheld or any(
+            matcher.is_named_in(slug, lambda: _cached_scopes(row)) for matcher in self.hidden.copies
+        )
+        return neutral_slug(row) if is_withheld and has_letters(slug) else slug
 
     def _read(self, row: Any, subject: str, column: str, text: str) -> str:
-        if column == ADDRESS:
-            # What is neutral for who reads already stays so: that nothing is withheld of it opens nothing.
+        if column == SLUG_COLUMN:
+            # Keep a slug that was already neutralised for this reader, even if nothing is withheld.
             address = self.address(row)
-            return text if address == held(row, ADDRESS) else address
+            return text if address == stored_value(row, SLUG_COLUMN) else address
         parts = self.hidden.parts.get(subject, {})
         notice = parts.get(column) or parts.get("")
         if subject in self.hidden.erased:
@@ -68,14 +73,14 @@ class Reading:
         return self._without_copies(row, text)
 
     def _without_copies(self, row: Any, text: str) -> str:
-        for each in self.hidden.copies:
-            if each.is_repeated_in(text, lambda: _tells_of(row)):
-                text = each.taken_out_of(text)
+        for matcher in self.hidden.copies:
+            if matcher.is_repeated_in(text, lambda: _cached_scopes(row)):
+                text = matcher.replace_in(text)
         return text
 
 
-def neutral_address(row: Any) -> str:
-    """An address that is made of no words: `document-3`."""
+def neutral_slug(row: Any) -> str:
+    """Return a slug that reveals nothing, such as `document-3`."""
     return f"{row._meta.model_name}-{row.pk}"
 
 
@@ -83,59 +88,60 @@ def _marked_up(column: str, notice: str) -> str:
     return f"<p>{notice}</p>" if column == "html" else notice
 
 
-_reader: ContextVar[Reading | None] = ContextVar("governance_reader", default=None)
-# Who reads in the admin, by right of a body (governance/redaction/permissions.py).
+_reader: ContextVar[Redactor | None] = ContextVar("governance_reader", default=None)
+# The redactor for the current admin user (see governance/redaction/permissions.py).
 _officer: ContextVar[Any] = ContextVar("governance_officer", default=None)
 
 
-def put(row: Any, column: str, read: Any) -> None:
-    """What is read in a column, in the place of what is held there."""
+def set_redacted(row: Any, column: str, read: Any) -> None:
+    """Set a column's displayed value, keeping the stored value for `stored_value()`."""
     row.__dict__.setdefault("_held", {}).setdefault(column, row.__dict__[column])
     setattr(row, column, read)
 
 
 @contextmanager
 def as_officer(reading: Any) -> Iterator[None]:
-    """Every row of the record that is loaded in here is as that officer may read it."""
-    before = _officer.set(reading)
+    """Redact every row loaded in this block according to an officer's rights."""
+    token = _officer.set(reading)
     try:
         yield
     finally:
-        _officer.reset(before)
+        _officer.reset(token)
 
 
-def officer() -> Any:
-    """Who reads in the admin now; None outside it."""
+def current_officer() -> Any:
+    """Return the current admin user's redactor, or None outside the admin."""
     return _officer.get()
 
 
-def keeps_back(subject: str, text: str = "") -> str:
-    """What stands in the place of what is entered of a subject, or of a text about it, for whoever reads now; empty when
-    they read it."""
+def redaction_notice(subject: str, text: str = "") -> str:
+    """Return the notice that replaces a subject's payload or `text` for the current officer, or "" if they may read
+    it.
+    """
     officer = _officer.get()
     return officer.keeps_back(subject, text) if officer else ""
 
 
-def kept_back(kind: str) -> Q:
-    """The rows of a kind of which whoever reads now does not read all."""
+def redacted_rows_filter(kind: str) -> Q:
+    """Return a filter for the rows of a model that the current officer cannot read in full."""
     officer = _officer.get()
     return officer.kept_back(kind) if officer else Q(pk__in=[])
 
 
 @contextmanager
-def as_the_public(reading: Reading | None = None) -> Iterator[Reading]:
-    """Every row of the record that is loaded in here is as the public reads it."""
-    reading = reading or _reader.get() or Reading()
-    before = _reader.set(reading)
+def as_the_public(reading: Redactor | None = None) -> Iterator[Redactor]:
+    """Redact every row loaded in this block for the public."""
+    reading = reading or _reader.get() or Redactor()
+    token = _reader.set(reading)
     try:
         yield reading
     finally:
-        _reader.reset(before)
+        _reader.reset(token)
 
 
 @contextmanager
-def as_held() -> Iterator[None]:
-    """Rows are as the record holds them, also within a public request: for who acts on them."""
+def unredacted() -> Iterator[None]:
+    """Load rows unredacted in this block, even during a public request. Use it in code that acts on them."""
     before, officer = _reader.set(None), _officer.set(None)
     try:
         yield
@@ -144,21 +150,21 @@ def as_held() -> Iterator[None]:
         _officer.reset(officer)
 
 
-def as_read(row: Any) -> Any:
-    """The row for whoever reads now."""
+def redact_for_reader(row: Any) -> Any:
+    """Redact the row for the current reader."""
     reading = _reader.get() or _officer.get()
     return reading.redact(row) if reading else row
 
 
-def held(row: Any, column: str) -> Any:
-    """What the record holds in a column, whoever reads."""
-    kept = row.__dict__.get("_held", {})
-    return kept[column] if column in kept else getattr(row, column)
+def stored_value(row: Any, column: str) -> Any:
+    """Return a column's unredacted value."""
+    originals = row.__dict__.get("_held", {})
+    return originals[column] if column in originals else getattr(row, column)
 
 
-def redacted(row: Any, reading: Reading | None = None) -> Any:
-    """The row, and what was loaded with it, as the public reads it."""
-    reading = reading or _reader.get() or Reading()
+def redacted(row: Any, reading: Redactor | None = None) -> Any:
+    """Redact the row and its loaded relations for the public."""
+    reading = reading or _reader.get() or Redactor()
     if not reading.hidden:
         return row
     reading.redact(row)
@@ -172,24 +178,23 @@ def redacted(row: Any, reading: Reading | None = None) -> Any:
     return row
 
 
-def hides(file: Any) -> bool:
-    """Whether a file is withheld: by itself, with the pin or the paper that it belongs to, or as another copy of the
-    same bytes."""
-    reading = _reader.get() or Reading()
+def is_file_withheld(file: Any) -> bool:
+    """Return whether a file is withheld: directly, with its snapshot or paper, or as a copy of the same content."""
+    reading = _reader.get() or Redactor()
     return file.sha256 in reading.hidden.files
 
 
 class RedactedIterable(ModelIterable):
-    """The rows of a queryset as the public reads them, whoever fetches them."""
+    """Yield a queryset's rows redacted for the public, whoever fetches them."""
 
     def __iter__(self) -> Iterator[Any]:
-        reading = _reader.get() or Reading()
+        reading = _reader.get() or Redactor()
         for row in super().__iter__():
             yield redacted(row, reading)
 
 
-def _tells_of(row: Any) -> frozenset[str]:
-    """The same of a row that is read; asked when it holds withheld words, and once."""
+def _cached_scopes(row: Any) -> frozenset[str]:
+    """Return the row's `repeat_scopes()`, cached on the row."""
     if "_tells_of" not in row.__dict__:
-        row._tells_of = may_tell_of(f"{row._meta.model_name}:{row.pk}")
+        row._tells_of = repeat_scopes(f"{row._meta.model_name}:{row.pk}")
     return row._tells_of

@@ -1,6 +1,9 @@
-"""What a row of the record belongs to: its meeting or edition, and the decision or item that it is about, takes the place of
-or came from. What is said of a matter is said again wherever it comes back, so whoever keeps words from readers, erases or
-holds them asks here how far they may have gone."""
+"""Find the rows related to a row: its meeting or edition, and the decisions or items it concerns, replaces or arose
+from.
+
+Text about a matter is repeated wherever the matter returns. Redaction, erasure and legal holds use these relations
+to find how far it may have spread.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
@@ -8,8 +11,8 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-# By kind of row, the ways to where it stands.
-_STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
+# Lookups from each model to its meeting, edition, document or body.
+_CONTAINERS: dict[str, tuple[tuple[str, str], ...]] = {
     "decision": (
         ("meeting", "agenda_item__meeting"),
         ("edition", "submission__passage__edition"),
@@ -50,8 +53,8 @@ _STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
     "workitem": (("meeting", "agenda_item__meeting"), ("meeting", "arose_from__meeting")),
     "pinnedfile": (("edition", "pin__edition"), ("document", "pin__edition__document")),
 }
-# By kind of row, the ways to what it hangs on: what it is about, takes the place of, or came from.
-_HANGS_ON: dict[str, tuple[tuple[str, str], ...]] = {
+# Lookups from each model to the rows it depends on: those it concerns, replaces or arose from.
+_DEPENDENCIES: dict[str, tuple[tuple[str, str], ...]] = {
     "decision": (("decision", "concerns"), ("decision", "replaces"), ("agendaitem", "agenda_item")),
     "agendaitem": (("decision", "work_item__decision"), ("agendaitem", "work_item__arose_from")),
     "workitem": (("decision", "decision"), ("agendaitem", "arose_from"), ("agendaitem", "agenda_item")),
@@ -63,67 +66,69 @@ _HANGS_ON: dict[str, tuple[tuple[str, str], ...]] = {
         ("interest", "paper", "meetingaction", "override", "overrideproposal"), (("agendaitem", "agenda_item"),)
     ),
 }
-# What comes back in other rows, and brings its words along.
+# Models whose text is carried into other rows.
 _MATTERS = ("decision", "agendaitem")
-# What speaks of anything that was before its meeting.
-_SPEAK_OF_THE_MEETING = ("agendaitem", "paper", "minutes", "meetingaction")
+# Models that may mention anything considered at their meeting.
+_MEETING_WIDE = ("agendaitem", "paper", "minutes", "meetingaction")
 
 
 def by_kind(subjects: Iterable[str]) -> dict[str, list[int]]:
-    """The numbers of the rows that the ledger calls so, by kind of row."""
-    found: dict[str, list[int]] = {}
+    """Group ledger subjects into lists of IDs by model name."""
+    ids: dict[str, list[int]] = {}
     for subject in subjects:
         kind, _, number = subject.partition(":")
-        found.setdefault(kind, []).append(int(number))
-    return found
+        ids.setdefault(kind, []).append(int(number))
+    return ids
 
 
-def belongings(subjects: Collection[str]) -> dict[str, frozenset[str]]:
-    """By row, itself, where it stands, such as `meeting:3`, and what it hangs on, however far."""
-    above = _above(subjects)
-    stand_in = _named(subjects, _STANDS_IN)
-    return {subject: stand_in[subject] | _reached(subject, above) for subject in subjects}
+def related_subjects(subjects: Collection[str]) -> dict[str, frozenset[str]]:
+    """Map each subject to itself, its containers (such as `meeting:3`) and its transitive dependencies."""
+    dependencies = _dependency_graph(subjects)
+    containers = _follow_lookups(subjects, _CONTAINERS)
+    return {subject: containers[subject] | _reachable(subject, dependencies) for subject in subjects}
 
 
-def may_tell_of(subject: str) -> frozenset[str]:
-    """What a row may repeat words of: what it belongs to, with the editions that this is about; what else was before the
-    meeting on whose agenda or in whose minutes it stands; and every edition that the body whose meeting that is, or that
-    wrote it, had before it, as minutes and actions do."""
-    belongs = belongings([subject])[subject]
+def repeat_scopes(subject: str) -> frozenset[str]:
+    """Return the scopes whose text the row may repeat.
+
+    These are its related rows and their editions; for agendas, minutes and actions, everything else at the same
+    meeting; and every edition submitted to the same body.
+    """
+    belongs = related_subjects([subject])[subject]
     near = by_kind(belongs)
     of_the_body = Q(body__meetings__in=near.get("meeting", ())) | Q(body__in=near.get("body", ()))
-    had = _rows("Submission").filter(of_the_body).distinct()
-    editions = had.values_list("passage__edition", "passage__edition__document")
-    stand_in = _named(_matters(belongs), _STANDS_IN).values()
-    about = (each for places in stand_in for each in places if not each.startswith("meeting:"))
-    told = _told_at(near.get("meeting", ())) if _kind(subject) in _SPEAK_OF_THE_MEETING else ()
+    submissions = _rows("Submission").filter(of_the_body).distinct()
+    editions = submissions.values_list("passage__edition", "passage__edition__document")
+    containers = _follow_lookups(_matters(belongs), _CONTAINERS).values()
+    about = (place for places in containers for place in places if not place.startswith("meeting:"))
+    at_meeting = _business_of_meetings(near.get("meeting", ())) if _kind(subject) in _MEETING_WIDE else ()
     return belongs.union(
-        about, told, *({f"edition:{edition}", f"document:{document}"} for edition, document in editions)
+        about, at_meeting, *({f"edition:{edition}", f"document:{document}"} for edition, document in editions)
     )
 
 
 def editions_of(subjects: Collection[str]) -> dict[str, frozenset[int]]:
-    """By row, the editions that it is about, by itself or by what it hangs on."""
-    belong = belongings(subjects)
-    stand_in = _named(_matters(each for belongs in belong.values() for each in belongs), _STANDS_IN)
-    about = {row: belongs.union(*(stand_in.get(each, ()) for each in belongs)) for row, belongs in belong.items()}
+    """Map each subject to the editions it concerns, directly or through its dependencies."""
+    belong = related_subjects(subjects)
+    containers = _follow_lookups(_matters(each for belongs in belong.values() for each in belongs), _CONTAINERS)
+    about = {row: belongs.union(*(containers.get(each, ()) for each in belongs)) for row, belongs in belong.items()}
     return {row: frozenset(by_kind(named).get("edition", ())) for row, named in about.items()}
 
 
-def hanging_on(subjects: Iterable[str]) -> set[int]:
-    """The decisions that hang on these rows, however far, and those of the rows that are decisions."""
-    found = unseen = _matters(subjects)
+def dependent_decisions(subjects: Iterable[str]) -> set[int]:
+    """Return the IDs of the decisions among these subjects or transitively dependent on them."""
+    seen = unseen = _matters(subjects)
     while unseen:
         numbers = by_kind(unseen)
-        below = set()
+        dependents = set()
         for kind in _MATTERS:
-            hang = Q(pk__in=[])
-            for name, way in _HANGS_ON[kind]:
-                hang |= Q(**{f"{way}__in": numbers.get(name, [])})
-            below |= {f"{kind}:{pk}" for pk in _rows(kind).filter(hang).values_list("pk", flat=True)}
-        unseen = below - found
-        found = found | unseen
-    return set(by_kind(found).get("decision", ()))
+            condition = Q(pk__in=[])
+            for name, lookup in _DEPENDENCIES[kind]:
+                condition |= Q(**{f"{lookup}__in": numbers.get(name, [])})
+            dependents |= {f"{kind}:{pk}" for pk in _rows(kind).filter(condition).values_list("pk", flat=True)}
+        unseen = dependents - seen
+        seen = seen | unseen
+    return set(by_kind(seen).get("decision", ()))
 
 
 def _matters(subjects: Iterable[str]) -> set[str]:
@@ -134,51 +139,52 @@ def _kind(subject: str) -> str:
     return subject.partition(":")[0]
 
 
-def _told_at(meetings: Collection[int]) -> set[str]:
-    """What was before these meetings, and those that went on with their agendas: each item, what it came from, and what was
-    decided on it."""
+def _business_of_meetings(meetings: Collection[int]) -> set[str]:
+    """Return the items and decisions of these meetings and their continuations, with their dependencies."""
     first = {f"meeting:{pk}" for pk in meetings}
-    all_of_them = by_kind(_above(first)).get("meeting", ())
+    meeting_ids = by_kind(_dependency_graph(first)).get("meeting", ())
     items = {
-        f"agendaitem:{pk}" for pk in _rows("AgendaItem").filter(meeting__in=all_of_them).values_list("pk", flat=True)
+        f"agendaitem:{pk}" for pk in _rows("AgendaItem").filter(meeting__in=meeting_ids).values_list("pk", flat=True)
     }
-    decided = _rows("Decision").filter(agenda_item__meeting__in=all_of_them).values_list("pk", flat=True)
-    return set(_above(items | {f"decision:{pk}" for pk in decided}))
+    decided = _rows("Decision").filter(agenda_item__meeting__in=meeting_ids).values_list("pk", flat=True)
+    return set(_dependency_graph(items | {f"decision:{pk}" for pk in decided}))
 
 
-def _above(subjects: Iterable[str]) -> dict[str, frozenset[str]]:
-    """What these rows hang on directly, and what that hangs on, and so on: by row."""
-    found: dict[str, frozenset[str]] = {}
+def _dependency_graph(subjects: Iterable[str]) -> dict[str, frozenset[str]]:
+    """Map these subjects, and each of their transitive dependencies, to its direct dependencies."""
+    graph: dict[str, frozenset[str]] = {}
     unseen = set(subjects)
     while unseen:
-        new = _named(unseen, _HANGS_ON)
-        found |= new
-        unseen = {each for above in new.values() for each in above} - found.keys()
-    return found
+        new = _follow_lookups(unseen, _DEPENDENCIES)
+        graph |= new
+        unseen = {each for above in new.values() for each in above} - graph.keys()
+    return graph
 
 
-def _reached(subject: str, above: dict[str, frozenset[str]]) -> frozenset[str]:
-    found, unseen = {subject}, [subject]
+def _reachable(subject: str, above: dict[str, frozenset[str]]) -> frozenset[str]:
+    seen, unseen = {subject}, [subject]
     while unseen:
-        new = above[unseen.pop()] - found
-        found |= new
+        new = above[unseen.pop()] - seen
+        seen |= new
         unseen += new
-    return frozenset(found)
+    return frozenset(seen)
 
 
-def _named(subjects: Iterable[str], ways: dict[str, tuple[tuple[str, str], ...]]) -> dict[str, frozenset[str]]:
-    """Where the ways lead from each of the rows, by row: one query for each kind."""
-    found: dict[str, frozenset[str]] = dict.fromkeys(subjects, frozenset())
-    for kind, numbers in by_kind(found).items():
-        if kind in ways:
-            paths = [path for _, path in ways[kind]]
+def _follow_lookups(
+    subjects: Iterable[str], lookups: dict[str, tuple[tuple[str, str], ...]]
+) -> dict[str, frozenset[str]]:
+    """Follow the lookups from each subject, with one query per model."""
+    targets: dict[str, frozenset[str]] = dict.fromkeys(subjects, frozenset())
+    for kind, numbers in by_kind(targets).items():
+        if kind in lookups:
+            paths = [path for _, path in lookups[kind]]
             for row in _rows(kind).filter(pk__in=numbers).values("pk", *paths):
-                found[f"{kind}:{row['pk']}"] = frozenset(_at_the_end(ways[kind], row))
-    return found
+                targets[f"{kind}:{row['pk']}"] = frozenset(_lookup_targets(lookups[kind], row))
+    return targets
 
 
-def _at_the_end(ways: Iterable[tuple[str, str]], row: dict[str, Any]) -> Iterator[str]:
-    for name, path in ways:
+def _lookup_targets(lookups: Iterable[tuple[str, str]], row: dict[str, Any]) -> Iterator[str]:
+    for name, path in lookups:
         if row[path] is not None:
             yield f"{name}:{row[path]}"
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.models import Body, Decision, Meeting, Membership, Terms
-from governance.models.meetings import LASTS
+from governance.models.meetings import MAX_MEETING_LENGTH
 from governance.public import selectors as public_selectors
 from governance.rules import quorum, terms_of_reference
 from governance.states import TO_COME
@@ -39,7 +39,7 @@ def build_page(body: Body) -> BodyPage:
     in_force = terms_of_reference.in_force(body, today)
     seats = Membership.objects.on(today).filter(body=body).select_related("person").order_by("seat", "pk")
     meetings = body.meetings.select_related("body").order_by("starts_at")
-    begins = timezone.now() - LASTS
+    begins = timezone.now() - MAX_MEETING_LENGTH
     ahead = meetings.filter(starts_at__gte=begins, state__in=TO_COME)
     return BodyPage(
         body=body,

@@ -16,7 +16,7 @@ from governance.decisions import confirmation_summary, throttling
 from governance.decisions.actions import confirm as confirm_actions
 from governance.exceptions import ActionError
 from governance.models import ConfirmationLink
-from governance.models.redaction.reader import as_held
+from governance.models.redaction.reader import unredacted
 
 INVALID_CODE = (
     "That code is not right, or the link has expired. Copy the code from your email, or ask the clerk for a new link."
@@ -26,7 +26,7 @@ INVALID_CODE = (
 @never_cache
 @csrf_protect
 @require_http_methods(["GET", "HEAD", "POST"])
-@as_held()
+@unredacted()
 def confirm(request: HttpRequest, number: int) -> HttpResponse:
     """Ask for the code, show the decision once the code is valid, and confirm it when the button is pressed."""
     if request.method != "POST":

@@ -48,7 +48,7 @@ def register_csv(request: HttpRequest) -> HttpResponse:
         ]
         for summary in (*public_selectors.public_summaries(decision_list.filter_public(request.GET)), *in_part)
     )
-    response = HttpResponse(csv_export.written(columns, rows), content_type="text/csv; charset=utf-8")
+    response = HttpResponse(csv_export.to_csv(columns, rows), content_type="text/csv; charset=utf-8")
     response["Content-Disposition"] = 'attachment; filename="decisions.csv"'
     return response
 

@@ -57,7 +57,7 @@ def download_csv(request: HttpRequest, slug: str) -> HttpResponse:
         [code, name, period, None if value is None else to_number(value), symbol, indicator.unit, source, release]
         for code, name, period, value, symbol, release in selectors.iter_public_readings(indicator)
     )
-    response = HttpResponse(csv_export.written(CSV_COLUMNS, rows), content_type="text/csv; charset=utf-8")
+    response = HttpResponse(csv_export.to_csv(CSV_COLUMNS, rows), content_type="text/csv; charset=utf-8")
     response["Content-Disposition"] = f'attachment; filename="{slug}.csv"'
     return response
 

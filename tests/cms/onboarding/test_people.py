@@ -67,7 +67,7 @@ def test_other_officers_cannot_add_people(client, board):
 
 
 def test_a_name_that_two_people_share_needs_an_organisation(admin, board):
-    registers.enter(row=Person(name="Nia Cole", organisation="A school"), by=Command("test"))
+    registers.save_record(row=Person(name="Nia Cole", organisation="A school"), by=Command("test"))
 
     assert "More than one person" in add(admin, board, name="Nia Cole", seat="school").text
     assert add(admin, board, name="Nia Cole", organisation="A school", seat="school").status_code == 302

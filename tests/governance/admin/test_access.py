@@ -64,17 +64,17 @@ def _build_urls() -> dict[str, str]:
 
 def _signed_minutes(meeting: Meeting, clerk: Person) -> Minutes:
     minutes = minutes_actions.write_minutes(meeting=meeting, text="All came.", by=clerk)
-    signed = file_actions.keep_file(name="signed.pdf", data=pdf("All came."), by=clerk)
+    signed = file_actions.store_file(name="signed.pdf", data=pdf("All came."), by=clerk)
     return minutes_actions.sign_minutes(minutes=minutes, signed=signed, by=clerk)
 
 
 def _create_erasure() -> ErasureRequest:
     """Return an approved request to erase a file."""
     first, second = map(making.council_officer, COUNCIL_WIDE)
-    file = file_actions.keep_file(name="letter.pdf", data=pdf("a letter"), by=making.BY)
+    file = file_actions.store_file(name="letter.pdf", data=pdf("a letter"), by=making.BY)
     redaction_actions.withhold(subject=file, ground=Withholding.Ground.PERSONAL, by=first)
-    request = erase.ask_erasure(subject=file, basis=ErasureRequest.Basis.PERSON, reason="They asked.", by=second)
-    erase.agree_erasure(request=request, by=first)
+    request = erase.request_erasure(subject=file, basis=ErasureRequest.Basis.PERSON, reason="They asked.", by=second)
+    erase.approve_erasure(request=request, by=first)
     return request
 
 

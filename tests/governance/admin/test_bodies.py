@@ -17,7 +17,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def newcomer(cast) -> Person:
-    return registers.enter(row=Person(name="Noor Vice"), by=approval_rounds.BY)
+    return registers.save_record(row=Person(name="Noor Vice"), by=approval_rounds.BY)
 
 
 def inspect(body: Body) -> str:
@@ -198,7 +198,7 @@ def test_a_decision_is_found_and_leads_to_its_public_page(cast):
 def test_clerk_cannot_edit_another_board(cast, clerk):
     """Covers the board's name, its route, and its chair's name and linked account."""
     other = making.board("Schools Forum")
-    registers.part_from_account(user=other.chair.user, by=approval_rounds.BY)
+    registers.unlink_account(user=other.chair.user, by=approval_rounds.BY)
     other.chair.refresh_from_db()
     route = making.route(other)
     stage, newcomer = route.stages.get(), get_user_model().objects.create_user("new@example.org")

@@ -69,7 +69,7 @@ def test_publish_papers_task_allows_for_clear_days(send, upcoming_meeting):
 @pytest.mark.slow
 def test_supplementary_papers_task(send, upcoming_meeting):
     papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
-    file = file_actions.keep_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
+    file = file_actions.store_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
     papers.attach_paper(agenda_item=upcoming_meeting.agenda.get(), file=file, title="Costs", by=send.clerk)
     assert task_summaries(send.clerk) == [("Publish", "Publish the supplementary papers")]
 
@@ -316,7 +316,7 @@ def test_forward_plan_tasks(db):
 def test_lead_officer_has_task_for_required_implications(send, submission):
     assert "Write" not in [each.action for each in todo.get_tasks(send.lead)]
 
-    registers.enter(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
+    registers.save_record(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
 
     (due,) = [each for each in todo.get_tasks(send.lead) if each.action == "Write"]
     assert due.subject == submission.passage.edition
@@ -354,7 +354,7 @@ def test_approval_tasks_exclude_the_requester(send, item, monitoring, protection
     )
     action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send.body, by=send.clerk)
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
-    erase.ask_erasure(subject=action, basis="person", reason="He asked.", by=protection)
+    erase.request_erasure(subject=action, basis="person", reason="He asked.", by=protection)
     overridden = ("Review", "Review a separation-of-duties override request")
     erased = ("Review", "Review an erasure request")
 

@@ -89,7 +89,7 @@ def test_approver_is_warned_that_edition_would_lose_title(send, protection, moni
     making.settle(send, decided)
     for row in (edition, decided):
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
-    request = erase.ask_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
+    request = erase.request_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
 
     shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
 
@@ -123,7 +123,7 @@ def test_officer_selects_records_when_name_is_shared(send, protection, monitorin
 def test_approver_sees_other_affected_records(send, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send.clerk)
-    request = erase.ask_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
+    request = erase.request_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
 
     shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
 
@@ -132,7 +132,7 @@ def test_approver_sees_other_affected_records(send, protection, monitoring, deci
 
 
 def test_requester_cannot_approve_erasure(protection, decision):
-    request = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
+    request = erase.request_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
     shown = officers.text(client_for(protection).get(action_url("erasure", request.pk, "agree")))
 
@@ -140,14 +140,14 @@ def test_requester_cannot_approve_erasure(protection, decision):
 
 
 def test_erasure_form_shows_legal_hold(protection, decision):
-    dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
+    dispose.place_hold(subject=decision, reason="An inquiry sits.", by=protection)
 
     assert "An inquiry sits." in officers.text(client_for(protection).get(action_url("decision", decision.pk, "erase")))
 
 
 @pytest.fixture
 def seat(send):
-    dispose.enter_rules(by=BY)
+    dispose.create_default_rules(by=BY)
     return appointments.seat_member(
         person=making.person("Nia Nurse"),
         public_form="seat",
@@ -185,7 +185,7 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
 
 @pytest.mark.slow
 def test_approving_all_disposals_excludes_other_erasures(protection, monitoring, seat, decision):
-    other = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
+    other = erase.request_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
     client_for(protection).post(
         reverse("governance_admin:disposal-put-forward"), {"every": "on", "reason": "It is over."}
@@ -239,7 +239,7 @@ def test_an_auditor_reads_and_cannot_choose(seat):
 
 
 def test_the_command_reports_what_is_due_without_a_name(seat, protection, capsys):
-    dispose.hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
+    dispose.place_hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
 
     call_command("retention")
 

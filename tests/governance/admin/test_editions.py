@@ -70,7 +70,7 @@ def test_period_can_be_reused_after_withdrawal(cast, lead, edition):
 
 
 def test_a_lead_officer_enters_a_document_of_their_own_body_only(cast, lead):
-    foreign = registers.enter(row=Body(name="Another board", slug="another-board"), by=approval_rounds.BY)
+    foreign = registers.save_record(row=Body(name="Another board", slug="another-board"), by=approval_rounds.BY)
     sent = {"title": "Area SEF", "slug": "area-sef", "kind": "sef"}
 
     rejected = lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": foreign.pk})
@@ -93,7 +93,7 @@ def test_only_a_lead_officer_begins_an_edition(cast, edition):
 
 def test_routes_are_offered_in_one_field(cast, lead, edition):
     stages = [{"body": cast.board, "accepts": ["approved"]}]
-    registers.enter_route(name="Another way", assumption="It is assumed.", stages=stages, by=approval_rounds.BY)
+    registers.create_route(name="Another way", assumption="It is assumed.", stages=stages, by=approval_rounds.BY)
 
     shown = officers.text(lead.get(page(edition)))
 

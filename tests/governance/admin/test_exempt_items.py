@@ -33,11 +33,11 @@ from governance.models import (
     Seat,
     Withholding,
 )
-from governance.models.base import UngovernedWrite
+from governance.models.base import UngovernedWriteError
 from governance.models.redaction.reader import as_officer
 from governance.redaction import actions as redaction_actions
 from governance.redaction import permissions as redaction_permissions
-from governance.redaction.permissions import OfficerReading
+from governance.redaction.permissions import OfficerRedactor
 from governance.states import Outcome
 from tests import answers
 from tests.factories import governance as making
@@ -68,7 +68,7 @@ def _exempt_item(committee) -> AgendaItem:
     edition.refresh_from_db()
     submission = making.submit(edition, making.route(committee), committee)
     item = making.item(committee, submission, held=False)
-    paper = file_actions.keep_file(name=f"{SECRET}.pdf", data=pdf("the contract"), by=committee.clerk)
+    paper = file_actions.store_file(name=f"{SECRET}.pdf", data=pdf("the contract"), by=committee.clerk)
     papers.attach_paper(agenda_item=item, title=f"What {SECRET} offers", file=paper, by=committee.clerk)
     private_session.make_item_private(
         agenda_item=item,
@@ -235,7 +235,7 @@ def _get_entitled_client(committee, who):
 
 def test_a_seat_that_has_ended_gives_no_right(committee, item):
     member = making.member(committee.body, Seat.NHS, "Noor Former")
-    registers.enter(row=_with_account(member.person), by=making.BY)
+    registers.save_record(row=_with_account(member.person), by=making.BY)
     appointments.end(dated=member, on=making.LONG_AGO, by=making.BY)
     client = officers.signed_in(Person.objects.get(name="Noor Former"), role="Governance officer")
 
@@ -255,7 +255,7 @@ def test_body_with_submission_can_read_earlier_decision(item):
         item.submission._state.adding = True
         chain.save_with_entry(item.submission, action="submission.proposed", by=making.BY)
 
-    reading = OfficerReading(other.clerk.user)
+    reading = OfficerRedactor(other.clerk.user)
 
     assert passage.submissions.count() == 2
     assert f"decision:{item.decisions.get().pk}" not in reading.rights.private
@@ -263,16 +263,16 @@ def test_body_with_submission_can_read_earlier_decision(item):
 
 
 def test_redacted_instance_cannot_be_saved(item):
-    with as_officer(OfficerReading(officers.account("nobody"))):
+    with as_officer(OfficerRedactor(officers.account("nobody"))):
         read = Meeting.objects.get(pk=item.meeting_id).agenda.get()
 
     assert SECRET not in read.closed_reason
-    with pytest.raises(UngovernedWrite), transaction.atomic():
+    with pytest.raises(UngovernedWriteError), transaction.atomic():
         read.save()
 
 
 def test_ledger_checks_use_unredacted_values(item):
-    with as_officer(OfficerReading(officers.account("nobody"))):
+    with as_officer(OfficerRedactor(officers.account("nobody"))):
         assert integrity.verify().is_whole
         assert chain.matches_ledger(Decision.objects.get())
     assert LedgerEntry.objects.exists()
@@ -351,7 +351,7 @@ def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
 
 def test_access_rights_use_a_fixed_number_of_queries(committee, item):
     making.person("Somebody new")  # a ledger write invalidates the cache
-    for_little = _count_queries(OfficerReading(officers.account("before")))
+    for_little = _count_queries(OfficerRedactor(officers.account("before")))
     for name in ("Schools Forum", "Cabinet", "Health Scrutiny"):
         other = making.board(name, kind=LegalKind.COUNCIL_COMMITTEE)
         private_session.make_item_private(
@@ -363,8 +363,8 @@ def test_access_rights_use_a_fixed_number_of_queries(committee, item):
             by=other.clerk,
         )
 
-    for_more = _count_queries(OfficerReading(officers.account("after")))
-    once_more = _count_queries(OfficerReading(officers.account("later")))
+    for_more = _count_queries(OfficerRedactor(officers.account("after")))
+    once_more = _count_queries(OfficerRedactor(officers.account("later")))
 
     assert for_more == for_little == 11
     # The user's posts are queried each time. The private rows are cached until the next ledger entry.
@@ -381,18 +381,18 @@ def test_postgresql_jit_is_off(db):
 
 def test_rolled_back_exemption_is_not_cached(send):
     officer = officers.account("somebody")
-    item, before = making.item(send, held=False), OfficerReading(officer).rights.private
+    item, before = making.item(send, held=False), OfficerRedactor(officer).rights.private
 
     with transaction.atomic():
         ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A lease", "closed_reason": "It is not agreed."}
         private_session.make_item_private(agenda_item=item, by=send.clerk, **ground)
-        assert f"agendaitem:{item.pk}" in OfficerReading(officer).rights.private
+        assert f"agendaitem:{item.pk}" in OfficerRedactor(officer).rights.private
         transaction.set_rollback(True)
 
-    assert OfficerReading(officer).rights.private == before
+    assert OfficerRedactor(officer).rights.private == before
 
 
-def _count_queries(reading: OfficerReading) -> int:
+def _count_queries(reading: OfficerRedactor) -> int:
     with CaptureQueriesContext(connection) as queries:
         assert reading.rights.private
         assert not reading.rights.hidden

@@ -447,7 +447,7 @@ def set_confirmation_method(board: Body, manner: Terms.Confirming) -> None:
 @pytest.mark.slow
 def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
     set_confirmation_method(cast.board, Terms.Confirming.SHEET)
-    second = registers.enter(row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY)
+    second = registers.save_record(row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY)
     appointments.appoint(
         person=second,
         body=cast.board,
@@ -490,7 +490,7 @@ def test_a_decision_is_published_from_the_item(clerk, item):
 def elsewhere(cast) -> Body:
     cast.board.official_record = Body.OfficialRecord.ELSEWHERE
     cast.board.official_record_url = "https://moderngov.example.org/ieListMeetings.aspx?CId=12"
-    return registers.enter(row=cast.board, by=approval_rounds.BY)
+    return registers.save_record(row=cast.board, by=approval_rounds.BY)
 
 
 @pytest.mark.slow

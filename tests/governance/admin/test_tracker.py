@@ -41,7 +41,7 @@ def find_card(bodies=None):
 
 def test_a_draft_moves_from_drafting_through_its_workshop_to_the_first_board(cast, edition):
     today, due = timezone.localdate(), timezone.localdate() + timedelta(weeks=8)
-    body = registers.enter(row=Body(name="Strategy workshop", slug="workshop"), by=approval_rounds.BY)
+    body = registers.save_record(row=Body(name="Strategy workshop", slug="workshop"), by=approval_rounds.BY)
     default_route.create_default_route(
         workshop_body=body, partnership_board=cast.board, health_board=cast.wellbeing, by=approval_rounds.BY
     )

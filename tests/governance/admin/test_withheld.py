@@ -16,7 +16,7 @@ from governance.models import (
 )
 from governance.models.redaction.reader import as_officer
 from governance.redaction import actions as redaction_actions
-from governance.redaction.permissions import OfficerReading
+from governance.redaction.permissions import OfficerRedactor
 from tests import answers
 from tests.factories import governance as making
 from tests.governance.admin.test_exempt_items import find_leaking_urls, outsider_client
@@ -106,9 +106,9 @@ def test_own_bodys_text_is_not_masked(send, wellbeing, monitoring):
     minutes_actions.write_minutes(meeting=meeting, text="Bo Ray-Jones spoke.", by=wellbeing.clerk)
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
 
-    with as_officer(OfficerReading(wellbeing.clerk.user)):
+    with as_officer(OfficerRedactor(wellbeing.clerk.user)):
         assert Minutes.objects.get(meeting=meeting).text == "Bo Ray-Jones spoke."
-    with as_officer(OfficerReading(officers.account("nobody"))):
+    with as_officer(OfficerRedactor(officers.account("nobody"))):
         assert Minutes.objects.get(meeting=meeting).text == "A councillor spoke."
 
 

@@ -153,7 +153,7 @@ def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, su
 def test_editing_route_does_not_affect_round_in_progress(send, wellbeing, route, edition, submission):
     stage = route.stages.get(number=2)
     stage.body = cabinet().body
-    registers.enter(row=stage, by=BY)
+    registers.save_record(row=stage, by=BY)
 
     decide(send, edition)
 
@@ -189,7 +189,7 @@ class TestSubmitting:
 
     def test_empty_route_is_rejected(self, send):
         with raises_code(ActionError, "route_empty"):
-            submit(draft(send, slug="2030"), registers.enter(row=Route(name="Nowhere"), by=BY), send)
+            submit(draft(send, slug="2030"), registers.save_record(row=Route(name="Nowhere"), by=BY), send)
 
     def test_an_edition_without_a_page_has_no_text(self, send, route, edition):
         bare = Edition(document=edition.document, slug="bare", title="Bare")

@@ -127,9 +127,9 @@ def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwar
 def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
     stage = {"body": approval_routes.workshop_stage(default).body, "purpose": "workshop", "accepts": [Outcome.NOTED]}
     with raises_code(ActionError, "workshop_not_first"):
-        registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
+        registers.save_record(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
 
-    alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)
+    alone = registers.create_route(name="Workshop only", stages=[stage], by=making.BY)
     assert error_codes(approval_routes.validate_route(alone)) == ["route_needs_board"]
 
 
@@ -217,9 +217,9 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
 
 @pytest.mark.slow
 def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
-    registers.take_off(stage=approval_routes.workshop_stage(default), reason="Start again.", by=cast.clerk)
+    registers.remove_stage(stage=approval_routes.workshop_stage(default), reason="Start again.", by=cast.clerk)
     default.name = "Old route"
-    registers.enter(row=default, by=cast.clerk)
+    registers.save_record(row=default, by=cast.clerk)
     clerk, url = officers.signed_in(cast.clerk), reverse("workshops_admin:default-route")
     assert url in clerk.get(reverse("workshops_admin:index")).text
 

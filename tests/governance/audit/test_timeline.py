@@ -66,7 +66,7 @@ def test_edition_timeline_runs_from_creation_to_coming_into_force(edition):
 def test_erased_name_is_not_shown(edition):
     person = Person.objects.get(name="SEND Board Lead officer")
     person.name = ERASED
-    registers.enter(row=person, by=making.BY)
+    registers.save_record(row=person, by=making.BY)
 
     lines = [line for line in timeline.of_edition(edition) if line.seq]
     assert lines[0].sentence.startswith("A former user created")
@@ -80,7 +80,7 @@ def test_erased_name_is_not_shown(edition):
     ],
 )
 def test_system_actor_is_not_shown_as_a_former_user(db, actor, named):
-    person = registers.enter(row=Person(name="Ash Merrow"), by=actor)
+    person = registers.save_record(row=Person(name="Ash Merrow"), by=actor)
 
     (line,) = timeline.sentences(LedgerEntry.objects.filter(subject=f"person:{person.pk}"))
     assert line.sentence.startswith(named)
@@ -140,9 +140,9 @@ def test_long_text_change_shows_a_word_diff(send):
 
 
 def test_personal_data_changes_come_from_simple_history(db):
-    person = registers.enter(row=Person(name="Asha Nurse"), by=making.BY)
+    person = registers.save_record(row=Person(name="Asha Nurse"), by=making.BY)
     person.name = "Asha Carer"
-    registers.enter(row=person, by=making.BY)
+    registers.save_record(row=person, by=making.BY)
 
     entered, changed = timeline.of_record(person)
 
@@ -187,11 +187,11 @@ def test_forward_plan_entry_is_shown_by_title():
 
 @pytest.mark.django_db
 def test_erasure_appears_in_the_history_of_the_erased_record(send, monitoring, protection):
-    file = file_actions.keep_file(name="letter.txt", data=b"A letter.", by=send.clerk)
+    file = file_actions.store_file(name="letter.txt", data=b"A letter.", by=send.clerk)
     redaction_actions.withhold(subject=file, ground="personal", by=monitoring)
-    request = erase.ask_erasure(subject=file, basis="person", reason="They asked.", by=protection)
+    request = erase.request_erasure(subject=file, basis="person", reason="They asked.", by=protection)
 
-    erase.agree_erasure(request=request, by=monitoring)
+    erase.approve_erasure(request=request, by=monitoring)
 
     assert f"{monitoring} erased text from [erased]." in [line.sentence for line in timeline.of_record(file)]
 

@@ -47,14 +47,14 @@ def test_nobody_appoints_themselves(send):
 
 def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_clerk(send):
     """They would read what it takes in private."""
-    body = registers.body_named(name="Schools Forum", by=BY)
+    body = registers.get_or_create_body(name="Schools Forum", by=BY)
     seat = {"body": body, "seat": Seat.SCHOOL, "valid_from": LONG_AGO, "by": send.clerk}
     another = appointments.seat_member(person=person("A head teacher"), **seat)
 
     with raises_code(ActionError, "self_membership"):
         appointments.seat_member(person=send.clerk, **seat)
     with raises_code(ActionError, "self_membership"):
-        appointments.give_to_another(held=another, person=send.clerk, by=send.clerk)
+        appointments.reassign(held=another, person=send.clerk, by=send.clerk)
 
 
 def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(send, wellbeing):

@@ -36,7 +36,7 @@ def test_each_row_that_decides_who_may_act_is_entered_with_who_did_it(send, well
     stage = along.stages.first()
 
     stage.effective_after_days = 5
-    registers.enter(row=stage, by=send.clerk, why="The terms of the board say so.")
+    registers.save_record(row=stage, by=send.clerk, why="The terms of the board say so.")
 
     assert entered(send.body)[0] == ("command:tests", "body.entered")
     assert entered(send.clerk)[0] == ("command:tests", "person.entered")
@@ -52,7 +52,7 @@ def test_each_row_that_decides_who_may_act_is_entered_with_who_did_it(send, well
 
 
 def test_the_chain_and_its_payloads_hold_no_name_and_no_account(send):
-    person = registers.enter(
+    person = registers.save_record(
         row=Person(name="Asha Nurse", organisation="An NHS trust", user=account("asha")), by=making.BY
     )
 
@@ -66,7 +66,7 @@ def test_the_chain_and_its_payloads_hold_no_name_and_no_account(send):
 
 
 def test_the_same_name_entered_twice_looks_like_two(send):
-    first, second = (registers.enter(row=Person(name="Asha Nurse"), by=making.BY) for _ in range(2))
+    first, second = (registers.save_record(row=Person(name="Asha Nurse"), by=making.BY) for _ in range(2))
 
     names = [
         json.loads(LedgerEntry.objects.get(subject=f"person:{each.pk}").payload.canonical)["row"]["name"]
@@ -79,7 +79,7 @@ def test_a_change_takes_another_salt_so_that_an_erased_name_cannot_be_guessed_fr
     before = send.clerk.salt
     send.clerk.name = "Name erased"
 
-    registers.enter(row=send.clerk, by=making.BY)
+    registers.save_record(row=send.clerk, by=making.BY)
 
     assert Person.objects.get(pk=send.clerk.pk).salt != before
 
@@ -92,7 +92,7 @@ def test_the_clerk_of_another_body_changes_neither_a_body_nor_its_route(send, we
 
     for row in (send.body, along, stage, RouteStage(route=along, number=2, body=wellbeing.body, accepts=["noted"])):
         with raises_code(ActionError, "not_clerk"):
-            registers.enter(row=row, by=wellbeing.clerk)
+            registers.save_record(row=row, by=wellbeing.clerk)
 
     assert Body.objects.get(pk=send.body.pk).official_record == Body.OfficialRecord.HERE
     assert integrity.verify().is_whole
@@ -102,7 +102,7 @@ def test_nobody_takes_the_place_of_who_holds_a_post(send):
     send.chair.user = account("another")
 
     with raises_code(ActionError, "account_already_linked"):
-        registers.enter(row=send.chair, by=send.clerk)
+        registers.save_record(row=send.chair, by=send.clerk)
 
 
 def test_no_clerk_gives_an_account_the_posts_of_the_whole_council(send, monitoring):
@@ -111,7 +111,7 @@ def test_no_clerk_gives_an_account_the_posts_of_the_whole_council(send, monitori
     monitoring.user = account("friend")
 
     with raises_code(ActionError, "account_for_council_wide_post"):
-        registers.enter(row=monitoring, by=send.clerk)
+        registers.save_record(row=monitoring, by=send.clerk)
 
 
 def test_who_loses_an_account_acts_no_more_and_the_ledger_says_so(send):
@@ -136,7 +136,7 @@ def test_appointing_the_first_clerk_enters_the_person_and_the_body():
 def renamed(board: making.Board, name: str, **said: bool) -> Body:
     body = Body.objects.get(pk=board.body.pk)
     body.name = name
-    return registers.enter(row=body, by=board.clerk, **said)
+    return registers.save_record(row=body, by=board.clerk, **said)
 
 
 @pytest.mark.slow
@@ -155,7 +155,7 @@ def test_what_a_body_did_goes_on_under_the_name_it_had(client, send):
         assert "SEND Board" in client.get(address).content.decode(), address
     assert "The body is now called" in client.get(f"/meetings/{meeting.pk}/").content.decode()
     assert "SEND Board, until " in client.get(f"/bodies/{send.body.slug}/").content.decode()
-    assert registers.body_named(name="SEND Board", by=making.BY) == send.body
+    assert registers.get_or_create_body(name="SEND Board", by=making.BY) == send.body
     record = officers.signed_in(send.clerk, role="Governance officer").get(
         f"/admin/governance/records/body/{send.body.pk}/"
     )
@@ -167,7 +167,7 @@ def test_a_body_is_found_however_its_name_is_written_and_by_one_that_it_alone_ha
     renamed(send, "Inclusion Board")
 
     assert {registers.find_body(name) for name in ("INCLUSION board", "Send Board")} == {send.body}
-    assert registers.body_named(name="send board", by=making.BY) == send.body
+    assert registers.get_or_create_body(name="send board", by=making.BY) == send.body
     call_command("appoint", send.clerk.user.email, "--body", "send board", post=Post.CLERK, end=True)
     assert send.clerk.appointments.get().valid_to == timezone.localdate()
     wellbeing.body.former_names = Body.objects.get(pk=send.body.pk).former_names
@@ -178,7 +178,7 @@ def test_a_body_is_found_however_its_name_is_written_and_by_one_that_it_alone_ha
 def test_an_address_that_a_body_had_leads_to_the_one_it_has(client, send):
     body, before = send.body, send.body.slug
     body.slug = "inclusion-board"
-    registers.enter(row=body, by=send.clerk)
+    registers.save_record(row=body, by=send.clerk)
 
     assert client.get(f"/bodies/{before}/").headers["Location"] == "/bodies/inclusion-board/"
     assert client.get("/bodies/none/").status_code == 404

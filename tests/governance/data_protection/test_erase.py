@@ -35,7 +35,7 @@ from governance.models import (
     Withholding,
 )
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.matching import plainly
+from governance.models.redaction.matching import normalize_text
 from governance.redaction import actions as redaction_actions
 from signpost.errors import error_codes
 from tests.errors import raises_code
@@ -79,18 +79,18 @@ def withheld(row, by, part=""):
 
 
 def erased(row, monitoring, protection, **asked):
-    request = erase.ask_erasure(subject=row, by=protection, **ASKED | asked)
-    return erase.agree_erasure(request=request, by=monitoring)
+    request = erase.request_erasure(subject=row, by=protection, **ASKED | asked)
+    return erase.approve_erasure(request=request, by=monitoring)
 
 
 def test_nothing_goes_before_a_second_officer_agrees(monitoring, protection, decision):
     withheld(decision, monitoring)
 
-    request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
+    request = erase.request_erasure(subject=decision, by=protection, **ASKED)
 
     assert SECRET in Decision.objects.get().wording
     with raises_code(ActionError, "own_request"):
-        erase.agree_erasure(request=request, by=protection)
+        erase.approve_erasure(request=request, by=protection)
 
 
 def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verifies(
@@ -115,7 +115,7 @@ def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, prot
     first = making.record(send, item, wording=f"That {OTHER} be placed.")
     withheld(first, monitoring)
     with raises_code(ActionError, "decision_unconfirmed"):
-        erase.ask_erasure(subject=first, by=protection, **ASKED)
+        erase.request_erasure(subject=first, by=protection, **ASKED)
     making.settle(send, making.record(send, item, wording="That a child be placed.", replaces=first))
 
     erased(first, monitoring, protection)
@@ -142,7 +142,7 @@ def test_words_go_however_they_are_typed_where_they_are_repeated(monitoring, pro
     erased(decision, monitoring, protection)
 
     assert {each.text for each in Minutes.objects.all()} == {f"Said: {ERASED} Thanks."}
-    left = [line for line in dumped() if "elm street" in plainly(line.replace("\\xa0", " "))]
+    left = [line for line in dumped() if "elm street" in normalize_text(line.replace("\\xa0", " "))]
     assert left == []
     assert integrity.verify().is_whole
 
@@ -248,7 +248,7 @@ def test_an_erasure_that_nobody_entered_is_found(decision):
 
 
 def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_capture_on_commit_callbacks):
-    kept = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
     withheld(kept, monitoring)
 
     with django_capture_on_commit_callbacks(execute=True):
@@ -279,134 +279,134 @@ def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, pr
 class TestRefusals:
     def test_what_the_public_still_reads(self, protection, decision):
         with raises_code(ActionError, "still_public"):
-            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **ASKED)
 
     def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send):
         minutes = minutes_actions.write_minutes(
             meeting=making.item(send).meeting, text=f"{SECRET} came.", by=send.clerk
         )
-        assert erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection) == []
+        assert erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection) == []
 
         minutes = minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
 
-        assert "still_public" in error_codes(erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection))
+        assert "still_public" in error_codes(erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection))
 
     def test_a_hold(self, monitoring, protection, decision):
         withheld(decision, monitoring)
-        placed = dispose.hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
+        placed = dispose.place_hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match="An inquiry sits"):
-            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
 
-        assert erase.ask_erasure(subject=decision, by=protection, **ASKED)
+        assert erase.request_erasure(subject=decision, by=protection, **ASKED)
 
     @pytest.mark.slow
     def test_a_hold_whose_day_has_passed_until_somebody_lifts_it(self, protection, decision):
         meeting = decision.agenda_item.meeting
         day = timezone.localdate() + timedelta(days=9)
-        placed = dispose.hold(subject=meeting, reason="An inquiry sits.", until=day, by=protection)
+        placed = dispose.place_hold(subject=meeting, reason="An inquiry sits.", until=day, by=protection)
         assert todo.get_tasks(protection) == []
 
         with making.clock(timezone.now() + timedelta(days=10)):
             with pytest.raises(ActionError, match="An inquiry sits"):
-                erase.ask_erasure(subject=decision, by=protection, **ASKED)
+                erase.request_erasure(subject=decision, by=protection, **ASKED)
             (due,) = todo.get_tasks(protection)
             assert due.subject == placed
             assert due.sentence == f"Review a legal hold: {meeting} (An inquiry sits.)"
 
             later = timezone.localdate() + timedelta(days=30)
-            dispose.keep_hold(placed=placed, until=later, why="It still sits.", by=protection)
+            dispose.extend_hold(placed=placed, until=later, why="It still sits.", by=protection)
 
             assert todo.get_tasks(protection) == []
-            assert "An inquiry sits" in erase.refusals(subject=decision, by=protection)[0]
+            assert "An inquiry sits" in erase.validate_erasure_request(subject=decision, by=protection)[0]
         assert integrity.verify().problems == ()
 
     def test_a_hold_placed_after_it_was_asked_for(self, monitoring, protection, decision):
         withheld(decision, monitoring)
-        request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
-        dispose.hold(subject=decision, reason="A claim came in.", by=monitoring)
+        request = erase.request_erasure(subject=decision, by=protection, **ASKED)
+        dispose.place_hold(subject=decision, reason="A claim came in.", by=monitoring)
 
         with pytest.raises(ActionError, match="A claim came in"):
-            erase.agree_erasure(request=request, by=monitoring)
+            erase.approve_erasure(request=request, by=monitoring)
 
     def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send):
-        person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+        person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
         minutes = minutes_actions.write_minutes(
             meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
         )
-        placed = dispose.hold(subject=minutes, reason="An inquiry sits.", by=protection)
+        placed = dispose.place_hold(subject=minutes, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
-            erase.ask_erasure(subject=person, by=protection, **ASKED)
+            erase.request_erasure(subject=person, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.ask_erasure(subject=person, by=protection, **ASKED)
-        dispose.hold(subject=minutes, reason="A claim came in.", by=protection)
+        request = erase.request_erasure(subject=person, by=protection, **ASKED)
+        dispose.place_hold(subject=minutes, reason="A claim came in.", by=protection)
 
         with pytest.raises(ActionError, match="A claim came in"):
-            erase.agree_erasure(request=request, by=monitoring)
+            erase.approve_erasure(request=request, by=monitoring)
 
     def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send):
-        file, same = (file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk) for _ in range(2))
+        file, same = (file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk) for _ in range(2))
         paper, other = (
             papers.attach_paper(agenda_item=making.item(send), title=title, file=each, by=send.clerk)
             for title, each in (("What the family wrote", file), ("Evidence", same))
         )
         withheld(paper, monitoring)
-        placed = dispose.hold(subject=other, reason="An inquiry sits.", by=protection)
+        placed = dispose.place_hold(subject=other, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"paper:{other.pk}, .*An inquiry sits"):
-            erase.ask_erasure(subject=paper, by=protection, **ASKED)
+            erase.request_erasure(subject=paper, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.ask_erasure(subject=paper, by=protection, **ASKED)
-        dispose.hold(subject=other.meeting, reason="A claim came in.", by=protection)
+        request = erase.request_erasure(subject=paper, by=protection, **ASKED)
+        dispose.place_hold(subject=other.meeting, reason="A claim came in.", by=protection)
 
         with pytest.raises(ActionError, match="A claim came in"):
-            erase.agree_erasure(request=request, by=monitoring)
+            erase.approve_erasure(request=request, by=monitoring)
         assert storage.path(same.sha256).exists()
 
     def test_a_hold_on_the_decision_that_a_signed_sheet_proves(self, monitoring, protection):
         board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
         decision = making.record(board, making.item(board))
-        sheet = file_actions.keep_file(name="signed.pdf", data=pdf("signed"), by=board.lead)
+        sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=board.lead)
         confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=board.lead)
         withheld(sheet, monitoring)
-        dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
+        dispose.place_hold(subject=decision, reason="An inquiry sits.", by=protection)
 
         with pytest.raises(ActionError, match="An inquiry sits"):
-            erase.ask_erasure(subject=sheet, by=protection, **ASKED)
+            erase.request_erasure(subject=sheet, by=protection, **ASKED)
 
     def test_a_text_in_force(self, monitoring, protection, send):
         pin = making.adopted(send).pins.get()
         withheld(pin, monitoring)
 
         with raises_code(ActionError, "text_needed"):
-            erase.ask_erasure(subject=pin, by=protection, **ASKED)
+            erase.request_erasure(subject=pin, by=protection, **ASKED)
 
     def test_somebody_who_still_sits(self, protection, send):
         seat = making.member(send.body, Seat.NHS, "Nia Nurse")
 
         with raises_code(ActionError, "holds_seat"):
-            erase.ask_erasure(subject=seat.person, by=protection, **ASKED)
+            erase.request_erasure(subject=seat.person, by=protection, **ASKED)
 
     def test_a_reason_that_repeats_the_words(self, monitoring, protection, decision):
         withheld(decision, monitoring)
 
         with raises_code(ActionError, "reason_repeats_text"):
-            erase.ask_erasure(
+            erase.request_erasure(
                 subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
             )
 
     def test_the_clerk(self, send, decision):
         with raises_code(ActionError, "not_data_protection_officer"):
-            erase.ask_erasure(subject=decision, by=send.clerk, **ASKED)
+            erase.request_erasure(subject=decision, by=send.clerk, **ASKED)
 
     def test_twice(self, monitoring, protection, decision):
         withheld(decision, monitoring)
         erased(decision, monitoring, protection)
 
         with raises_code(ActionError, "already_erased"):
-            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **ASKED)
 
     def test_it_stays_withheld(self, monitoring, protection, decision):
         standing = withheld(decision, monitoring)
@@ -417,7 +417,7 @@ class TestRefusals:
 
     def test_a_refusal_gives_its_reason(self, monitoring, protection, decision):
         withheld(decision, monitoring)
-        request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
+        request = erase.request_erasure(subject=decision, by=protection, **ASKED)
 
         erase.refuse_erasure(request=request, why="The law keeps it.", by=monitoring)
 
@@ -428,7 +428,7 @@ class TestRefusals:
 class TestDisposal:
     @pytest.fixture
     def seat(self, send):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         person = making.person("Nia Nurse")
         return appointments.seat_member(
             person=person,
@@ -441,14 +441,14 @@ class TestDisposal:
         )
 
     def test_a_batch_is_put_forward_agreed_and_gone(self, monitoring, protection, seat):
-        rows = [line.row for line in retention.due() if line.row in (seat, seat.person)]
+        rows = [line.row for line in retention.due_for_disposal() if line.row in (seat, seat.person)]
         assert len(rows) == 2
 
-        requests = dispose.put_forward(rows=rows, reason="Six years are over.", by=protection)
+        requests = dispose.request_disposal(rows=rows, reason="Six years are over.", by=protection)
         dispose.dispose(requests=requests, by=monitoring)
 
         assert where("Nia Nurse") == []
-        assert retention.due() == []
+        assert retention.due_for_disposal() == []
         assert integrity.verify().problems == ()
 
     def test_minutes_keep_a_name_whose_time_is_over(self, monitoring, protection, send, seat):
@@ -456,7 +456,7 @@ class TestDisposal:
             meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
         )
 
-        requests = dispose.put_forward(rows=[seat.person], reason="Six years are over.", by=protection)
+        requests = dispose.request_disposal(rows=[seat.person], reason="Six years are over.", by=protection)
         dispose.dispose(requests=requests, by=monitoring)
 
         minutes.refresh_from_db()
@@ -468,7 +468,7 @@ class TestDisposal:
     def test_who_the_public_reads_by_name_is_so_for_good_and_who_by_post_by_the_seat_in_the_end(
         self, monitoring, protection, send
     ):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         over = {"body": send.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
         by_name, by_post = (
             appointments.seat_member(
@@ -476,12 +476,12 @@ class TestDisposal:
             )
             for name, form in (("Nia Nurse", Membership.PublicForm.NAME), ("Bo Matron", Membership.PublicForm.POST))
         )
-        rows = [line.row for line in retention.due()]
+        rows = [line.row for line in retention.due_for_disposal()]
         assert by_name.person not in rows
         with raises_code(ActionError, "permanent_record"):
-            dispose.put_forward(rows=[by_name.person], reason="Over.", by=protection)
+            dispose.request_disposal(rows=[by_name.person], reason="Over.", by=protection)
 
-        dispose.dispose(requests=dispose.put_forward(rows=rows, reason="Over.", by=protection), by=monitoring)
+        dispose.dispose(requests=dispose.request_disposal(rows=rows, reason="Over.", by=protection), by=monitoring)
 
         read = [Membership.objects.get(pk=each.pk).public_name for each in (by_name, by_post)]
         assert read == ["Nia Nurse", "an NHS representative"]
@@ -494,7 +494,7 @@ class TestDisposal:
         chain.save_with_entry(meeting, action="meeting.moved", by=BY)
         row = meeting.attendance.get()
 
-        requests = dispose.put_forward(rows=[row], reason="Over.", by=protection)
+        requests = dispose.request_disposal(rows=[row], reason="Over.", by=protection)
         dispose.dispose(requests=requests, by=monitoring)
 
         assert not meeting.attendance.exists()
@@ -504,7 +504,7 @@ class TestDisposal:
     def test_an_edition_that_was_given_up_goes_with_its_texts_page_and_files(
         self, monitoring, protection, send, django_capture_on_commit_callbacks
     ):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         edition = making.draft(send, OTHER)
         page = edition.page.specific
         page.body = approval_rounds.body_of(OTHER, approval_rounds.document("plan.txt", OTHER.encode()))
@@ -514,8 +514,8 @@ class TestDisposal:
         file = Pin.objects.get().files.get()
 
         with making.clock(timezone.now() + timedelta(days=800)):
-            requests = dispose.put_forward(rows=[edition], reason="Over.", by=protection)
-            assert Pin.objects.get() in erase.loses_words_too(requests[0])
+            requests = dispose.request_disposal(rows=[edition], reason="Over.", by=protection)
+            assert Pin.objects.get() in erase.affected_rows(requests[0])
             with django_capture_on_commit_callbacks(execute=True):
                 dispose.dispose(requests=requests, by=monitoring)
 
@@ -524,46 +524,46 @@ class TestDisposal:
         assert integrity.verify().problems == ()
 
     def test_a_draft_that_was_never_submitted_is_due_too(self, send):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         edition = making.draft(send)
         submit.withdraw_edition(edition=edition, reason="Nobody wants it.", by=send.lead)
 
-        assert [line.row for line in retention.due(timezone.localdate() + timedelta(days=800))] == [edition]
+        assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=800))] == [edition]
 
     @pytest.mark.slow
     def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send, wellbeing):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         edition = making.draft(send)
         making.submit(edition, making.route(send, wellbeing), send)
         making.decide(send, edition)
         submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
 
-        assert retention.due(timezone.localdate() + timedelta(days=800)) == []
+        assert retention.due_for_disposal(timezone.localdate() + timedelta(days=800)) == []
 
     def test_background_papers_are_due_though_nothing_of_their_meeting_was_published(self, send):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         agenda_item = making.item(send)
-        file = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+        file = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
         paper = papers.attach_paper(
             agenda_item=agenda_item, title="A letter", file=file, is_background=True, by=send.clerk
         )
 
         assert paper.published_at is None
-        assert [line.row for line in retention.due(timezone.localdate() + timedelta(days=1500))] == [paper]
+        assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=1500))] == [paper]
 
     def test_what_is_not_due_is_refused(self, protection, decision):
-        dispose.enter_rules(by=BY)
+        dispose.create_default_rules(by=BY)
         with raises_code(ActionError, "no_retention_rule"):
-            dispose.put_forward(rows=[decision], reason="Tidy up.", by=protection)
+            dispose.request_disposal(rows=[decision], reason="Tidy up.", by=protection)
 
     def test_a_hold_takes_it_off_the_batch(self, protection, seat):
-        dispose.hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
+        dispose.place_hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
 
-        line = next(line for line in retention.due() if line.row == seat)
+        line = next(line for line in retention.due_for_disposal() if line.row == seat)
 
         assert error_codes(line.kept_because) == ["legal_hold"]
         with pytest.raises(ActionError, match="A claim"):
-            dispose.put_forward(rows=[seat], reason="Over.", by=protection)
+            dispose.request_disposal(rows=[seat], reason="Over.", by=protection)
 
 
 @pytest.mark.slow

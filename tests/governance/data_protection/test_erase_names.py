@@ -39,7 +39,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send, item):
-    person = registers.enter(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
+    person = registers.save_record(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
     seat = appointments.seat_member(
         person=person,
         public_form="seat",
@@ -68,7 +68,7 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
 
 
 def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send):
-    gone, chair = (registers.enter(row=Person(name="David Smith"), by=BY) for _ in range(2))
+    gone, chair = (registers.save_record(row=Person(name="David Smith"), by=BY) for _ in range(2))
     said_by_gone, said_by_chair = (
         minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
         for _ in range(2)
@@ -87,21 +87,21 @@ def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring
 @pytest.mark.parametrize("since", ["a text", "a namesake"])
 def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send, since):
     """Also of one that was written after the erasure was asked for, or when nobody else had the name yet."""
-    gone, meeting = registers.enter(row=Person(name="David Smith"), by=BY), making.item(send).meeting
+    gone, meeting = registers.save_record(row=Person(name="David Smith"), by=BY), making.item(send).meeting
 
     def enter_a_namesake():
-        registers.enter(row=Person(name="David Smith"), by=BY)
+        registers.save_record(row=Person(name="David Smith"), by=BY)
 
     def write():
         minutes_actions.write_minutes(meeting=meeting, text="David Smith spoke.", by=send.clerk)
 
     first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
     first()
-    request = erase.ask_erasure(subject=gone, by=protection, **ASKED)
+    request = erase.request_erasure(subject=gone, by=protection, **ASKED)
     then()
     minutes = Minutes.objects.get()
     with pytest.raises(ActionError, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
-        erase.agree_erasure(request=request, by=monitoring)
+        erase.approve_erasure(request=request, by=monitoring)
 
     erase.refuse_erasure(request=request, why="To be asked anew.", by=monitoring)
     erased(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
@@ -111,7 +111,7 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
 
 @pytest.mark.slow
 def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(monitoring, protection, cast, lead):
-    person = registers.enter(row=Person(name="Zoé Nurse"), by=BY)
+    person = registers.save_record(row=Person(name="Zoé Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
     submission = approval_rounds.submit(cast, edition)
 
@@ -138,7 +138,7 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
 def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_was_erased_from_it(
     monitoring, protection, cast
 ):
-    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
     approval_rounds.submit(cast, edition)
     draft = approval_rounds.decide(cast, edition, confirmed=False)
@@ -161,7 +161,7 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
 
 @pytest.mark.slow
 def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitoring, protection, cast):
-    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
     pin = approval_rounds.submit(cast, edition).pin
     erased(person, monitoring, protection)
@@ -177,9 +177,9 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
 
 
 def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send):
-    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
     seat = appointments.seat_member(person=person, body=send.body, seat=Seat.NHS, by=BY, **over)
 
     with pytest.raises(ActionError, match=rf"{send.body} \(membership:{seat.pk}\)\. Withhold it first"):
-        erase.ask_erasure(subject=person, basis="person", reason="They asked.", by=protection)
+        erase.request_erasure(subject=person, basis="person", reason="They asked.", by=protection)

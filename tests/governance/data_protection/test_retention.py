@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protection):
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
     assert integrity.verify().is_whole
     rule = RetentionRule.objects.get(record_class="attendance")
     officer = officers.signed_in(protection, role="Data protection officer")
@@ -33,7 +33,7 @@ def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protectio
 
     refused = officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": " "})
     officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": "Two terms of office."})
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
 
     assert refused.status_code == 422
     assert RetentionRule.objects.count() == len(retention.CLASSES)
@@ -43,11 +43,11 @@ def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protectio
 
 
 def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts_change_a_rule(send, protection):
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
     minutes = RetentionRule.objects.get(record_class="minutes")
 
     assert (
-        "Only the data protection officer" in dispose.refusals_to_change_rule(retention_rule=minutes, by=send.clerk)[0]
+        "Only the data protection officer" in dispose.validate_rule_change(retention_rule=minutes, by=send.clerk)[0]
     )
     with raises_code(ActionError, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
@@ -56,8 +56,8 @@ def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts
 
 
 def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
-    dispose.enter_rules(by=making.BY)
-    person = registers.enter(row=Person(name="Nia Nurse"), by=making.BY)
+    dispose.create_default_rules(by=making.BY)
+    person = registers.save_record(row=Person(name="Nia Nurse"), by=making.BY)
     seat = appointments.seat_member(
         person=person,
         public_form="seat",
@@ -68,14 +68,14 @@ def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
         by=making.BY,
     )
 
-    before, after = retention.due(date(2026, 8, 30)), retention.due(date(2026, 8, 31))
+    before, after = retention.due_for_disposal(date(2026, 8, 30)), retention.due_for_disposal(date(2026, 8, 31))
 
     assert before == []
     assert {line.row for line in after} == {seat, person}
 
 
 def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protection, monitoring):
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
     listed = making.item(send, days_ago=7 * 365)
     member = making.member(send.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
     making.attend(listed, send.clerk, member)
@@ -84,7 +84,7 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protect
     making.attend(AgendaItem.objects.get(meeting=confirmed), send.clerk, member)
     minutes_actions.confirm_minutes(minutes=written, at_meeting=making.item(send).meeting, by=send.clerk)
 
-    requests = dispose.put_forward(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
+    requests = dispose.request_disposal(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
     dispose.dispose(requests=requests, by=monitoring)
 
     said = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
@@ -96,16 +96,16 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protect
 
 
 def test_what_is_kept_for_good_is_never_due(send):
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
     making.item(send)
 
     assert "minutes" not in {
-        line.rule.record_class for line in retention.due(timezone.localdate() + timedelta(days=40_000))
+        line.rule.record_class for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=40_000))
     }
 
 
 def test_the_rules_and_what_is_due_are_on_a_screen():
-    dispose.enter_rules(by=making.BY)
+    dispose.create_default_rules(by=making.BY)
 
     shown = officers.text(officers.of_role("Data protection officer").get(reverse("governance_admin:disposal")))
 

@@ -23,7 +23,7 @@ def test_when_somebody_came_and_what_they_declared_is_held_about_them(send):
     making.attend(item, send.clerk, seat)
     attendance.declare_interest(agenda_item=item, membership=seat, nature="Works at the school.", by=send.clerk)
 
-    held = {each.subject.partition(":")[0]: each.says for each in subject_access.about("sam jones", body=send.body)}
+    held = {each.subject.partition(":")[0]: each.says for each in subject_access.search_by_name("sam jones", body=send.body)}
 
     assert {"membership", "attendance", "interest"} <= held.keys()
     assert "Sam Jones" in held["attendance"]
@@ -33,12 +33,12 @@ def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send):
     """What erasing takes, whoever asks is told of."""
     person = making.person("Mary Khan")
     person.name = "Mary Jones"
-    registers.enter(row=person, by=making.BY)
+    registers.save_record(row=person, by=making.BY)
     meeting = making.item(send).meeting
     minutes_actions.write_minutes(meeting=meeting, text="Mary Khan asked about a place.", by=send.clerk)
     minutes_actions.write_minutes(meeting=meeting, text="A parent asked about a place.", by=send.clerk)
 
-    held = {each.kind: each.says for each in subject_access.about("Mary Jones")}
+    held = {each.kind: each.says for each in subject_access.search_by_name("Mary Jones")}
 
     assert "in an earlier version: Mary Khan asked about a place." in held["minutes"]
     assert "Mary Khan" in held["person"]
@@ -50,11 +50,11 @@ def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(
     entered = LedgerPayload.objects.filter(entry__subject=f"person:{send.clerk.pk}").first()
     beside = json.loads(entered.canonical)
 
-    held = {each.kind: each.says for each in subject_access.about("Sam Jones")}
+    held = {each.kind: each.says for each in subject_access.search_by_name("Sam Jones")}
 
     assert held == {"edition": "why it was changed: Sam Jones asked for it."}
     for number_or_code in (beside["salt"], beside["row"]["name"]["salted"], Post.LEAD_OFFICER):
-        assert subject_access.about(number_or_code) == []
+        assert subject_access.search_by_name(number_or_code) == []
 
 
 def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbeing, protection):
@@ -66,8 +66,8 @@ def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbein
     screen = reverse("governance_admin:disclosure")
     officer = officers.signed_in(protection, role="Data protection officer")
 
-    assert "submitted version" in {each.kind for each in subject_access.about("Sam Jones", body=send.body)}
-    assert subject_access.about("Sam Jones", body=wellbeing.body) == []
+    assert "submitted version" in {each.kind for each in subject_access.search_by_name("Sam Jones", body=send.body)}
+    assert subject_access.search_by_name("Sam Jones", body=wellbeing.body) == []
     assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send.body.pk}))
     assert "about-sam.txt" not in officers.text(officer.get(screen, {"name": "Nobody", "body": wellbeing.body.pk}))
 
@@ -87,6 +87,6 @@ def test_a_name_is_held_however_it_is_typed(send, typed):
     minutes_actions.write_minutes(meeting=making.item(send).meeting, text=f"Then {typed} spoke.", by=send.clerk)
 
     for asked in ("Sam O'Neil", "sam  o’neil"):
-        assert [each.kind for each in subject_access.about(asked)] == ["minutes"]
-    assert subject_access.about("Sam Jones") == []
-    assert subject_access.about("\u200b") == []
+        assert [each.kind for each in subject_access.search_by_name(asked)] == ["minutes"]
+    assert subject_access.search_by_name("Sam Jones") == []
+    assert subject_access.search_by_name("\u200b") == []

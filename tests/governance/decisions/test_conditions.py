@@ -274,7 +274,7 @@ def test_it_needs_evidence_words_or_a_file(send, edition, submission):
         decided_by=send.chair,
         by=send.clerk,
     )
-    letter = file_actions.keep_file(name="letter.txt", data=b"We agree to the costs.", by=send.clerk)
+    letter = file_actions.store_file(name="letter.txt", data=b"We agree to the costs.", by=send.clerk)
     meet(send, owed, evidence="", evidence_file=letter, reasons="See the letter.")
     owed.refresh_from_db()
     assert owed.evidence_file == letter
@@ -355,12 +355,12 @@ def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send, edition
     treasurer = person("The treasurer")
     approved_with(send, edition, owner=treasurer)
     assert decision_selectors.conditions()
-    assert erasure_scope.duties(treasurer)
+    assert erasure_scope.still_needed_errors(treasurer)
 
     submit_actions.withdraw_edition(edition=edition, reason="It is not wanted.", by=send.lead)
 
     assert decision_selectors.conditions() == []
-    assert erasure_scope.duties(treasurer) == []
+    assert erasure_scope.still_needed_errors(treasurer) == []
 
 
 @pytest.mark.slow
@@ -430,7 +430,7 @@ def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_eras
     """Nobody can meet it any more."""
     owed = approved_with(send, edition, suspensive=True)
     assert owed.text in " ".join(blockers.get_blockers(edition))
-    assert erasure_scope.duties(owed.decision) == ["A condition of the decision is still open."]
+    assert erasure_scope.still_needed_errors(owed.decision) == ["A condition of the decision is still open."]
 
     submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send.lead)
     edition.refresh_from_db()
@@ -439,4 +439,4 @@ def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_eras
     edition.refresh_from_db()
 
     assert owed.text not in " ".join(blockers.get_blockers(edition))
-    assert erasure_scope.duties(owed.decision) == []
+    assert erasure_scope.still_needed_errors(owed.decision) == []

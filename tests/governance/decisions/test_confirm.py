@@ -67,7 +67,7 @@ def by_sheet(db):
 
 def test_the_chair_signs_in_where_no_terms_are_entered(db):
     """Else nothing that a new board decided would ever count."""
-    body = registers.enter(row=Body(name="New Board", slug="new-board"), by=BY)
+    body = registers.save_record(row=Body(name="New Board", slug="new-board"), by=BY)
     clerk, chair = person("The clerk"), person("The chair")
     for holder, post in ((clerk, Post.CLERK), (chair, Post.CHAIR)):
         appointments.appoint(person=holder, body=body, post=post, valid_from=LONG_AGO, by=BY)
@@ -293,7 +293,7 @@ class TestBySheet:
 
     @pytest.fixture
     def sheet(self, by_sheet, decision):
-        return file_actions.keep_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
+        return file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
 
     def test_a_second_officer_confirms_and_the_sheet_is_kept(self, by_sheet, decision, sheet):
         confirmation = confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=by_sheet.lead)
@@ -312,7 +312,7 @@ class TestBySheet:
 
     def test_not_who_wrote_the_text(self, by_sheet):
         decision = record(by_sheet, item(by_sheet, submit(draft(by_sheet), route(by_sheet), by_sheet)))
-        sheet = file_actions.keep_file(name="other.pdf", data=pdf("other"), by=by_sheet.lead)
+        sheet = file_actions.store_file(name="other.pdf", data=pdf("other"), by=by_sheet.lead)
 
         refused(
             "author_conflict",
@@ -356,7 +356,7 @@ class TestBySheet:
         assert sheet.sha256 in entered.payload.canonical
 
     def test_a_text_is_no_scan(self, by_sheet, decision):
-        text = file_actions.keep_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
+        text = file_actions.store_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
 
         refused("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
 
@@ -374,7 +374,7 @@ class TestBySheet:
     def test_the_sheet_of_another_meeting_confirms_nothing(self, by_sheet, decision, sheet):
         confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=by_sheet.lead)
         later = record(by_sheet, item(by_sheet))
-        same = file_actions.keep_file(name="again.pdf", data=pdf("signed"), by=by_sheet.lead)
+        same = file_actions.store_file(name="again.pdf", data=pdf("signed"), by=by_sheet.lead)
 
         refused(
             "sheet_reused",
@@ -385,7 +385,7 @@ class TestBySheet:
         )
 
     def test_a_paper_is_not_the_signed_sheet(self, by_sheet, decision):
-        paper = file_actions.keep_file(name="paper.pdf", data=pdf("paper"), by=by_sheet.clerk)
+        paper = file_actions.store_file(name="paper.pdf", data=pdf("paper"), by=by_sheet.clerk)
         papers.attach_paper(agenda_item=item(by_sheet, held=False), title="A paper", file=paper, by=by_sheet.clerk)
 
         refused("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
@@ -488,7 +488,7 @@ def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send):
     officer = send.lead
     appointments.appoint(person=officer, body=None, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO, by=BY)
     decision = record(by_sheet, item(by_sheet))
-    sheet = file_actions.keep_file(name="signed.pdf", data=pdf("signed"), by=officer)
+    sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=officer)
 
     assert confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=officer)
 
@@ -496,7 +496,7 @@ def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send):
 def test_the_public_reads_how_it_was_confirmed(send, by_sheet):
     signed = record(send, item(send))
     compared = record(by_sheet, item(by_sheet))
-    sheet = file_actions.keep_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
+    sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
     confirm.confirm_decision(decision=signed, by=send.chair)
     confirm.confirm_against_sheet(decision=compared, sheet=sheet, by=by_sheet.lead)
 

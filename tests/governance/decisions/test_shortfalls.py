@@ -240,7 +240,7 @@ def test_the_reason_can_be_withheld_and_erased(send, item, monitoring, protectio
     assert REASON not in page
     assert REASON not in officers.text(client.get(reverse("governance:decision-json", args=[decision.pk])))
 
-    request = erase.ask_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
-    erase.agree_erasure(request=request, by=monitoring)
+    request = erase.request_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
     assert public_selectors.public_record(Decision.objects.get())["shortfall_reason"] != REASON
     assert integrity.verify().is_whole

@@ -132,13 +132,13 @@ def test_unknown_author_is_rejected(edition, send):
     stranger = person("Stranger", signs_in=True)
     write(edition, "Words of a stranger.", author=stranger)
     user, stranger.user = stranger.user, None
-    registers.enter(row=stranger, by=BY)
+    registers.save_record(row=stranger, by=BY)
 
     with pytest.raises(ActionError, match=r"stranger@example\.org wrote some of the text"):
         snapshots.pin_edition(edition=edition, by=send.lead)
 
     stranger.user = user
-    registers.enter(row=stranger, by=BY)
+    registers.save_record(row=stranger, by=BY)
     assert stranger in snapshots.pin_edition(edition=edition, by=send.lead).authors.all()
 
 

@@ -140,7 +140,7 @@ def test_a_task_can_be_switched_off_when_nothing_waits_there(edition):
 def test_body_with_two_stages_has_two_tasks(cast):
     to_endorse = RouteStage.Purpose.ENDORSE
     again = RouteStage(route=cast.route, number=3, body=cast.board, purpose=to_endorse, accepts=[Outcome.APPROVED])
-    registers.enter(row=again, by=BY)
+    registers.save_record(row=again, by=BY)
     edition = draft(cast, slug="2030")
     submit(cast, edition)
 

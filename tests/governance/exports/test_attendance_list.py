@@ -20,7 +20,7 @@ def board():
 
 def add_member(board, person, seat, **options):
     if isinstance(person, str):
-        person = registers.enter(row=Person(name=person, organisation="Anytown Trust"), by=BY)
+        person = registers.save_record(row=Person(name=person, organisation="Anytown Trust"), by=BY)
     return appointments.seat_member(person=person, body=board.body, seat=seat, valid_from=LONG_AGO, by=BY, **options)
 
 

@@ -44,7 +44,7 @@ def amended_in_word(clerk, minutes) -> bytes:
 
 def sign(cast, minutes, data: bytes) -> None:
     minutes_actions.sign_minutes(
-        minutes=minutes, signed=file_actions.keep_file(name="signed.docx", data=data, by=cast.clerk), by=cast.clerk
+        minutes=minutes, signed=file_actions.store_file(name="signed.docx", data=data, by=cast.clerk), by=cast.clerk
     )
 
 

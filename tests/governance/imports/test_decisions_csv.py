@@ -127,7 +127,7 @@ def test_existing_decision_is_not_overwritten(send, table):
 
 def test_body_is_found_by_former_name(send, table):
     send.body.name = "Inclusion Board"
-    registers.enter(row=send.body, by=BY)
+    registers.save_record(row=send.body, by=BY)
 
     assert import_decisions(table=read_file(table(TABLE)), by=BY).added == 2
     assert set(Decision.objects.values_list("body", flat=True)) == {send.body.pk}

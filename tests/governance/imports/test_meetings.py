@@ -45,7 +45,7 @@ GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
 
 @pytest.fixture
 def elsewhere(db):
-    return registers.enter(
+    return registers.save_record(
         row=Body(
             name="Health and Wellbeing Board",
             slug="hwb",
@@ -133,7 +133,7 @@ def test_only_the_clerk_or_a_command_imports(elsewhere):
         import_meeting(
             published=moderngov.read(GET_MEETING),
             body=elsewhere,
-            by=registers.enter(row=Person(name="Passer-by"), by=BY),
+            by=registers.save_record(row=Person(name="Passer-by"), by=BY),
         )
 
 

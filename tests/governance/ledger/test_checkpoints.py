@@ -213,7 +213,7 @@ class TestOneDecision:
         checkpoints.issue()
         body = Body.objects.get(pk=decision.body_id)
         body.name = "SEND and AP Partnership Board"
-        registers.enter(row=body, by=BY)
+        registers.save_record(row=body, by=BY)
 
         data = downloaded(client, decision)
 

@@ -11,7 +11,7 @@ from governance.imports.actions import historic
 from governance.ledger import actors, triggers
 from governance.ledger import registry as ledger_registry
 from governance.models import Body, Decision, Edition, LedgerEntry, Meeting, Person, Pin, Seat
-from governance.models.base import UngovernedWrite
+from governance.models.base import UngovernedWriteError
 from governance.states import EditionState
 from tests.factories import governance as making
 from tests.factories.governance import BY, decide, record
@@ -271,7 +271,7 @@ class TestInPython:
         ],
     )
     def test_what_would_leave_no_trace_is_refused_with_what_to_do_instead(self, submission, write):
-        with pytest.raises(UngovernedWrite, match="Call the function of the module"):
+        with pytest.raises(UngovernedWriteError, match="Call the function of the module"):
             write(Edition.objects.get())
 
     @pytest.mark.parametrize("command", ["clean_old_history", "clean_duplicate_history"])

@@ -38,7 +38,7 @@ def test_the_table_is_filtered_as_the_page_is(client, send, item):
 
 @given(st.lists(st.lists(st.text(), min_size=2, max_size=2)))
 def test_no_cell_is_a_formula(rows):
-    read = list(csv.reader(StringIO(csv_export.written(["one", "two"], rows).removeprefix("\ufeff"), newline="")))
+    read = list(csv.reader(StringIO(csv_export.to_csv(["one", "two"], rows).removeprefix("\ufeff"), newline="")))
 
     assert len(read) == len(rows) + 1
     assert not [cell for row in read for cell in row if cell.startswith(("=", "+", "-", "@"))]

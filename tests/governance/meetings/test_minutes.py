@@ -75,7 +75,7 @@ def test_only_the_clerk_writes_minutes(send, meeting):
 
 
 def test_a_later_meeting_confirms_them(send, draft, next_one):
-    signed = file_actions.keep_file(name="signed.pdf", data=pdf(), by=send.clerk)
+    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send.clerk)
 
     confirmed = minutes_actions.confirm_minutes(
         minutes=draft, at_meeting=next_one, correction="Item 2: “noted”, not “agreed”.", signed=signed, by=send.clerk
@@ -130,7 +130,7 @@ def test_a_correction_changes_something_confirmed_and_says_what(send, draft, nex
 
 def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_text(send, draft, next_one):
     wrong, right = (
-        file_actions.keep_file(name="minutes.pdf", data=pdf(words), by=send.clerk) for words in ("another", "signed")
+        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send.clerk) for words in ("another", "signed")
     )
     minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send.clerk)
     told = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_one}
@@ -143,7 +143,7 @@ def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_
 
 
 def test_what_was_signed_is_handed_in_once(send, draft):
-    signed = file_actions.keep_file(name="signed.pdf", data=pdf(), by=send.clerk)
+    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send.clerk)
     minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
 
     with raises_code(ActionError, "signed_minutes_exist"):

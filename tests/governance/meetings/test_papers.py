@@ -56,7 +56,7 @@ def listed(send, meeting) -> AgendaItem:
 
 
 def report(clerk, text=b"All is well.") -> KeptFile:
-    return file_actions.keep_file(name="report.txt", data=text, by=clerk)
+    return file_actions.store_file(name="report.txt", data=text, by=clerk)
 
 
 def publish(meeting, clerk, at=IN_TIME, **told):
@@ -241,7 +241,7 @@ def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send, meeting
 
 
 def test_a_file_is_kept_as_it_was_handed_in(send):
-    kept = file_actions.keep_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send.clerk)
+    kept = file_actions.store_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send.clerk)
 
     assert (kept.name, kept.media_type, kept.kept_by) == ("signed.pdf", "application/pdf", send.clerk)
     assert storage.path(kept.sha256).read_bytes() == pdf("signed")
@@ -284,7 +284,7 @@ def word_file() -> bytes:
     ],
 )
 def test_only_a_file_that_can_be_read_later_is_kept(name, data, said):
-    reasons = file_actions.refusals(name=name, data=data)
+    reasons = file_actions.validate_file(name=name, data=data)
 
     assert error_codes(reasons) == ([said] if said else [])
 
@@ -296,7 +296,7 @@ def test_a_word_file_whose_parts_do_not_fit_is_refused(types):
         package.writestr("[Content_Types].xml", types)
         package.writestr("word/document.xml", "<w/>")
 
-    assert "Save it again" in file_actions.refusals(name="minutes.docx", data=data.getvalue())[0]
+    assert "Save it again" in file_actions.validate_file(name="minutes.docx", data=data.getvalue())[0]
 
 
 @tried(max_examples=examples(15), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -311,19 +311,19 @@ def test_no_word_file_brings_its_reader_down(chosen, put):
             at = chosen.randrange(len(part) + 1) if name == broken else len(part)
             package.writestr(name, part[:at] + (put if name == broken else b""))
 
-    assert all("Save it again" in reason for reason in file_actions.refusals(name="minutes.docx", data=data.getvalue()))
+    assert all("Save it again" in reason for reason in file_actions.validate_file(name="minutes.docx", data=data.getvalue()))
 
 
 def test_an_archive_that_unpacks_to_more_than_anyone_wrote_is_not_opened(monkeypatch):
     monkeypatch.setattr(limits, "MAX_UNPACKED_BYTES", 3)
 
-    assert "when unpacked" in file_actions.refusals(name="minutes.docx", data=word_file())[0]
+    assert "when unpacked" in file_actions.validate_file(name="minutes.docx", data=word_file())[0]
 
 
 def test_a_file_that_is_too_large_is_not_kept(monkeypatch):
     monkeypatch.setattr(limits, "MAX_DOCUMENT_BYTES", 3)
 
-    assert "is larger than" in file_actions.refusals(name="long.txt", data=b"text")[0]
+    assert "is larger than" in file_actions.validate_file(name="long.txt", data=b"text")[0]
 
 
 def test_a_day_is_counted_in_london(send, meeting):
@@ -333,7 +333,7 @@ def test_a_day_is_counted_in_london(send, meeting):
 def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send, meeting, route):
     stage = route.stages.get(number=1)
     stage.notice_days = 10
-    registers.enter(row=stage, by=BY)
+    registers.save_record(row=stage, by=BY)
     assert meeting_papers.notice(meeting).days == 5
 
     agenda.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)

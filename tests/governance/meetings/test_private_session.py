@@ -457,7 +457,7 @@ def postponed(committee, **listed):
     soon = timezone.now() + timedelta(days=20)
     first = schedule.schedule_meeting(body=committee.body, starts_at=soon, by=committee.clerk)
     item = agenda.list_item(meeting=first, by=committee.clerk, **listed)
-    offers = file_actions.keep_file(name="offers.txt", data=b"Ten pounds.", by=committee.clerk)
+    offers = file_actions.store_file(name="offers.txt", data=b"Ten pounds.", by=committee.clerk)
     paper_actions.attach_paper(agenda_item=item, title="Offers compared", file=offers, by=committee.clerk)
     paper_actions.publish_papers(meeting=first, by=committee.clerk)
     then = soon + timedelta(days=7)
@@ -513,7 +513,7 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
     item = making.item(elsewhere)
     minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=elsewhere.clerk)
     close(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
-    scan = file_actions.keep_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
+    scan = file_actions.store_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 
     refused(
         "minutes_predate_private_session",

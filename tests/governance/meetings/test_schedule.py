@@ -433,8 +433,8 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
 
     meeting.refresh_from_db()
     assert meeting.starts_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
-    assert "01:30 comes twice" in dates.caution(twice)
-    assert not dates.caution(skipped)
+    assert "01:30 comes twice" in dates.ambiguous_time_warning(twice)
+    assert not dates.ambiguous_time_warning(skipped)
 
 
 def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send):

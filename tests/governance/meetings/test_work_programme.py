@@ -66,7 +66,7 @@ def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send, next_one
 def test_what_is_deferred_waits_in_the_work_programme_for_the_next_agenda(send, next_one):
     meeting = item(send).meeting
     put_off = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send.clerk)
-    costs = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
+    costs = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
     papers.attach_paper(agenda_item=put_off, file=costs, by=send.clerk)
     settle(send, record(send, put_off, Outcome.DEFERRED, wording="To the next meeting."))
 

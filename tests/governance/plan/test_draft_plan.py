@@ -217,7 +217,7 @@ def test_a_new_year_does_not_copy_another_documents_plan(cast, plan, travel_plan
 
 
 def test_an_owner_with_no_account_is_marked_and_saved_with_a_warning(lead, plan):
-    person = registers.enter(row=Person(name="Nia Noaccount"), by=approval_rounds.BY)
+    person = registers.save_record(row=Person(name="Nia Noaccount"), by=approval_rounds.BY)
     for form in (forms.OwnerForm(), forms.ActionForm(instance=plan.action)):
         assert {"Nia Noaccount (no account)", "Olu Owner"} <= {label for _, label in form.fields["owner"].choices}
 

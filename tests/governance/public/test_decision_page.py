@@ -46,7 +46,7 @@ def test_conditions_appear_in_heading_and_list(client, send, item):
 def test_decision_shows_bodys_name_at_the_time(client, send, item):
     decision = making.record(send, item)
     send.body.name = "Inclusion Board"
-    registers.enter(row=send.body, by=making.BY)
+    registers.save_record(row=send.body, by=making.BY)
 
     page = page_of(client, decision)
 
@@ -58,7 +58,7 @@ def test_decision_shows_bodys_name_at_the_time(client, send, item):
 def test_decision_links_to_its_papers(client, send, settings, tmp_path):
     settings.DATA_DIR = tmp_path
     listed = making.item(send)
-    report = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
+    report = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
     papers.attach_paper(agenda_item=listed, file=report, title="Costs", by=send.clerk)
     papers.publish_papers(meeting=listed.meeting, by=send.clerk)
     decision = making.record(send, listed)
@@ -88,7 +88,7 @@ def test_decision_lists_the_paper_version_the_body_saw(client, send, published_f
         body=send.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send.clerk
     )
     listed = agenda.list_item(meeting=meeting, title="Costs", by=send.clerk)
-    first, second = (file_actions.keep_file(name="costs.txt", data=data, by=send.clerk) for data in (b"10", b"20"))
+    first, second = (file_actions.store_file(name="costs.txt", data=data, by=send.clerk) for data in (b"10", b"20"))
     paper = papers.attach_paper(agenda_item=listed, file=first, by=send.clerk)
     if published_first:
         papers.publish_papers(meeting=meeting, by=send.clerk)

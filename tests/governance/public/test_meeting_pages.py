@@ -116,7 +116,7 @@ def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send
     to_note = agenda.list_item(
         meeting=upcoming_meeting, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk
     )
-    kept = file_actions.keep_file(name="progress.txt", data=b"Half of it is done.", by=send.clerk)
+    kept = file_actions.store_file(name="progress.txt", data=b"Half of it is done.", by=send.clerk)
     papers.attach_paper(agenda_item=to_note, file=kept, title="Progress", by=send.clerk)
     publish_papers(upcoming_meeting, send.clerk)
 
@@ -134,7 +134,7 @@ def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send
 
 def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, upcoming_meeting, send):
     item = upcoming_meeting.agenda.get()
-    kept = file_actions.keep_file(name="budget.txt", data=b"Ten pounds.", by=send.clerk)
+    kept = file_actions.store_file(name="budget.txt", data=b"Ten pounds.", by=send.clerk)
     papers.attach_paper(agenda_item=item, file=kept, title="Budget", by=send.clerk)
     publish_papers(upcoming_meeting, send.clerk)
 

@@ -11,7 +11,7 @@ from governance.ledger import chain
 from governance.models import Document, Edition, Membership, Seat, Withholding
 from governance.models.redaction.reader import as_officer
 from governance.redaction import actions as redaction_actions
-from governance.redaction.permissions import OfficerReading
+from governance.redaction.permissions import OfficerRedactor
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.governance.data_protection.test_erase import erased, where, withheld
@@ -107,7 +107,7 @@ def test_edition_url_works_for_every_reader(client, monitoring, send, edition):
     withheld(edition.document, monitoring, part="title")
 
     for reader in (send.clerk.user, monitoring.user, AnonymousUser()):
-        with as_officer(OfficerReading(reader)):
+        with as_officer(OfficerRedactor(reader)):
             assert client.get(Edition.objects.get().get_absolute_url()).status_code == 200
 
 

@@ -24,9 +24,9 @@ from governance.models import (
     Seat,
     Withholding,
 )
-from governance.models.base import Ledgered, UngovernedWrite
-from governance.models.redaction.columns import NEVER_PUBLIC, WORDS, texts
-from governance.models.redaction.matching import copies_of
+from governance.models.base import Ledgered, UngovernedWriteError
+from governance.models.redaction.columns import NEVER_PUBLIC, PUBLIC_TEXT_COLUMNS, text_columns
+from governance.models.redaction.matching import matchers_for
 from governance.models.redaction.reader import as_the_public
 from governance.redaction import actions as redaction_actions
 from tests import answers
@@ -54,8 +54,8 @@ def test_every_text_of_the_record_can_be_withheld_or_is_named_as_never_public():
         (model._meta.model_name, column)
         for model in apps.get_app_config("governance").get_models()
         if issubclass(model, Ledgered) and not model.__name__.startswith("Historical")
-        for column in texts(model)
-        if column not in WORDS.get(model._meta.model_name, ())
+        for column in text_columns(model)
+        if column not in PUBLIC_TEXT_COLUMNS.get(model._meta.model_name, ())
         and column not in NEVER_PUBLIC.get(model._meta.model_name, {})
     }
 
@@ -63,9 +63,9 @@ def test_every_text_of_the_record_can_be_withheld_or_is_named_as_never_public():
 
 
 def test_redaction_lists_name_only_existing_columns():
-    for kind in {*WORDS, *NEVER_PUBLIC}:
+    for kind in {*PUBLIC_TEXT_COLUMNS, *NEVER_PUBLIC}:
         model = apps.get_model("governance", kind)
-        assert {*WORDS.get(kind, ()), *NEVER_PUBLIC.get(kind, ())} <= set(texts(model)), kind
+        assert {*PUBLIC_TEXT_COLUMNS.get(kind, ()), *NEVER_PUBLIC.get(kind, ())} <= set(text_columns(model)), kind
 
 
 @pytest.fixture
@@ -85,7 +85,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     planted_words = {
         (row._meta.model_name, column): words
         for row in rows
-        for column in WORDS[row._meta.model_name]
+        for column in PUBLIC_TEXT_COLUMNS[row._meta.model_name]
         if (words := marked_text.secret(row._meta.model_name, column)) in str(getattr(row, column))
     }
     shown = {name for name, words in planted_words.items() if where(before, words)}
@@ -181,37 +181,37 @@ NAME = "Zoé O'Neil-Smith André"
 @given(st.tuples(*(st.sampled_from(VARIANTS.get(each, (each, each.upper(), each.lower()))) for each in NAME)))
 def test_withheld_name_is_masked_in_every_variant(hands):
     data = "".join(hands)
-    (copy,) = copies_of(NAME, notice="a councillor")
+    (copy,) = matchers_for(NAME, notice="a councillor")
 
     assert copy.is_in(f"Then {data}, again.")
-    assert copy.taken_out_of(f"Then {data}, again; {data}") == "Then a councillor, again; a councillor"
+    assert copy.replace_in(f"Then {data}, again; {data}") == "Then a councillor, again; a councillor"
 
 
 @given(st.text())
 def test_other_text_is_unchanged_by_masking(text):
-    (copy,) = copies_of("Ann Lee-Smith", notice="a councillor")
+    (copy,) = matchers_for("Ann Lee-Smith", notice="a councillor")
 
-    assert copy.taken_out_of(text) == text
-    assert copy.taken_out_of(f"{text}; ANN LEE-SMITH; {text}") == f"{text}; a councillor; {text}"
+    assert copy.replace_in(text) == text
+    assert copy.replace_in(f"{text}; ANN LEE-SMITH; {text}") == f"{text}; a councillor; {text}"
 
 
 @given(st.text(st.characters() | st.sampled_from(" \n\u00a0\u0301\u200bé’–ﬁ"), min_size=1))
 def test_matches_are_returned_as_typed(text):
-    (copy,) = copies_of("Ann Lee-Smith", notice="")
+    (copy,) = matchers_for("Ann Lee-Smith", notice="")
 
-    assert copy.typed_in(f"{text} ANN\n LEE‑Smith; {text}") == ["ANN\n LEE‑Smith"]
-    assert copy.typed_in(text) == []
+    assert copy.find_in(f"{text} ANN\n LEE‑Smith; {text}") == ["ANN\n LEE‑Smith"]
+    assert copy.find_in(text) == []
 
 
 def test_name_masking_respects_word_boundaries():
-    (copy,) = copies_of("Ann Lee", notice="a councillor", is_name=True)
+    (copy,) = matchers_for("Ann Lee", notice="a councillor", is_name=True)
 
-    assert copy.taken_out_of("Joann Lee and Ann Leeson met Ann Lee.") == "Joann Lee and Ann Leeson met a councillor."
+    assert copy.replace_in("Joann Lee and Ann Leeson met Ann Lee.") == "Joann Lee and Ann Leeson met a councillor."
 
 
 def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, send, to_come):
     paper, kept = to_come
-    again = file_actions.keep_file(name="again.txt", data=b"Sam Jones in bytes", by=send.clerk)
+    again = file_actions.store_file(name="again.txt", data=b"Sam Jones in bytes", by=send.clerk)
     meeting = paper.meeting
     url = f"/meetings/{meeting.pk}/papers/2/again.txt"
     item = paper.agenda_item
@@ -260,7 +260,7 @@ def test_redacted_instance_cannot_be_saved(officer, send):
     with as_the_public():
         item = AgendaItem.objects.get(pk=decision.agenda_item_id)
 
-    with pytest.raises(UngovernedWrite, match="as the public reads it"):
+    with pytest.raises(UngovernedWriteError, match="as the public reads it"):
         item.save()
 
 

@@ -192,7 +192,7 @@ def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came
     )
     making.settle(send, making.record(send, put_off, Outcome.DEFERRED))
     again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=soon, by=send.clerk)
-    kept = file_actions.keep_file(name="letter.txt", data=b"Dear all", by=send.clerk)
+    kept = file_actions.store_file(name="letter.txt", data=b"Dear all", by=send.clerk)
     papers.attach_paper(agenda_item=again, file=kept, title=SECRET, by=send.clerk)
     papers.publish_papers(meeting=soon, by=send.clerk)
     schedule.cancel_meeting(meeting=soon, reason="Snow.", by=send.clerk)
@@ -213,7 +213,7 @@ def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, offi
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
     chain.save_with_entry(meeting, action="meeting.moved", by=BY)
-    kept = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
     papers.attach_paper(agenda_item=item, file=kept, title="A letter", by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
     address = f"/meetings/{meeting.pk}/papers/1/letter.txt"

@@ -145,8 +145,8 @@ def test_what_hangs_on_a_decision_loses_its_words_with_it(client, monitoring, pr
     assert where(read(client), NAME) == []
 
     asked = {"basis": ErasureRequest.Basis.PERSON, "reason": "The family asked in writing."}
-    request = erase.ask_erasure(subject=decision, by=protection, **asked)
-    erase.agree_erasure(request=request, by=monitoring)
+    request = erase.request_erasure(subject=decision, by=protection, **asked)
+    erase.approve_erasure(request=request, by=monitoring)
 
     assert database_dump.where(NAME) == []
     assert integrity.verify().problems == ()
@@ -207,7 +207,7 @@ def withheld(send, decision, monitoring, protection):
 def erased(send, decision, monitoring, protection):
     withheld(send, decision, monitoring, protection)
     asked = {"basis": ErasureRequest.Basis.PERSON, "reason": "The family asked in writing."}
-    erase.agree_erasure(request=erase.ask_erasure(subject=decision, by=protection, **asked), by=monitoring)
+    erase.approve_erasure(request=erase.request_erasure(subject=decision, by=protection, **asked), by=monitoring)
 
 
 @pytest.mark.parametrize("hidden", [made_private, withheld, erased])

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.matching import Copy, copies_of, plainly
+from governance.models.redaction.matching import TextMatcher, matchers_for, normalize_text
 
 SPACES = re.compile(r"(?:\s|&nbsp;|\\[nrt])+")
 MARK = re.compile("</?(p|br|b|a)( [^<>]*)?>")
@@ -56,14 +56,14 @@ def letter_by_letter(text: str) -> str:
 
 @given(TYPED)
 def test_a_text_is_read_quickly_as_it_is_read_letter_by_letter(text):
-    assert plainly(text) == letter_by_letter(text)
+    assert normalize_text(text) == letter_by_letter(text)
 
 
 @given(TYPED, TYPED, TYPED)
 def test_words_are_found_where_the_slow_way_finds_them(words, before, after):
     if not letter_by_letter(words).strip():
         return
-    copy, text = Copy(words, ERASED, frozenset()), f"{before}{words}{after}"
+    copy, text = TextMatcher(words, ERASED, frozenset()), f"{before}{words}{after}"
 
     # What a mark says is read by itself.
     read = [letter_by_letter(each) for each in (text, *(mark[2] for mark in MARK.finditer(text) if mark[2]))]
@@ -75,33 +75,33 @@ INLINE = st.lists(st.sampled_from(["<b>", "</em>", '<a href="/x">', '<span lang=
 
 @given(INLINE, INLINE, st.sampled_from([" ", "<br/>", "</td><td>", " </li>\n<li>"]))
 def test_words_are_taken_out_whatever_marks_stand_in_the_middle_of_them(within_a_word, between, space):
-    copy, text = Copy("Sam Jones", "a member", frozenset()), f"So S{within_a_word}am{between}{space}Jones came"
+    copy, text = TextMatcher("Sam Jones", "a member", frozenset()), f"So S{within_a_word}am{between}{space}Jones came"
     marks = "" if space == " " else space.replace(" ", "").replace("\n", "")
 
-    assert copy.taken_out_of(text) == f"So a member{within_a_word}{between}{marks} came"
+    assert copy.replace_in(text) == f"So a member{within_a_word}{between}{marks} came"
 
 
 def test_a_notice_that_is_a_sentence_stands_in_brackets_within_another():
-    copy = Copy("Sam Jones", "Part withheld.", frozenset())
+    copy = TextMatcher("Sam Jones", "Part withheld.", frozenset())
 
-    assert copy.taken_out_of("That Sam Jones be heard.") == "That [Part withheld] be heard."
-    assert copy.taken_out_of("Sam Jones came.") == "[Part withheld] came."
-    assert copy.taken_out_of("<p>Sam Jones</p>") == "<p>Part withheld.</p>"
-    assert copy.taken_out_of("Sam Jones") == "Part withheld."
+    assert copy.replace_in("That Sam Jones be heard.") == "That [Part withheld] be heard."
+    assert copy.replace_in("Sam Jones came.") == "[Part withheld] came."
+    assert copy.replace_in("<p>Sam Jones</p>") == "<p>Part withheld.</p>"
+    assert copy.replace_in("Sam Jones") == "Part withheld."
 
 
 def test_words_are_taken_out_of_what_a_mark_says():
-    copy = Copy("Sam Jones", "a member", frozenset())
+    copy = TextMatcher("Sam Jones", "a member", frozenset())
 
-    said = copy.taken_out_of('<p>So <a title="Sam Jones" href="/x">he</a>, <b>Sam</b> Jones, came</p>')
+    said = copy.replace_in('<p>So <a title="Sam Jones" href="/x">he</a>, <b>Sam</b> Jones, came</p>')
 
     assert said == '<p>So <a title="a member" href="/x">he</a>, <b>a member</b>, came</p>'
 
 
 def test_paragraphs_are_known_again_whatever_is_marked_up_in_them():
-    (copy,) = copies_of("<p>Sam <b>Jones</b> moved to the Elm Road flat.</p>", notice="withheld", is_text=True)
+    (copy,) = matchers_for("<p>Sam <b>Jones</b> moved to the Elm Road flat.</p>", notice="withheld", is_text=True)
 
-    assert copy.taken_out_of("Sam Jones moved to the <i>Elm</i> Road flat.") == "Withheld<i></i>"
+    assert copy.replace_in("Sam Jones moved to the <i>Elm</i> Road flat.") == "Withheld<i></i>"
 
 
 def test_no_accent_comes_before_those_that_are_looked_for():
@@ -139,8 +139,8 @@ def test_no_accent_comes_before_those_that_are_looked_for():
     ],
 )
 def test_what_any_decision_may_say_is_no_copy_of_one(said):
-    assert not list(copies_of(said, notice="withheld"))
-    assert [each.said for each in copies_of(f"{said}\nTo place Sam Jones.", notice="withheld")][
+    assert not list(matchers_for(said, notice="withheld"))
+    assert [each.said for each in matchers_for(f"{said}\nTo place Sam Jones.", notice="withheld")][
         -1
     ] == "To place Sam Jones."
 
@@ -156,7 +156,7 @@ def test_what_any_decision_may_say_is_no_copy_of_one(said):
     ],
 )
 def test_what_only_one_decision_may_say_is_known_again(said):
-    assert [each.said for each in copies_of(said, notice="withheld")] == [said]
+    assert [each.said for each in matchers_for(said, notice="withheld")] == [said]
 
 
 @pytest.mark.parametrize(
@@ -164,8 +164,8 @@ def test_what_only_one_decision_may_say_is_known_again(said):
 )
 def test_what_is_said_in_the_words_of_an_open_title_is_no_copy(said):
     title = "Draft SEND and AP Strategy"
-    assert not list(copies_of(said.format(title), notice="withheld", titles=[plainly(f"{title} (title not stated)")]))
+    assert not list(matchers_for(said.format(title), notice="withheld", titles=[normalize_text(f"{title} (title not stated)")]))
 
 
 def test_a_name_is_known_again_whatever_words_it_is_made_of():
-    assert list(copies_of("Will May", notice="a member", is_name=True))
+    assert list(matchers_for("Will May", notice="a member", is_name=True))

@@ -81,7 +81,7 @@ def test_a_passage_knows_its_stages_in_order(send, wellbeing, submission):
 
 def test_stages_are_numbered_without_a_gap_whatever_the_route_says(send, wellbeing):
     along = making.route(send)
-    registers.enter(
+    registers.save_record(
         row=RouteStage(route=along, number=7, body=wellbeing.body, accepts=[Outcome.APPROVED]), by=making.BY
     )
 
@@ -90,7 +90,7 @@ def test_stages_are_numbered_without_a_gap_whatever_the_route_says(send, wellbei
 
 def put_on(route, board, number, purpose=RouteStage.Purpose.DECIDE):
     row = RouteStage(route=route, number=number, body=board.body, purpose=purpose, accepts=[Outcome.APPROVED])
-    return registers.enter(row=row, by=making.BY)
+    return registers.save_record(row=row, by=making.BY)
 
 
 def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_route(send, wellbeing, route, submission):
@@ -98,9 +98,9 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
     submission.passage.refresh_from_db()
     before = submission.passage.stages
     with raises_code(ActionError, "reason_required"):
-        registers.take_off(stage=stage, reason=" ", by=send.clerk)
+        registers.remove_stage(stage=stage, reason=" ", by=send.clerk)
 
-    registers.take_off(stage=stage, reason="It only hears of it.", by=send.clerk)
+    registers.remove_stage(stage=stage, reason="It only hears of it.", by=send.clerk)
 
     assert [each["body"] for each in approval_routes.snapshot(route)] == [send.body.pk]
     submission.passage.refresh_from_db()
@@ -115,12 +115,12 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
 
 def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbeing, route):
     stage = route.stages.get(body=wellbeing.body)
-    off = registers.take_off(stage=stage, reason="Not asked.", by=send.clerk)
+    off = registers.remove_stage(stage=stage, reason="Not asked.", by=send.clerk)
 
     with raises_code(ActionError, "stage_already_removed"):
-        registers.take_off(stage=off, reason="Again.", by=send.clerk)
+        registers.remove_stage(stage=off, reason="Again.", by=send.clerk)
     with raises_code(ActionError, "stage_already_removed"):
-        registers.enter(row=off, by=send.clerk)
+        registers.save_record(row=off, by=send.clerk)
     put_on(route, wellbeing, stage.number)
 
     assert [each.body for each in route.stages.standing()] == [send.body, wellbeing.body]
@@ -130,7 +130,7 @@ def test_only_a_clerk_of_a_body_on_it_takes_a_stage_off(send, wellbeing):
     stage = making.route(send).stages.get()
 
     with raises_code(ActionError, "not_clerk"):
-        registers.take_off(stage=stage, reason="Not asked.", by=wellbeing.clerk)
+        registers.remove_stage(stage=stage, reason="Not asked.", by=wellbeing.clerk)
 
 
 def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, route):
@@ -148,7 +148,7 @@ def test_a_body_may_come_again_for_something_else(send, wellbeing):
     along = making.route(send, wellbeing)
     first = along.stages.get(body=send.body)
     first.purpose = RouteStage.Purpose.ENDORSE
-    registers.enter(row=first, by=making.BY)
+    registers.save_record(row=first, by=making.BY)
 
     put_on(along, send, 3)
 

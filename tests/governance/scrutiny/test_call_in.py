@@ -455,9 +455,9 @@ class TestTheAnswer:
         along = route(executive, send)
         endorses = along.stages.get(number=1)
         endorses.purpose = RouteStage.Purpose.ENDORSE
-        registers.enter(row=endorses, by=BY)
+        registers.save_record(row=endorses, by=BY)
         decides = RouteStage(route=along, number=3, body=executive.body, accepts=[Outcome.APPROVED])
-        registers.enter(row=decides, by=BY)
+        registers.save_record(row=decides, by=BY)
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
             submit(edition, along, executive)

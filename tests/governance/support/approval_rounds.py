@@ -39,9 +39,9 @@ class Boards:
 def boards(effective_after_days: int = 0) -> Boards:
     lead, clerk, chair = (_person(post) for post in ("lead", "clerk", "chair"))
     board, wellbeing = (_body(name, lead, clerk, chair) for name in ("SEND Board", "Health and Wellbeing Board"))
-    route = registers.enter(row=Route(name="Board, then Health and Wellbeing Board"), by=BY)
+    route = registers.save_record(row=Route(name="Board, then Health and Wellbeing Board"), by=BY)
     for number, body in enumerate((board, wellbeing), start=1):
-        registers.enter(
+        registers.save_record(
             row=RouteStage(
                 route=route,
                 number=number,
@@ -56,11 +56,11 @@ def boards(effective_after_days: int = 0) -> Boards:
 
 def _person(post: str) -> Person:
     user = get_user_model().objects.create_user(f"{post}@example.org")
-    return registers.enter(row=Person(name=f"Rowan {post.title()}", user=user), by=BY)
+    return registers.save_record(row=Person(name=f"Rowan {post.title()}", user=user), by=BY)
 
 
 def _body(name: str, lead: Person, clerk: Person, chair: Person) -> Body:
-    body = registers.enter(row=Body(name=name, slug=name.lower().replace(" ", "-")), by=BY)
+    body = registers.save_record(row=Body(name=name, slug=name.lower().replace(" ", "-")), by=BY)
     appointments.agree_terms(body=body, legal_kind=LegalKind.PARTNERSHIP, valid_from=LONG_AGO, by=BY)
     for person, post in ((lead, Post.LEAD_OFFICER), (clerk, Post.CLERK), (chair, Post.CHAIR)):
         appointments.appoint(person=person, body=body, post=post, valid_from=LONG_AGO, by=BY)

@@ -18,7 +18,7 @@ from governance.models import (
     PlannedDecision,
     Seat,
 )
-from governance.models.redaction.columns import ADDRESS, WORDS
+from governance.models.redaction.columns import SLUG_COLUMN, PUBLIC_TEXT_COLUMNS
 from tests.factories import governance as making
 from tests.factories.governance import BY
 
@@ -28,13 +28,13 @@ SECRET = "Sam Jones in"
 def secret(kind: str, column: str) -> str:
     """What stands in a column; in an address, as an address has it."""
     words = f"{SECRET} {kind} {column}"
-    return slugify(words) if column == ADDRESS else words
+    return slugify(words) if column == SLUG_COLUMN else words
 
 
 def planted(row, *, action="planted", leave=()):
     """The row with a secret in each of its withholdable texts, entered in the ledger."""
     kind = row._meta.model_name
-    for column in WORDS[kind]:
+    for column in PUBLIC_TEXT_COLUMNS[kind]:
         if column not in leave:
             setattr(row, column, secret(kind, column))
     return chain.save_with_entry(row, action=f"{kind}.{action}", by=BY)
@@ -91,7 +91,7 @@ def to_come(send) -> list:
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
     chain.save_with_entry(meeting, action="meeting.moved", by=BY)
-    kept = file_actions.keep_file(name=f"{secret('keptfile', 'name')}.txt", data=b"Sam Jones in bytes", by=send.clerk)
+    kept = file_actions.store_file(name=f"{secret('keptfile', 'name')}.txt", data=b"Sam Jones in bytes", by=send.clerk)
     paper = papers.attach_paper(
         agenda_item=AgendaItem.objects.get(pk=item.pk), file=kept, title=secret("paper", "title"), by=send.clerk
     )

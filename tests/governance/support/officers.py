@@ -53,7 +53,7 @@ def with_quorum(board: Body) -> list[Membership]:
     )
     return [
         appointments.seat_member(
-            person=registers.enter(row=Person(name=name), by=approval_rounds.BY),
+            person=registers.save_record(row=Person(name=name), by=approval_rounds.BY),
             public_form="seat",
             body=board,
             seat=seat,

@@ -27,7 +27,7 @@ def draft_plan(cast: Boards) -> Plan:
     document = editions.create_document(
         title="SEND action plan", slug="action-plan", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=BY
     )
-    owner = registers.enter(row=Person(name="Olu Owner", user=officers.account("owner")), by=BY)
+    owner = registers.save_record(row=Person(name="Olu Owner", user=officers.account("owner")), by=BY)
     year = years.start_year(document=document, start_year=academic_year_of(timezone.localdate()), by=cast.lead)
     content.add_ambition(year=year, text="Meaningful employment", by=cast.lead)
     priority = content.add_priority(year=year, title="Adulthood", origin="Raised by families", by=cast.lead)

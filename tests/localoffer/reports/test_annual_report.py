@@ -102,7 +102,7 @@ def figures(year: AcademicYear = LAST) -> dict[tuple[str, str, str], str]:
 
 def a_document() -> Document:
     create_strategies_page(create_home_page())
-    board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
+    board = registers.save_record(row=Body(name="Board", slug="board"), by=Command("test"))
     return editions.create_document(
         title="Local Offer annual report",
         slug="local-offer-report",

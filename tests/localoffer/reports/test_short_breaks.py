@@ -54,7 +54,7 @@ def written() -> ShortBreaksStatement:
 
 def a_document() -> Document:
     create_strategies_page(create_home_page())
-    board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
+    board = registers.save_record(row=Body(name="Board", slug="board"), by=Command("test"))
     return editions.create_document(
         title="Short breaks statement",
         slug="short-breaks",

@@ -35,4 +35,4 @@ def store_uploads(data: dict[str, Any], by: Person) -> dict[str, Any]:
 
 
 def _store_upload(file: Any, by: Person) -> KeptFile:
-    return file_actions.keep_file(name=file.name, data=file.read(), by=by)
+    return file_actions.store_file(name=file.name, data=file.read(), by=by)

@@ -55,7 +55,7 @@ def _call_off_validator(state: MeetingState) -> partial[list[str]]:
 
 
 def _start_time_warning(data: dict[str, Any]) -> str:
-    return dates.caution(data["starts_at"])
+    return dates.ambiguous_time_warning(data["starts_at"])
 
 
 MEETING = {

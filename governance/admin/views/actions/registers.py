@@ -154,9 +154,9 @@ CORRECT_HOLDER = {
     "give": GovernanceAction(
         "Correct the person named",
         "Corrected. The previous entry was: {about}.",
-        appointments.give_to_another,
+        appointments.reassign,
         "held",
-        appointments.refusals_to_give,
+        appointments.validate_reassignment,
         form=CorrectHolderForm,
     ),
 }
@@ -167,7 +167,7 @@ MEMBERSHIP = {
         "Updated: {about}.",
         appointments.amend_member,
         "membership",
-        appointments.refusals_to_amend_member,
+        appointments.validate_member_amendment,
         form=AmendMemberForm,
     ),
     "vote": GovernanceAction(
@@ -175,7 +175,7 @@ MEMBERSHIP = {
         "Updated: {about}.",
         appointments.amend_vote,
         "membership",
-        appointments.refusals_to_amend_vote,
+        appointments.validate_vote_amendment,
         form=AmendVoteForm,
     ),
 }
@@ -185,7 +185,7 @@ TERMS = {
         "Updated: {about}.",
         appointments.amend_terms,
         "mistaken",
-        appointments.refusals_to_amend_terms,
+        appointments.validate_terms_amendment,
         form=AmendTermsForm,
     ),
 }
@@ -193,9 +193,9 @@ ROUTE_STAGE = {
     "take-off": GovernanceAction(
         "Remove stage",
         "Stage removed: {about}.",
-        registers.take_off,
+        registers.remove_stage,
         "stage",
-        registers.refusals_to_take_off,
+        registers.validate_stage_removal,
         form=ReasonForm,
     ),
 }

@@ -134,7 +134,7 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         minutes=minutes,
         minutes_behind=minutes_actions.describe_stale_draft(minutes) if minutes else "",
         minutes_lack=minutes_actions.describe_missing_resolutions(minutes) if minutes else "",
-        opens_signed=minutes is not None and redaction_permissions.opens_files_of(minutes, request.user),
+        opens_signed=minutes is not None and redaction_permissions.can_open_files(minutes, request.user),
         minutes_acts=actions_on_minutes,
         draft=parts(minutes_export.minutes(meeting, with_checkpoint=False)) if meeting.state in HAS_MET else None,
         printed=get_printable_documents(meeting),

@@ -36,7 +36,7 @@ from governance.exports import letterhead, signed_minutes_diff
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
 from governance.lib import dates
-from governance.lib.dates import when
+from governance.lib.dates import format_moment
 from governance.meetings.actions import agenda, attendance
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
@@ -82,7 +82,7 @@ def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
         values = {name: meeting_form.cleaned_data[name] for name in ("body", "place", "in_the_past")}
         create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
         added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
-        if created := run_action(request, f"Meeting scheduled.{added}{dates.caution(meeting_form.starts_at)}", create):
+        if created := run_action(request, f"Meeting scheduled.{added}{dates.ambiguous_time_warning(meeting_form.starts_at)}", create):
             return redirect("governance_admin:meeting", created.pk)
     return render_admin(
         request,
@@ -228,7 +228,7 @@ def signed(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the signed minutes file and its differences from the recorded text."""
     minutes = get_object_or_404(Minutes.objects.select_related("meeting__body", "signed"), pk=pk, signed__isnull=False)
     if not (
-        redaction_permissions.opens_files_of(minutes, request.user)
+        redaction_permissions.can_open_files(minutes, request.user)
         and minutes.signed
         and file_actions.is_intact(minutes.signed)
     ):
@@ -341,7 +341,7 @@ def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data
         who, at = timeline.get_last_edit(saved)
         rows[row.membership.pk].add_error(
             "state",
-            f"{row.membership.person}: already recorded by {who} {when(at)}: {saved.get_state_display().lower()}. Your entry "
+            f"{row.membership.person}: already recorded by {who} {format_moment(at)}: {saved.get_state_display().lower()}. Your entry "
             "has not been saved. Save again to replace theirs.",
         )
     return list(rows.values())
