@@ -1,4 +1,4 @@
-"""A family says what is wrong without saying who they are, gets an address of their own, and reads what came of it."""
+"""Submitting, moderating and publishing comments."""
 
 import re
 import time
@@ -34,31 +34,31 @@ from tests.localoffer.support.editors import form_of
 pytestmark = pytest.mark.usefixtures("council")
 
 COMMENTS = "/local-offer/comments/"
-HERE = {"HTTP_ORIGIN": "http://testserver"}
+SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 LISTING = "/local-offer/services/saturday-swimming/"
-WORDS = "The page says Saturday, but nobody was there."
+COMMENT_TEXT = "The page says Saturday, but nobody was there."
 
 
 @pytest.fixture(autouse=True)
-def nobody_sent_before() -> None:
+def clear_rate_limits() -> None:
     cache.clear()
 
 
 @pytest.fixture
 def editor() -> User:
-    return somebody("editor")
+    return create_staff_user("editor")
 
 
 @pytest.fixture
 def moderator() -> User:
-    return somebody("moderator")
+    return create_staff_user("moderator")
 
 
-def read(response) -> BeautifulSoup:
+def parse_html(response) -> BeautifulSoup:
     return BeautifulSoup(response.content, "html.parser")
 
 
-def somebody(role: str) -> User:
+def create_staff_user(role: str) -> User:
     user = User.objects.create_user(email=f"{role}@example.org")
     user.groups.add(Group.objects.get(name=role.capitalize()))
     return user
@@ -70,22 +70,27 @@ def signed_in(user: User) -> Client:
     return client
 
 
-def a_seal(*, seconds_ago: int = 60) -> str:
+def make_form_token(*, seconds_ago: int = 60) -> str:
     sealed = antispam.signing.dumps({"nonce": "n", "at": int(time.time()) - seconds_ago}, salt=antispam.SALT)
     return str(sealed)
 
 
 def send(client: Client, **fields: str):
-    sent = {"theme": "content", "words": WORDS, "seal": a_seal(), "service": "saturday-swimming"} | fields
-    return client.post(f"{COMMENTS}send/", sent, **HERE)
+    sent = {
+        "theme": "content",
+        "words": COMMENT_TEXT,
+        "seal": make_form_token(),
+        "service": "saturday-swimming",
+    } | fields
+    return client.post(f"{COMMENTS}send/", sent, **SAME_ORIGIN)
 
 
-def a_comment(words: str = WORDS, about: Subject | None = None, contact: str = "") -> Comment:
-    token = antispam.idempotency_key(a_seal(), words)
+def create_comment(words: str = COMMENT_TEXT, about: Subject | None = None, contact: str = "") -> Comment:
+    token = antispam.idempotency_key(make_form_token(), words)
     return submit.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
 
 
-def answered(comment: Comment, by: User, **more: object) -> Comment:
+def publish_response(comment: Comment, by: User, **more: object) -> Comment:
     respond.answer(
         comment=comment,
         by=by,
@@ -95,73 +100,73 @@ def answered(comment: Comment, by: User, **more: object) -> Comment:
     return comment
 
 
-# A family sends it
+# Submission
 
 
 @pytest.mark.parametrize("address", [LISTING, "/local-offer/guides/sleep/", COMMENTS])
-def test_every_page_leads_to_the_form(client: Client, address: str) -> None:
-    soup = read(client.get(address))
+def test_pages_link_to_the_comment_form(client: Client, address: str) -> None:
+    soup = parse_html(client.get(address))
 
     assert soup.select(f"a[href^='{COMMENTS}new/']")
 
 
-def test_who_waits_longer_than_we_said_reads_that_we_are_late_and_whom_to_ask(client: Client, settings) -> None:
-    held = a_comment()
-    settings.TODAY = held.due_on
-    assert "We will answer by" in text(read(client.get(held.get_own_url())).main)
+def test_overdue_comment_shows_an_apology_and_contact(client: Client, settings) -> None:
+    comment = create_comment()
+    settings.TODAY = comment.due_on
+    assert "We will answer by" in text(parse_html(client.get(comment.get_own_url())).main)
 
-    settings.TODAY = held.due_on + timedelta(days=1)
+    settings.TODAY = comment.due_on + timedelta(days=1)
 
-    said = text(read(client.get(held.get_own_url())).main)
-    assert "We are late, and we are sorry." in said
-    assert "Talk to a person" in said
-    assert "We will answer by" not in said
+    content = text(parse_html(client.get(comment.get_own_url())).main)
+    assert "We are late, and we are sorry." in content
+    assert "Talk to a person" in content
+    assert "We will answer by" not in content
 
 
-def test_the_form_names_what_it_is_about_and_warns_before_one_writes(client: Client) -> None:
+def test_form_shows_the_subject_and_crisis_contacts(client: Client) -> None:
     response = client.get(f"{COMMENTS}new/?service=saturday-swimming")
 
-    said = response.content.decode()
-    assert "About: Saturday swimming" in said
-    assert said.index("0800 1111") < said.index("<textarea")
+    content = response.content.decode()
+    assert "About: Saturday swimming" in content
+    assert content.index("0800 1111") < content.index("<textarea")
     assert not response.cookies
     assert "no-store" in response["Cache-Control"]
 
 
-def test_a_comment_on_what_is_deleted_while_it_is_written_still_says_what_it_is_about(client: Client) -> None:
-    opened = read(client.get(f"{COMMENTS}new/?service=saturday-swimming"))
-    carried = {str(each["name"]): str(each["value"]) for each in opened.select("form input[type=hidden]")}
+def test_subject_name_survives_deletion_of_the_listing(client: Client) -> None:
+    opened = parse_html(client.get(f"{COMMENTS}new/?service=saturday-swimming"))
+    carried = {str(item["name"]): str(item["value"]) for item in opened.select("form input[type=hidden]")}
     Service.objects.get(slug="saturday-swimming").delete()
 
-    put_right = read(send(client, **carried | {"seal": a_seal(), "words": ""}))
-    carried = {str(each["name"]): str(each["value"]) for each in put_right.select("form input[type=hidden]")}
-    send(client, **carried | {"seal": a_seal()})
+    redisplayed = parse_html(send(client, **carried | {"seal": make_form_token(), "words": ""}))
+    carried = {str(item["name"]): str(item["value"]) for item in redisplayed.select("form input[type=hidden]")}
+    send(client, **carried | {"seal": make_form_token()})
 
-    held = Comment.objects.get()
-    assert (held.about_name, held.about_address) == ("Saturday swimming", "")
+    comment = Comment.objects.get()
+    assert (comment.about_name, comment.about_address) == ("Saturday swimming", "")
 
 
-def test_nobody_but_us_writes_what_a_comment_is_about(client: Client) -> None:
+def test_unsigned_subject_name_is_ignored(client: Client) -> None:
     send(client, service="", named="Something rude")
 
     assert Comment.objects.get().about_name == "The whole Local Offer"
 
 
-def test_a_comment_needs_no_name_and_gets_an_address_nobody_guesses(client: Client) -> None:
+def test_anonymous_comment_gets_an_unguessable_url(client: Client) -> None:
     response = send(client)
 
-    held = Comment.objects.get()
+    comment = Comment.objects.get()
     assert response.status_code == 302
-    assert response["Location"] == f"{COMMENTS}{held.token}/"
-    assert len(held.token) > 40
-    assert (held.service.name, held.contact, held.state) == ("Saturday swimming", "", "waiting")
+    assert response["Location"] == f"{COMMENTS}{comment.token}/"
+    assert len(comment.token) > 40
+    assert (comment.service.name, comment.contact, comment.state) == ("Saturday swimming", "", "waiting")
     own = client.get(response["Location"])
-    assert WORDS in text(read(own))
-    assert own["Referrer-Policy"] == "same-origin"  # whoever has the address can take the comment back
+    assert COMMENT_TEXT in text(parse_html(own))
+    assert own["Referrer-Policy"] == "same-origin"  # the URL is enough to withdraw the comment
     assert "no-store" in own["Cache-Control"]
 
 
-def test_the_clock_is_the_one_the_council_sets(client: Client) -> None:
+def test_response_deadline_follows_the_setting(client: Client) -> None:
     rules = OfferSettings.load()
     rules.days_to_answer = 10
     rules.save()
@@ -169,11 +174,11 @@ def test_the_clock_is_the_one_the_council_sets(client: Client) -> None:
     response = send(client)
 
     assert Comment.objects.get().due_on == TODAY + timedelta(days=10)
-    assert "4 December 2026" in text(read(client.get(response["Location"])))
+    assert "4 December 2026" in text(parse_html(client.get(response["Location"])))
 
 
-def test_sent_twice_it_is_one_comment(client: Client) -> None:
-    seal = a_seal()
+def test_double_submission_creates_one_comment(client: Client) -> None:
+    seal = make_form_token()
 
     first, second = send(client, seal=seal), send(client, seal=seal)
 
@@ -181,8 +186,8 @@ def test_sent_twice_it_is_one_comment(client: Client) -> None:
     assert Comment.objects.count() == 1
 
 
-def test_other_words_from_the_same_form_are_another_comment(client: Client) -> None:
-    seal = a_seal()
+def test_different_text_with_the_same_token_creates_another_comment(client: Client) -> None:
+    seal = make_form_token()
 
     send(client, seal=seal)
     send(client, seal=seal, words="And it is cold.")
@@ -203,46 +208,46 @@ def test_other_words_from_the_same_form_are_another_comment(client: Client) -> N
         ({"contact": "ann.example.org"}, "Write a whole e-mail address or phone number"),
     ],
 )
-def test_what_is_not_right_is_said_and_nothing_typed_is_lost(client: Client, fields: dict, sentence: str) -> None:
+def test_invalid_form_shows_the_error_and_preserves_input(client: Client, fields: dict, sentence: str) -> None:
     response = send(client, **fields)
 
-    soup = read(response)
+    soup = parse_html(response)
     assert sentence in text(soup.select_one(".govuk-error-summary"))
-    assert soup.select_one("textarea").text.strip() == fields.get("words", WORDS).strip()
+    assert soup.select_one("textarea").text.strip() == fields.get("words", COMMENT_TEXT).strip()
     assert not Comment.objects.exists()
 
 
-def test_a_form_filled_in_faster_than_anybody_writes_is_not_taken(client: Client) -> None:
+def test_form_submitted_too_fast_is_rejected(client: Client) -> None:
     response = send(client, seal=antispam.create_form_token())
 
     assert antispam.TOO_FAST in response.content.decode()
     assert not Comment.objects.exists()
 
 
-def test_whoever_puts_a_form_right_need_not_wait_again(client: Client) -> None:
-    back = read(send(client, theme=""))
+def test_corrected_form_can_be_resubmitted_immediately(client: Client) -> None:
+    back = parse_html(send(client, theme=""))
 
     sent = send(client, seal=back.select_one("input[name=seal]")["value"])
 
     assert sent.status_code == 302
 
 
-def test_ordinary_words_are_answered_with_whom_to_ring_in_danger_and_without_a_panel_of_it(client: Client) -> None:
-    own = read(client.get(send(client, words="The opening times on this page are out of date.").url))
+def test_ordinary_comment_shows_crisis_numbers_without_the_urgent_panel(client: Client) -> None:
+    own = parse_html(client.get(send(client, words="The opening times on this page are out of date.").url))
 
     assert not own.select(".urgent")
     assert own.select("main a[href='tel:999'], main a[href='tel:08001111']")
 
 
-def test_who_names_a_danger_is_told_whom_to_ring_before_anything_is_put_right(client: Client) -> None:
-    back = read(send(client, theme="", words=DANGER))
+def test_invalid_form_with_a_crisis_phrase_shows_the_urgent_panel_first(client: Client) -> None:
+    back = parse_html(send(client, theme="", words=DANGER))
 
     assert back.select_one("main").find(class_=True).get("class") == ["urgent", "urgent--brief"]
     assert back.select_one(".govuk-error-summary")["data-disable-auto-focus"] == "true"
-    assert not read(send(client, theme="")).select(".urgent")
+    assert not parse_html(send(client, theme="")).select(".urgent")
 
 
-def test_a_network_sends_only_so_many_an_hour(client: Client) -> None:
+def test_comments_are_rate_limited_per_network(client: Client) -> None:
     for number in range(antispam.MAX_PER_HOUR):
         send(client, words=f"Comment {number}")
 
@@ -252,58 +257,58 @@ def test_a_network_sends_only_so_many_an_hour(client: Client) -> None:
     assert Comment.objects.count() == antispam.MAX_PER_HOUR
 
 
-def test_a_form_of_another_site_is_refused(client: Client) -> None:
-    response = client.post(f"{COMMENTS}send/", {"words": WORDS}, HTTP_ORIGIN="https://elsewhere.example")
+def test_cross_origin_post_is_rejected(client: Client) -> None:
+    response = client.post(f"{COMMENTS}send/", {"words": COMMENT_TEXT}, HTTP_ORIGIN="https://elsewhere.example")
 
     assert response.status_code == 403
 
 
-def test_a_listing_that_is_not_public_is_not_named(client: Client) -> None:
+def test_unpublished_listing_is_not_named(client: Client) -> None:
     Service.objects.filter(slug="saturday-swimming").update(status=Status.INACTIVE)
 
-    said = client.get(f"{COMMENTS}new/?service=saturday-swimming").content.decode()
+    content = client.get(f"{COMMENTS}new/?service=saturday-swimming").content.decode()
 
-    assert "Saturday swimming" not in said
-    assert "The whole Local Offer" in said
+    assert "Saturday swimming" not in content
+    assert "The whole Local Offer" in content
 
 
 @given(st.text(max_size=60))
-def test_every_address_has_one_network(address: str) -> None:
+def test_any_string_maps_to_a_network(address: str) -> None:
     assert throttling.network_of(address)
 
 
-def test_neighbours_are_one_network() -> None:
+def test_nearby_ip_addresses_share_a_network() -> None:
     assert throttling.network_of("192.0.2.7") == throttling.network_of("192.0.2.200")
     assert throttling.network_of("2001:db8:0:1::1") == throttling.network_of("2001:db8:0:2::9")
     assert throttling.network_of("192.0.2.7") != throttling.network_of("192.0.3.7")
 
 
-# Nobody sees it before it is answered
+# Before a response
 
 
-def test_nothing_is_public_before_it_is_answered(client: Client) -> None:
-    held = a_comment(about=get_subject(service="saturday-swimming"))
+def test_comment_is_private_until_answered(client: Client) -> None:
+    comment = create_comment(about=get_subject(service="saturday-swimming"))
 
-    assert client.get(held.get_absolute_url()).status_code == 404
+    assert client.get(comment.get_absolute_url()).status_code == 404
     for address in (COMMENTS, LISTING):
-        assert WORDS not in client.get(address).content.decode()
+        assert COMMENT_TEXT not in client.get(address).content.decode()
 
 
-def test_the_owner_is_told_without_a_word_of_it(
+def test_owner_email_omits_the_comment_text(
     editor: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
     OfferSettings.objects.update_or_create(pk=OfferSettings.load().pk, defaults={"comments_owner": editor})
 
     with django_capture_on_commit_callbacks(execute=True):
-        held = a_comment()
+        comment = create_comment()
 
     (message,) = mail.outbox
     assert message.to == ["editor@example.org"]
-    assert f"/admin/comment/{held.pk}/" in message.body
-    assert WORDS not in message.body
+    assert f"/admin/comment/{comment.pk}/" in message.body
+    assert COMMENT_TEXT not in message.body
 
 
-def test_when_the_officer_has_left_everybody_who_may_answer_is_told_and_asked_for_a_name(
+def test_inactive_owner_falls_back_to_all_permitted_users(
     editor: User, moderator: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
     gone = User.objects.create_user(email="gone@example.org", is_active=False)
@@ -311,44 +316,42 @@ def test_when_the_officer_has_left_everybody_who_may_answer_is_told_and_asked_fo
     OfferSettings.objects.update_or_create(pk=OfferSettings.load().pk, defaults={"comments_owner": gone})
 
     with django_capture_on_commit_callbacks(execute=True):
-        held = a_comment()
+        comment = create_comment()
 
-    assert held.owner is None
+    assert comment.owner is None
     assert [message.to for message in mail.outbox] == [["editor@example.org"], ["moderator@example.org"]]
-    asked = "1 role with nobody assigned: comments lead"
-    assert asked in text(read(signed_in(editor).get("/admin/")))
+    task = "1 role with nobody assigned: comments lead"
+    assert task in text(parse_html(signed_in(editor).get("/admin/")))
     gone.delete()
-    assert asked in text(read(signed_in(editor).get("/admin/")))
+    assert task in text(parse_html(signed_in(editor).get("/admin/")))
     OfferSettings.objects.update(comments_owner=editor)
-    assert asked not in text(read(signed_in(editor).get("/admin/")))
+    assert task not in text(parse_html(signed_in(editor).get("/admin/")))
 
 
-# The council answers
+# Responses
 
 
-def test_comment_answer_and_action_are_published_under_an_address(client: Client, editor: User) -> None:
-    held = answered(a_comment(about=get_subject(service="saturday-swimming")), editor)
+def test_comment_response_and_action_are_published(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(about=get_subject(service="saturday-swimming")), editor)
 
-    for address in (COMMENTS, held.get_absolute_url()):
-        said = text(read(client.get(address)))
-        assert "Nobody was there." in said
-        assert "We are sorry." in said
-        assert "We asked the club." in said
-        assert WORDS not in said
-        assert "editor" not in said.lower()
-    assert LISTING in client.get(held.get_absolute_url()).content.decode()
+    for address in (COMMENTS, comment.get_absolute_url()):
+        content = text(parse_html(client.get(address)))
+        assert "Nobody was there." in content
+        assert "We are sorry." in content
+        assert "We asked the club." in content
+        assert COMMENT_TEXT not in content
+        assert "editor" not in content.lower()
+    assert LISTING in client.get(comment.get_absolute_url()).content.decode()
 
 
-def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_link(
-    client: Client, editor: User
-) -> None:
-    held = answered(a_comment(about=get_subject(service="saturday-swimming")), editor)
+def test_unpublished_subject_is_named_but_not_linked(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(about=get_subject(service="saturday-swimming")), editor)
     Service.objects.filter(slug="saturday-swimming").update(status=Status.INACTIVE)
 
-    said = client.get(held.get_absolute_url()).content.decode()
+    content = client.get(comment.get_absolute_url()).content.decode()
 
-    assert "Saturday swimming" in said
-    assert LISTING not in said
+    assert "Saturday swimming" in content
+    assert LISTING not in content
 
 
 @pytest.mark.parametrize(
@@ -361,247 +364,249 @@ def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_l
         ("He was born on 3/4/2017", "a date that could be a birthday"),
     ],
 )
-def test_what_points_to_one_person_is_not_published(editor: User, words: str, sign: str) -> None:
-    held = a_comment()
+def test_personal_data_cannot_be_published(editor: User, words: str, sign: str) -> None:
+    comment = create_comment()
 
     with raises_code(ActionError, "personal_data") as raised:
-        answered(held, editor, public_words=words)
+        publish_response(comment, editor, public_words=words)
 
     assert sign in str(raised.value)
-    held.refresh_from_db()
-    assert held.state == CommentState.WAITING
+    comment.refresh_from_db()
+    assert comment.state == CommentState.WAITING
 
 
 @pytest.mark.parametrize(
     "words", ["CV6 has no club", "3 of 12 sessions in 2026", "From 10:00 to 12:00", "Year 11 at 16"]
 )
-def test_ordinary_words_are_not_taken_for_a_person(words: str) -> None:
+def test_ordinary_text_is_not_personal_data(words: str) -> None:
     assert find_personal_data(words) == []
 
 
 @pytest.mark.parametrize("missing", ["public_words", "response", "action"])
-def test_an_answer_has_all_its_parts(editor: User, missing: str) -> None:
+def test_publication_requires_every_field(editor: User, missing: str) -> None:
     with raises_code(ActionError, "text_required"):
-        answered(a_comment(), editor, **{missing: " "})
+        publish_response(create_comment(), editor, **{missing: " "})
 
 
-def test_the_database_holds_no_published_comment_without_an_answer() -> None:
+def test_database_rejects_a_published_comment_without_a_response() -> None:
     with pytest.raises(IntegrityError):
-        Comment.objects.filter(pk=a_comment().pk).update(state=CommentState.ANSWERED)
+        Comment.objects.filter(pk=create_comment().pk).update(state=CommentState.ANSWERED)
 
 
-def test_what_is_not_published_has_a_ground_is_counted_and_answered(client: Client, editor: User) -> None:
-    held = a_comment()
+def test_declined_comment_is_answered_privately_and_counted(client: Client, editor: User) -> None:
+    comment = create_comment()
 
-    respond.decline(comment=held, ground=Ground.OWN_SERVICE, response="See how to complain.", by=editor)
+    respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response="See how to complain.", by=editor)
 
-    held.refresh_from_db()
-    assert held.decided_by == editor.pk
-    assert client.get(held.get_absolute_url()).status_code == 404
-    assert "See how to complain." in text(read(client.get(held.get_own_url())))
-    said = text(read(client.get(COMMENTS)))
-    assert "1 answered but not published: it is about the help that one person gets" in said
+    comment.refresh_from_db()
+    assert comment.decided_by == editor.pk
+    assert client.get(comment.get_absolute_url()).status_code == 404
+    assert "See how to complain." in text(parse_html(client.get(comment.get_own_url())))
+    content = text(parse_html(client.get(COMMENTS)))
+    assert "1 answered but not published: it is about the help that one person gets" in content
 
 
-def test_whoever_left_an_address_is_told_once_where_the_answer_is(
+def test_sender_is_emailed_once_about_the_response(
     editor: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
-    held = a_comment(contact="parent@example.org")
+    comment = create_comment(contact="parent@example.org")
 
     with django_capture_on_commit_callbacks(execute=True):
-        answered(held, editor)
-        answered(held, editor, response="We are very sorry.")
+        publish_response(comment, editor)
+        publish_response(comment, editor, response="We are very sorry.")
 
     (message,) = mail.outbox
     assert message.to == ["parent@example.org"]
-    assert held.get_own_url() in message.body
+    assert comment.get_own_url() in message.body
 
 
-def test_who_left_a_phone_number_is_rung_and_that_is_work_until_somebody_has(editor: User) -> None:
-    held, screens = a_comment(contact="01632 960111"), signed_in(editor)
+def test_phone_follow_up_is_a_task_until_recorded(editor: User) -> None:
+    comment, staff = create_comment(contact="01632 960111"), signed_in(editor)
     work = "1 comment to follow up by phone"
     answer = {"public_words": "Nobody was there.", "response": "We are sorry.", "action": "We asked the club."}
 
-    said = text(read(screens.post(f"/admin/comment/{held.pk}/answer/", answer, follow=True)))
-    assert "The sender left a phone number: 01632 960111. Call them with the response." in said
-    assert work in text(read(screens.get("/admin/")))
-    assert f"/admin/comment/{held.pk}/" in screens.get("/admin/comment/?to_do=ring").content.decode()
+    content = text(parse_html(staff.post(f"/admin/comment/{comment.pk}/answer/", answer, follow=True)))
+    assert "The sender left a phone number: 01632 960111. Call them with the response." in content
+    assert work in text(parse_html(staff.get("/admin/")))
+    assert f"/admin/comment/{comment.pk}/" in staff.get("/admin/comment/?to_do=ring").content.decode()
 
-    screens.post(f"/admin/comment/{held.pk}/ring/")
-    assert work not in text(read(screens.get("/admin/")))
-    assert "Record phone call" not in text(read(screens.get(f"/admin/comment/{held.pk}/")))
+    staff.post(f"/admin/comment/{comment.pk}/ring/")
+    assert work not in text(parse_html(staff.get("/admin/")))
+    assert "Record phone call" not in text(parse_html(staff.get(f"/admin/comment/{comment.pk}/")))
 
 
-def test_the_editor_reads_by_when_to_ring(editor: User, settings) -> None:
+def test_dashboard_shows_the_deadline_for_phone_follow_ups(editor: User, settings) -> None:
     for number in ("01632 960111", "01632 960222"):
-        answered(a_comment(words=f"{WORDS} {number}", contact=number), editor)
+        publish_response(create_comment(words=f"{COMMENT_TEXT} {number}", contact=number), editor)
         settings.TODAY += timedelta(days=3)
 
-    goes = TODAY + timedelta(days=28)
-    said = f"2 comments to follow up by phone before {goes.day} {goes:%B}, when the first phone number is deleted"
-    assert said in text(read(signed_in(editor).get("/admin/")))
-    assert respond.erase_expired_contacts(today=goes - timedelta(days=1)) == 0
-    assert respond.erase_expired_contacts(today=goes) == 1
+    deleted_on = TODAY + timedelta(days=28)
+    content = f"2 comments to follow up by phone before {deleted_on.day} {deleted_on:%B}, when the first phone number is deleted"
+    assert content in text(parse_html(signed_in(editor).get("/admin/")))
+    assert respond.erase_expired_contacts(today=deleted_on - timedelta(days=1)) == 0
+    assert respond.erase_expired_contacts(today=deleted_on) == 1
 
 
 @pytest.mark.parametrize("contact", ["", "parent@example.org"])
-def test_nobody_is_rung_who_left_no_number(editor: User, contact: str) -> None:
-    held = answered(a_comment(contact=contact), editor)
+def test_no_call_is_needed_without_a_phone_number(editor: User, contact: str) -> None:
+    comment = publish_response(create_comment(contact=contact), editor)
 
-    assert not held.is_to_ring_about
+    assert not comment.is_to_ring_about
     assert not Comment.objects.needing_call()
 
 
-def test_what_is_published_after_all_is_told_again_and_not_with_the_words_for_one_person(
+def test_publishing_a_declined_comment_emails_again_and_omits_private_text(
     editor: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
-    held = a_comment(contact="ann@example.org")
+    comment = create_comment(contact="ann@example.org")
     private = "See how to complain about your son's taxi."
     with django_capture_on_commit_callbacks(execute=True):
-        respond.decline(comment=held, ground=Ground.OWN_SERVICE, response=private, by=editor)
-        form = read(signed_in(editor).get(f"/admin/comment/{held.pk}/answer/"))
-        answered(held, editor)
-        answered(held, editor, response="We are very sorry.")
+        respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response=private, by=editor)
+        form = parse_html(signed_in(editor).get(f"/admin/comment/{comment.pk}/answer/"))
+        publish_response(comment, editor)
+        publish_response(comment, editor, response="We are very sorry.")
 
     assert private not in text(form.select_one("[name=response]"))
-    assert WORDS not in text(form.select_one("[name=public_words]"))
+    assert COMMENT_TEXT not in text(form.select_one("[name=public_words]"))
     assert [message.to for message in mail.outbox] == [["ann@example.org"]] * 2
 
 
-def test_what_was_published_by_mistake_goes_from_the_public_and_its_answer_can_be_put_right(
-    client: Client, editor: User
-) -> None:
-    held = answered(a_comment(), editor)
-    respond.record_change(comment=held, changed="The times are right now.", changed_address="", by=editor)
-    screens, where = signed_in(editor), f"/admin/comment/{held.pk}/decline/"
+def test_published_comment_can_be_unpublished_and_its_response_edited(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(), editor)
+    respond.record_change(comment=comment, changed="The times are right now.", changed_address="", by=editor)
+    staff, url = signed_in(editor), f"/admin/comment/{comment.pk}/decline/"
 
     for number in ("01632 960001", "01632 960002"):
         answer = {"ground": "own_service", "response": f"Call {number}."}
-        screens.post(where, form_of(screens, where) | answer)
+        staff.post(url, form_of(staff, url) | answer)
 
-    assert client.get(held.get_absolute_url()).status_code == 404
-    assert "Nobody was there." not in text(read(client.get(COMMENTS)))
-    own = text(read(client.get(held.get_own_url())))
+    assert client.get(comment.get_absolute_url()).status_code == 404
+    assert "Nobody was there." not in text(parse_html(client.get(COMMENTS)))
+    own = text(parse_html(client.get(comment.get_own_url())))
     assert "Call 01632 960002." in own
     assert "The times are right now." not in own
 
 
-def test_what_was_answered_can_still_be_passed_to_safeguarding(client: Client, editor: User, moderator: User) -> None:
-    held = answered(a_comment(), editor)
+def test_answered_comment_can_be_referred_to_safeguarding(client: Client, editor: User, moderator: User) -> None:
+    comment = publish_response(create_comment(), editor)
 
-    signed_in(editor).post(f"/admin/comment/{held.pk}/refer/")
+    signed_in(editor).post(f"/admin/comment/{comment.pk}/refer/")
 
-    assert client.get(held.get_absolute_url()).status_code == 404
-    assert signed_in(editor).get(f"/admin/comment/{held.pk}/").status_code == 404
-    signed_in(moderator).post(f"/admin/comment/{held.pk}/release/")
-    form = read(signed_in(editor).get(f"/admin/comment/{held.pk}/answer/"))
+    assert client.get(comment.get_absolute_url()).status_code == 404
+    assert signed_in(editor).get(f"/admin/comment/{comment.pk}/").status_code == 404
+    signed_in(moderator).post(f"/admin/comment/{comment.pk}/release/")
+    form = parse_html(signed_in(editor).get(f"/admin/comment/{comment.pk}/answer/"))
     assert text(form.select_one("[name=public_words]")) == text(form.select_one("[name=response]")) == ""
 
 
-def test_what_is_passed_to_safeguarding_after_its_answer_has_a_new_day_and_a_way_to_reach_its_writer(
-    editor: User, moderator: User
-) -> None:
-    held = answered(a_comment(contact="parent@example.org"), editor)
+def test_referral_resets_the_deadline_and_retains_the_contact(editor: User, moderator: User) -> None:
+    comment = publish_response(create_comment(contact="parent@example.org"), editor)
     long_ago = TODAY - timedelta(days=60)
     Comment.objects.update(answered_on=long_ago, due_on=long_ago)
 
-    respond.refer(comment=held, by=editor)
+    respond.refer(comment=comment, by=editor)
     assert respond.erase_expired_contacts(today=TODAY) == 0
-    respond.release(comment=held, by=moderator)
-    held.refresh_from_db()
-    assert held.due_on > TODAY
+    respond.release(comment=comment, by=moderator)
+    comment.refresh_from_db()
+    assert comment.due_on > TODAY
 
-    assert answered(held, editor).answered_on == TODAY
+    assert publish_response(comment, editor).answered_on == TODAY
 
 
-def test_what_changed_is_shown_with_a_link(client: Client, editor: User) -> None:
-    held = answered(a_comment(), editor)
+def test_update_is_shown_with_a_link(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(), editor)
 
-    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
+    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor)
 
-    soup = read(client.get(COMMENTS))
+    soup = parse_html(client.get(COMMENTS))
     assert "The times are right now." in text(soup)
     assert soup.select(f"main a[href='{LISTING}']")
 
 
-def test_what_did_not_change_after_all_is_taken_back(client: Client, editor: User) -> None:
-    held = answered(a_comment(), editor)
-    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
-    screens, where = signed_in(editor), f"/admin/comment/{held.pk}/change/"
+def test_update_can_be_removed(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(), editor)
+    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor)
+    staff, url = signed_in(editor), f"/admin/comment/{comment.pk}/change/"
 
-    screens.post(where, form_of(screens, where) | {"changed": ""})
+    staff.post(url, form_of(staff, url) | {"changed": ""})
 
-    shown = text(read(client.get(held.get_absolute_url())))
-    assert held.public_words in shown
+    shown = text(parse_html(client.get(comment.get_absolute_url())))
+    assert comment.public_words in shown
     assert "We did" not in shown
 
 
-def test_the_first_page_shows_the_last_change_and_leads_to_it(client: Client, editor: User) -> None:
+def test_homepage_shows_the_latest_update(client: Client, editor: User) -> None:
     create_home_page()
-    answered(a_comment("Nothing came of this yet."), editor)
-    assert "You said, we did" not in text(read(client.get("/")).main)
-    held = answered(a_comment(), editor)
-    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
+    publish_response(create_comment("Nothing came of this yet."), editor)
+    assert "You said, we did" not in text(parse_html(client.get("/")).main)
+    comment = publish_response(create_comment(), editor)
+    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor)
 
-    shown = read(client.get("/")).select_one("[aria-labelledby=you-said]")
+    shown = parse_html(client.get("/")).select_one("[aria-labelledby=you-said]")
 
-    assert held.public_words in text(shown)
+    assert comment.public_words in text(shown)
     assert "The times are right now." in text(shown)
-    assert shown.select(f"a[href='{held.get_absolute_url()}']")
+    assert shown.select(f"a[href='{comment.get_absolute_url()}']")
 
 
-def test_how_to_reach_somebody_is_erased_28_days_after_the_answer(editor: User) -> None:
-    held = answered(a_comment(contact="parent@example.org"), editor)
+def test_contact_is_erased_28_days_after_the_response(editor: User) -> None:
+    comment = publish_response(create_comment(contact="parent@example.org"), editor)
 
     assert respond.erase_expired_contacts(today=TODAY + timedelta(days=27)) == 0
     assert respond.erase_expired_contacts(today=TODAY + timedelta(days=28)) == 1
 
-    held.refresh_from_db()
-    assert held.contact == ""
+    comment.refresh_from_db()
+    assert comment.contact == ""
 
 
-def test_taken_back_its_words_and_its_answer_are_gone_and_it_is_still_counted(client: Client, editor: User) -> None:
-    held = answered(a_comment(contact="parent@example.org"), editor)
+def test_withdrawn_comment_is_erased_but_counted(client: Client, editor: User) -> None:
+    comment = publish_response(create_comment(contact="parent@example.org"), editor)
 
-    client.post(f"{held.get_own_url()}take-back/", **HERE)
+    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
 
-    held.refresh_from_db()
-    assert (held.state, held.words, held.contact, held.public_words, held.response) == ("withdrawn", "", "", "", "")
-    assert client.get(held.get_absolute_url()).status_code == 404
-    assert "You took this comment back" in text(read(client.get(held.get_own_url())))
+    comment.refresh_from_db()
+    assert (comment.state, comment.words, comment.contact, comment.public_words, comment.response) == (
+        "withdrawn",
+        "",
+        "",
+        "",
+        "",
+    )
+    assert client.get(comment.get_absolute_url()).status_code == 404
+    assert "You took this comment back" in text(parse_html(client.get(comment.get_own_url())))
     assert count_comments(today=TODAY).received == 1
 
 
-def test_opening_the_address_takes_nothing_back(client: Client) -> None:
-    held = a_comment()
+def test_get_request_does_not_withdraw(client: Client) -> None:
+    comment = create_comment()
 
-    assert client.get(f"{held.get_own_url()}take-back/").status_code == 405
+    assert client.get(f"{comment.get_own_url()}take-back/").status_code == 405
 
-    held.refresh_from_db()
-    assert held.state == CommentState.WAITING
+    comment.refresh_from_db()
+    assert comment.state == CommentState.WAITING
 
 
 @given(st.dates(min_value=date(1900, 1, 1), max_value=date(2200, 1, 1)))
-def test_every_day_is_in_its_school_year(day: date) -> None:
+def test_academic_year_contains_its_date(day: date) -> None:
     year = AcademicYear.of(day)
     assert year.first <= day <= year.last
 
 
-def test_one_theme_is_shown_alone(client: Client, editor: User) -> None:
-    answered(a_comment(), editor)
+def test_comments_can_be_filtered_by_theme(client: Client, editor: User) -> None:
+    publish_response(create_comment(), editor)
 
-    assert "Nobody was there." in text(read(client.get(f"{COMMENTS}?theme=content")))
-    assert "Nobody was there." not in text(read(client.get(f"{COMMENTS}?theme=quality")))
+    assert "Nobody was there." in text(parse_html(client.get(f"{COMMENTS}?theme=content")))
+    assert "Nobody was there." not in text(parse_html(client.get(f"{COMMENTS}?theme=quality")))
     assert client.get(f"{COMMENTS}?theme=nonsense&page=x").status_code == 200
 
 
-# Danger
+# Safeguarding
 
 
 DANGER = "I want to die"
 
 
-def test_words_of_danger_go_to_the_safeguarding_team_alone(
+def test_crisis_phrase_goes_only_to_the_safeguarding_team(
     client: Client, editor: User, moderator: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
     OfferSettings.objects.update_or_create(
@@ -611,27 +616,27 @@ def test_words_of_danger_go_to_the_safeguarding_team_alone(
     with django_capture_on_commit_callbacks(execute=True):
         response = send(client, words=DANGER)
 
-    held = Comment.objects.get()
-    assert held.state == CommentState.REFERRED
+    comment = Comment.objects.get()
+    assert comment.state == CommentState.REFERRED
     assert [message.to for message in mail.outbox] == [["safe@example.org"]]
     assert DANGER not in mail.outbox[0].body
     assert "0800 1111" in client.get(response["Location"]).content.decode()
-    assert read(client.get(response["Location"])).select(".govuk-exit-this-page")
-    for address in ("/admin/comment/", f"/admin/comment/{held.pk}/", f"/admin/comment/{held.pk}/release/"):
+    assert parse_html(client.get(response["Location"])).select(".govuk-exit-this-page")
+    for address in ("/admin/comment/", f"/admin/comment/{comment.pk}/", f"/admin/comment/{comment.pk}/release/"):
         assert DANGER not in signed_in(editor).get(address, follow=True).content.decode()
-    assert signed_in(editor).get(f"/admin/comment/{held.pk}/").status_code == 404
-    assert DANGER in signed_in(moderator).get(f"/admin/comment/{held.pk}/").content.decode()
+    assert signed_in(editor).get(f"/admin/comment/{comment.pk}/").status_code == 404
+    assert DANGER in signed_in(moderator).get(f"/admin/comment/{comment.pk}/").content.decode()
 
 
-def test_what_nobody_has_read_in_time_is_told_to_everybody_who_may_read_it(
+def test_unread_referral_triggers_reminders(
     editor: User, moderator: User, django_capture_on_commit_callbacks: pytest.FixtureRequest
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
-        held = a_comment(DANGER)  # no mailbox is set
+        comment = create_comment(DANGER)  # no mailbox is set
     assert [message.to for message in mail.outbox] == [[moderator.email]]
-    first = text(read(signed_in(moderator).get("/admin/")))
+    first = text(parse_html(signed_in(moderator).get("/admin/")))
     assert "1 comment referred to safeguarding: read now" in first
-    assert "speak of danger" not in text(read(signed_in(editor).get("/admin/")))
+    assert "speak of danger" not in text(parse_html(signed_in(editor).get("/admin/")))
 
     with django_capture_on_commit_callbacks(execute=True):
         assert send_safeguarding_reminders(now=timezone.now()) == 0
@@ -639,163 +644,163 @@ def test_what_nobody_has_read_in_time_is_told_to_everybody_who_may_read_it(
 
     assert [message.to for message in mail.outbox] == [[moderator.email]] * 2
     assert DANGER not in mail.outbox[-1].body
-    respond.acknowledge(comment=held, by=moderator)
+    respond.acknowledge(comment=comment, by=moderator)
     assert send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5)) == 0
-    assert "speak of danger" not in text(read(signed_in(moderator).get("/admin/")))
+    assert "speak of danger" not in text(parse_html(signed_in(moderator).get("/admin/")))
 
 
-def test_what_the_safeguarding_team_holds_cannot_be_taken_back(client: Client) -> None:
-    held = a_comment(DANGER, contact="child@example.org")
+def test_withdrawal_does_not_erase_a_referred_comment(client: Client) -> None:
+    comment = create_comment(DANGER, contact="child@example.org")
 
-    client.post(f"{held.get_own_url()}take-back/", **HERE)
+    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
 
-    held.refresh_from_db()
-    assert (held.state, held.words, held.contact) == (CommentState.REFERRED, DANGER, "")
-
-
-def test_what_was_taken_back_meanwhile_is_erased_once_the_team_is_done(client: Client, moderator: User) -> None:
-    held = a_comment(DANGER)
-
-    client.post(f"{held.get_own_url()}take-back/", **HERE)
-    assert "You took this comment back" in client.get(held.get_own_url()).content.decode()
-    signed_in(moderator).post(f"/admin/comment/{held.pk}/release/")
-
-    held.refresh_from_db()
-    assert (held.state, held.words) == (CommentState.WITHDRAWN, "")
+    comment.refresh_from_db()
+    assert (comment.state, comment.words, comment.contact) == (CommentState.REFERRED, DANGER, "")
 
 
-def test_an_editor_passes_one_on_and_the_team_gives_it_back(editor: User, moderator: User) -> None:
-    held = a_comment()
+def test_withdrawn_referral_is_erased_on_release(client: Client, moderator: User) -> None:
+    comment = create_comment(DANGER)
 
-    sent = signed_in(editor).post(f"/admin/comment/{held.pk}/refer/", follow=True)
+    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
+    assert "You took this comment back" in client.get(comment.get_own_url()).content.decode()
+    signed_in(moderator).post(f"/admin/comment/{comment.pk}/release/")
+
+    comment.refresh_from_db()
+    assert (comment.state, comment.words) == (CommentState.WITHDRAWN, "")
+
+
+def test_comment_can_be_referred_and_released(editor: User, moderator: User) -> None:
+    comment = create_comment()
+
+    sent = signed_in(editor).post(f"/admin/comment/{comment.pk}/refer/", follow=True)
     assert sent.status_code == 200
-    assert signed_in(editor).get(f"/admin/comment/{held.pk}/").status_code == 404
-    signed_in(moderator).post(f"/admin/comment/{held.pk}/acknowledge/")
-    signed_in(moderator).post(f"/admin/comment/{held.pk}/release/")
+    assert signed_in(editor).get(f"/admin/comment/{comment.pk}/").status_code == 404
+    signed_in(moderator).post(f"/admin/comment/{comment.pk}/acknowledge/")
+    signed_in(moderator).post(f"/admin/comment/{comment.pk}/release/")
 
-    held.refresh_from_db()
-    assert held.state == CommentState.WAITING
-    assert held.acknowledged_on is not None
-    form = read(signed_in(editor).get(f"/admin/comment/{held.pk}/answer/"))
-    assert WORDS not in text(form.select_one("[name=public_words]"))  # not one click from the public
-
-
-# The editors' screens
+    comment.refresh_from_db()
+    assert comment.state == CommentState.WAITING
+    assert comment.acknowledged_on is not None
+    form = parse_html(signed_in(editor).get(f"/admin/comment/{comment.pk}/answer/"))
+    assert COMMENT_TEXT not in text(form.select_one("[name=public_words]"))  # not prefilled for publication
 
 
-def test_a_promise_whose_day_is_past_is_work_until_somebody_says_what_changed(editor: User, settings) -> None:
-    held = answered(a_comment(), editor, act_by=TODAY + timedelta(days=7))
-    screens = signed_in(editor)
+# Admin views
+
+
+def test_overdue_action_is_a_task_until_a_change_is_recorded(editor: User, settings) -> None:
+    comment = publish_response(create_comment(), editor, act_by=TODAY + timedelta(days=7))
+    staff = signed_in(editor)
     promise = "1 comment with an overdue action"
 
-    assert f"By {held.act_by:%-d %B %Y}." in text(read(screens.get(held.get_own_url())))
-    assert promise not in text(read(screens.get("/admin/")))
+    assert f"By {comment.act_by:%-d %B %Y}." in text(parse_html(staff.get(comment.get_own_url())))
+    assert promise not in text(parse_html(staff.get("/admin/")))
     settings.TODAY = TODAY + timedelta(days=8)
-    assert promise in text(read(screens.get("/admin/")))
-    assert f"/admin/comment/{held.pk}/" in screens.get("/admin/comment/?to_do=promised").content.decode()
+    assert promise in text(parse_html(staff.get("/admin/")))
+    assert f"/admin/comment/{comment.pk}/" in staff.get("/admin/comment/?to_do=promised").content.decode()
 
-    respond.record_change(comment=held, changed="It is quiet now.", changed_address="", by=editor)
-    assert promise not in text(read(screens.get("/admin/")))
+    respond.record_change(comment=comment, changed="It is quiet now.", changed_address="", by=editor)
+    assert promise not in text(parse_html(staff.get("/admin/")))
 
 
-def test_the_list_opens_with_what_waits_however_much_was_answered(editor: User) -> None:
-    done = answered(a_comment(), editor)
-    first, second = a_comment("Too loud."), a_comment("Too cold.")
+def test_queue_lists_open_comments_first(editor: User) -> None:
+    done = publish_response(create_comment(), editor)
+    first, second = create_comment("Too loud."), create_comment("Too cold.")
     Comment.objects.filter(pk=second.pk).update(due_on=first.due_on - timedelta(days=1))
 
-    listed = read(signed_in(editor).get("/admin/comment/")).select("td.title a")
+    listed = parse_html(signed_in(editor).get("/admin/comment/")).select("td.title a")
 
     assert [link["href"] for link in listed if "/comment/" in link["href"]] == [
-        f"/admin/comment/{each.pk}/" for each in (second, first, done)
+        f"/admin/comment/{item.pk}/" for item in (second, first, done)
     ]
 
 
-def test_an_editor_answers_from_the_work_list(client: Client, editor: User) -> None:
-    held = a_comment()
-    screens = signed_in(editor)
+def test_editor_responds_from_the_queue(client: Client, editor: User) -> None:
+    comment = create_comment()
+    staff = signed_in(editor)
 
-    listed = screens.get("/admin/comment/?to_do=waiting").content.decode()
-    assert f"/admin/comment/{held.pk}/" in listed
-    form = screens.get(f"/admin/comment/{held.pk}/answer/").content.decode()
-    assert WORDS in form
+    listed = staff.get("/admin/comment/?to_do=waiting").content.decode()
+    assert f"/admin/comment/{comment.pk}/" in listed
+    form = staff.get(f"/admin/comment/{comment.pk}/answer/").content.decode()
+    assert COMMENT_TEXT in form
     answer = {"public_words": "Nobody was there.", "response": "Sorry.", "action": "We will ask."}
-    refused = screens.post(f"/admin/comment/{held.pk}/answer/", answer | {"response": "Ask ann@example.org"})
+    refused = staff.post(f"/admin/comment/{comment.pk}/answer/", answer | {"response": "Ask ann@example.org"})
     assert "Remove an email address from the response." in refused.content.decode()
-    done = screens.post(f"/admin/comment/{held.pk}/answer/", answer, follow=True)
+    done = staff.post(f"/admin/comment/{comment.pk}/answer/", answer, follow=True)
 
     assert "The comment and response have been published." in done.content.decode()
     assert "We will ask." in client.get(COMMENTS).content.decode()
 
 
-def test_of_two_who_answer_at_once_the_second_reads_the_first(editor: User, moderator: User) -> None:
-    where = f"/admin/comment/{a_comment().pk}/answer/"
+def test_concurrent_responses_show_a_conflict(editor: User, moderator: User) -> None:
+    url = f"/admin/comment/{create_comment().pk}/answer/"
     answer = {"public_words": "Nobody was there.", "response": "Sorry.", "action": "We will ask."}
-    both = [(signed_in(who), form_of(signed_in(who), where) | answer) for who in (editor, moderator)]
-    (first, said), (second, other) = both
+    both = [(signed_in(who), form_of(signed_in(who), url) | answer) for who in (editor, moderator)]
+    (first, data), (second, other) = both
 
-    first.post(where, said)
-    shown = second.post(where, other | {"response": "Thank you."})
+    first.post(url, data)
+    shown = second.post(url, other | {"response": "Thank you."})
 
     assert Comment.objects.get().response == "Sorry."
     assert "The saved value is now “Sorry.”." in shown.content.decode()
 
 
-def test_nothing_is_promised_for_a_day_that_is_over(editor: User) -> None:
-    where = f"/admin/comment/{a_comment().pk}/answer/"
+def test_action_date_cannot_be_in_the_past(editor: User) -> None:
+    url = f"/admin/comment/{create_comment().pk}/answer/"
     answer = {"public_words": "Nobody was there.", "response": "Sorry.", "action": "We will ask."}
 
-    refused = signed_in(editor).post(where, answer | {"act_by": "2020-01-01"})
+    refused = signed_in(editor).post(url, answer | {"act_by": "2020-01-01"})
 
     assert "Enter today’s date or a future date." in refused.content.decode()
 
 
-def test_one_comment_is_given_to_somebody_who_may_answer(editor: User, moderator: User) -> None:
-    held = a_comment()
+def test_comment_can_be_assigned(editor: User, moderator: User) -> None:
+    comment = create_comment()
 
-    signed_in(editor).post(f"/admin/comment/{held.pk}/assign/", {"owner": moderator.pk})
+    signed_in(editor).post(f"/admin/comment/{comment.pk}/assign/", {"owner": moderator.pk})
 
-    held.refresh_from_db()
-    assert held.owner == moderator
+    comment.refresh_from_db()
+    assert comment.owner == moderator
 
 
 @pytest.mark.parametrize("address", ["https://elsewhere.example/", "//elsewhere.example/", "/\\elsewhere.example/"])
-def test_what_changed_is_seen_on_a_page_of_ours(editor: User, address: str) -> None:
-    held = answered(a_comment(), editor)
+def test_change_link_must_be_on_this_site(editor: User, address: str) -> None:
+    comment = publish_response(create_comment(), editor)
 
     sent = {"changed": "It is right.", "changed_address": address}
-    response = signed_in(editor).post(f"/admin/comment/{held.pk}/change/", sent)
+    response = signed_in(editor).post(f"/admin/comment/{comment.pk}/change/", sent)
 
     assert "Enter the path of a page on this site" in response.content.decode()
 
 
-def test_what_is_past_its_day_is_on_the_first_page_of_the_admin(editor: User) -> None:
-    held = a_comment()
-    Comment.objects.filter(pk=held.pk).update(due_on=TODAY - timedelta(days=1))
+def test_dashboard_shows_overdue_comments(editor: User) -> None:
+    comment = create_comment()
+    Comment.objects.filter(pk=comment.pk).update(due_on=TODAY - timedelta(days=1))
 
-    said = re.sub(r"\s+", " ", signed_in(editor).get("/admin/").content.decode())
+    content = re.sub(r"\s+", " ", signed_in(editor).get("/admin/").content.decode())
 
-    assert "1 comment awaiting a response" in said
-    assert "1 comment overdue for a response" in said
+    assert "1 comment awaiting a response" in content
+    assert "1 comment overdue for a response" in content
 
 
 @pytest.mark.parametrize("state", [state for state in CommentState if state != CommentState.WAITING])
-def test_what_is_done_cannot_be_passed_to_somebody(state: CommentState) -> None:
-    held = a_comment()
-    held.state = state
+def test_only_waiting_comments_can_be_assigned(state: CommentState) -> None:
+    comment = create_comment()
+    comment.state = state
 
-    assert respond.validate_action(comment=held, act="assign")
+    assert respond.validate_action(comment=comment, act="assign")
 
 
-def test_a_finished_comment_leads_nowhere_but_to_its_page(editor: User) -> None:
-    held = a_comment()
-    submit.withdraw(comment=held)
+def test_withdrawn_comment_cannot_be_answered(editor: User) -> None:
+    comment = create_comment()
+    submit.withdraw(comment=comment)
 
-    response = signed_in(editor).get(f"/admin/comment/{held.pk}/answer/", follow=True)
+    response = signed_in(editor).get(f"/admin/comment/{comment.pk}/answer/", follow=True)
 
     assert "status is: withdrawn." in response.content.decode()
 
 
-def test_every_state_is_reached_and_every_act_is_possible_somewhere() -> None:
+def test_action_table_covers_every_state_and_action() -> None:
     from localoffer.feedback.admin.comments import ACTIONS
 
     assert set(respond.ACTIONS_BY_STATE) == set(CommentState)

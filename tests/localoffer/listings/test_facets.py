@@ -1,4 +1,4 @@
-"""Which filters find a listing: what is not known is left out, and "not asked" is never "no"."""
+"""Facet codes and result card text."""
 
 from datetime import date
 from typing import Any
@@ -18,44 +18,48 @@ pytestmark = pytest.mark.usefixtures("directory")
 TODAY = date(2026, 11, 24)
 
 
-def listed(**values: Any) -> Service:
+def import_listing(**values: Any) -> Service:
     assert import_services([a_service(**values)], source="feed").added == 1
     return Service.objects.with_parts().get()
 
 
-def codes_of(**values: Any) -> dict[str, set[str]]:
-    return {facet: set(each) for facet, each in get_facet_codes(listed(**values), on=TODAY, calendar=school_calendar()).items()}
+def import_and_get_codes(**values: Any) -> dict[str, set[str]]:
+    return {
+        facet: set(item)
+        for facet, item in get_facet_codes(import_listing(**values), on=TODAY, calendar=school_calendar()).items()
+    }
 
 
 @pytest.mark.parametrize(
     ("diagnosis", "is_found"),
     [("not_needed", True), ("waiting_is_enough", True), ("needed", False), ("not_asked", False)],
 )
-def test_who_has_no_diagnosis_yet_finds_all_that_asks_for_none(diagnosis: str, is_found: bool) -> None:
-    """In a search as among what is on and in a pack to print."""
-    found = codes_of(send={"diagnosis": diagnosis})
+def test_no_diagnosis_need_matches_listings_without_the_requirement(diagnosis: str, is_found: bool) -> None:
+    result = import_and_get_codes(send={"diagnosis": diagnosis})
 
-    assert ("no-diagnosis-needed" in found.get("need", ())) is is_found
+    assert ("no-diagnosis-needed" in result.get("need", ())) is is_found
     assert Service.objects.about("need", ["no-diagnosis-needed"]).exists() is is_found
     assert not Service.objects.about("need", ["autism"]).exists()
 
 
-def test_a_listing_nobody_knows_anything_of_carries_its_kind_only() -> None:
-    assert codes_of() == {"kind": {"service"}}
+def test_empty_listing_has_only_a_kind_facet() -> None:
+    assert import_and_get_codes() == {"kind": {"service"}}
 
 
-def test_a_need_is_found_by_what_stands_above_it() -> None:
-    found = codes_of(attributes=[{"taxonomy_term": {"name": "Autism"}}, {"taxonomy_term": {"name": "Things to do"}}])
+def test_need_facet_includes_parent_terms() -> None:
+    result = import_and_get_codes(
+        attributes=[{"taxonomy_term": {"name": "Autism"}}, {"taxonomy_term": {"name": "Things to do"}}]
+    )
 
-    assert found["need"] == {"autism", "communication-and-interaction"}
-    assert found["topic"] == {"things-to-do"}
+    assert result["need"] == {"autism", "communication-and-interaction"}
+    assert result["topic"] == {"things-to-do"}
 
 
 @pytest.mark.parametrize(("answer", "is_found"), [("yes", True), ("partly", True), ("no", False), ("not_asked", False)])
 def test_access_is_found_by_yes_and_partly_only(answer: str, is_found: bool) -> None:
     place = at_a_place(accessibility=[{"send": {"point": "hoist", "answer": answer}}])
 
-    assert ("hoist" in codes_of(service_at_locations=place).get("access", ())) is is_found
+    assert ("hoist" in import_and_get_codes(service_at_locations=place).get("access", ())) is is_found
 
 
 @pytest.mark.parametrize(
@@ -70,14 +74,17 @@ def test_access_is_found_by_yes_and_partly_only(answer: str, is_found: bool) -> 
 )
 def test_times_of_day(opens: str, closes: str | None, parts: set[str]) -> None:
     assert (
-        codes_of(schedules=[{"byday": "SA", "freq": "WEEKLY", "opens_at": opens, "closes_at": closes}])["time"] == parts
+        import_and_get_codes(schedules=[{"byday": "SA", "freq": "WEEKLY", "opens_at": opens, "closes_at": closes}])[
+            "time"
+        ]
+        == parts
     )
 
 
-def test_each_day_keeps_its_own_time_of_day() -> None:
+def test_slots_pair_each_day_with_its_time() -> None:
     times = [{"byday": day, "freq": "WEEKLY", "opens_at": at} for day, at in (("SA", "14:00"), ("MO", "10:00"))]
 
-    assert codes_of(schedules=times)["slot"] == {"saturday-afternoon", "monday-morning"}
+    assert import_and_get_codes(schedules=times)["slot"] == {"saturday-afternoon", "monday-morning"}
 
 
 @pytest.mark.parametrize(
@@ -88,26 +95,28 @@ def test_each_day_keeps_its_own_time_of_day() -> None:
         ({"freq": "WEEKLY", "byday": "TU"}, None),
     ],
 )
-def test_how_often_it_is_on(times: dict[str, Any], rhythm: set[str] | None) -> None:
-    assert codes_of(schedules=[times]).get("rhythm") == rhythm
+def test_frequency_facet(times: dict[str, Any], rhythm: set[str] | None) -> None:
+    assert import_and_get_codes(schedules=[times]).get("rhythm") == rhythm
 
 
-def test_days_and_seasons_come_from_every_place_and_not_from_what_is_over() -> None:
+def test_days_and_seasons_include_venues_and_exclude_ended_schedules() -> None:
     place = at_a_place()
     place[0]["schedules"] = [{"byday": "TU", "freq": "WEEKLY", "send": {"season": "term_time"}}]
     over = {"byday": "MO", "freq": "WEEKLY", "valid_to": "2026-11-01"}
 
-    found = codes_of(service_at_locations=place, schedules=[over])
+    result = import_and_get_codes(service_at_locations=place, schedules=[over])
 
-    assert found["day"] == {"tuesday"}
-    assert found["season"] == {"term_time"}
+    assert result["day"] == {"tuesday"}
+    assert result["season"] == {"term_time"}
 
 
-def test_a_one_off_has_the_day_and_the_season_it_falls_on() -> None:
-    found = codes_of(schedules=[{"valid_from": "2026-12-28", "valid_to": "2026-12-28", "opens_at": "10:00"}])
+def test_one_off_uses_the_weekday_and_season_of_its_date() -> None:
+    result = import_and_get_codes(
+        schedules=[{"valid_from": "2026-12-28", "valid_to": "2026-12-28", "opens_at": "10:00"}]
+    )
 
-    assert found["day"] == {"monday"}
-    assert found["season"] == {"school_holidays"}
+    assert result["day"] == {"monday"}
+    assert result["season"] == {"school_holidays"}
 
 
 @pytest.mark.parametrize(
@@ -128,11 +137,11 @@ def test_a_one_off_has_the_day_and_the_season_it_falls_on() -> None:
     ],
 )
 def test_costs(values: dict[str, Any], expected: set[str] | None) -> None:
-    assert codes_of(**values).get("cost") == expected
+    assert import_and_get_codes(**values).get("cost") == expected
 
 
-def test_not_asked_is_not_known() -> None:
-    assert "diagnosis" not in codes_of(send={"diagnosis": "not_asked", "carer": "not_asked"})
+def test_not_asked_gives_no_facet() -> None:
+    assert "diagnosis" not in import_and_get_codes(send={"diagnosis": "not_asked", "carer": "not_asked"})
 
 
 @pytest.mark.parametrize(
@@ -147,12 +156,12 @@ def test_not_asked_is_not_known() -> None:
         (None, None, None, ""),
     ],
 )
-def test_ages_in_words(lowest: float | None, highest: float | None, with_plan: float | None, words: str) -> None:
+def test_age_range_text(lowest: float | None, highest: float | None, with_plan: float | None, words: str) -> None:
     assert ages(lowest, highest, with_plan) == words
 
 
-def test_the_words_of_a_card() -> None:
-    service = listed(
+def test_card_text() -> None:
+    service = import_listing(
         minimum_age=5,
         maximum_age=11,
         cost_options=[{"amount": 2.5}, {"amount": 6}],
@@ -189,15 +198,15 @@ def test_the_words_of_a_card() -> None:
 @pytest.mark.parametrize(
     ("postcode", "said"), [("CV6 1AA", ""), ("CV22 5DH", "Outside Coventry"), ("B1 1AA", "Outside Coventry")]
 )
-def test_a_neighbour_that_shares_our_letters_is_outside(postcode: str, said: str) -> None:
-    service = listed(service_at_locations=at_a_place(addresses=[{"postal_code": postcode}]))
+def test_other_district_in_the_same_postcode_area_is_outside(postcode: str, said: str) -> None:
+    service = import_listing(service_at_locations=at_a_place(addresses=[{"postal_code": postcode}]))
 
     assert build_card(service, on=TODAY).get("outside", "") == said
 
 
-def test_what_has_a_postcode_that_cannot_be_is_not_said_to_be_outside() -> None:
+def test_unknown_district_is_not_labelled_outside() -> None:
     for outcode in ("CV6", "CV22"):
         KnownPlace.objects.create(key=outcode.lower(), name=outcode, kind="outcode", latitude=52.4, longitude=-1.5)
-    service = listed(service_at_locations=at_a_place(addresses=[{"postal_code": "CV56 9ZZ"}]))
+    service = import_listing(service_at_locations=at_a_place(addresses=[{"postal_code": "CV56 9ZZ"}]))
 
     assert "outside" not in build_card(service, on=TODAY)

@@ -1,4 +1,4 @@
-"""How far a listing's details can be relied on: fresh, due, overdue by the rule of its kind, and flagged before all."""
+"""Freshness statuses and review rules."""
 
 from datetime import date, timedelta
 
@@ -16,7 +16,7 @@ SHORT = Rule(days_to_due=30, days_to_overdue=60)
 @pytest.mark.parametrize(
     ("days", "expected"),
     [
-        (-15, Freshness.FRESH),  # a clock may be wrong
+        (-15, Freshness.FRESH),  # a future date, from a wrong clock
         (0, Freshness.FRESH),
         (30, Freshness.FRESH),
         (31, Freshness.DUE),
@@ -25,27 +25,29 @@ SHORT = Rule(days_to_due=30, days_to_overdue=60)
         (700_000, Freshness.OVERDUE),
     ],
 )
-def test_how_fresh_it_is(days: int, expected: Freshness) -> None:
+def test_freshness_by_age(days: int, expected: Freshness) -> None:
     assert freshness(TODAY - timedelta(days=days), today=TODAY, rule=SHORT) == expected
 
 
-def test_what_nobody_confirmed_is_never_confirmed_and_what_is_flagged_is_flagged_whatever_its_age() -> None:
+def test_unconfirmed_and_flagged_statuses() -> None:
     assert freshness(None, today=TODAY, rule=SHORT) == Freshness.NEVER
     assert freshness(None, today=TODAY, rule=SHORT, is_flagged=True) == Freshness.FLAGGED
     assert freshness(TODAY, today=TODAY, rule=SHORT, is_flagged=True) == Freshness.FLAGGED
 
 
 @given(st.dates(min_value=date(1900, 1, 1)), st.integers(0, 800))
-def test_details_only_ever_grow_older(confirmed_on: date, days: int) -> None:
+def test_freshness_never_improves_with_time(confirmed_on: date, days: int) -> None:
     order = list(Freshness)
     first = freshness(confirmed_on, today=confirmed_on, rule=DEFAULT_RULE)
-    later = freshness(confirmed_on, today=min(confirmed_on, date.max - timedelta(days)) + timedelta(days), rule=DEFAULT_RULE)
+    later = freshness(
+        confirmed_on, today=min(confirmed_on, date.max - timedelta(days)) + timedelta(days), rule=DEFAULT_RULE
+    )
 
     assert order.index(first) <= order.index(later)
 
 
 @given(st.integers(1, 400), st.integers(1, 400))
-def test_it_is_due_and_overdue_from_the_days_the_rule_names(days_to_due: int, more: int) -> None:
+def test_due_and_overdue_boundaries(days_to_due: int, more: int) -> None:
     rule = Rule(days_to_due, days_to_due + more)
 
     for on, before, then in (
@@ -63,22 +65,24 @@ def test_each_kind_has_its_own_rule(directory: None) -> None:
         for kind in (Kind.EVENT, Kind.ACTIVITY)
     )
 
-    held = load_rules()
+    review_rules = load_rules()
 
-    assert held.freshness(event, today=TODAY) == Freshness.OVERDUE
-    assert held.freshness(club, today=TODAY) == Freshness.FRESH
-    assert list(Service.objects.filter(held.overdue(TODAY))) == [event]
-    assert list(Service.objects.filter(held.due(TODAY))) == [event]
+    assert review_rules.freshness(event, today=TODAY) == Freshness.OVERDUE
+    assert review_rules.freshness(club, today=TODAY) == Freshness.FRESH
+    assert list(Service.objects.filter(review_rules.overdue(TODAY))) == [event]
+    assert list(Service.objects.filter(review_rules.due(TODAY))) == [event]
 
 
-def test_the_database_and_the_rule_agree_on_what_is_overdue(directory: None) -> None:
+def test_query_filters_agree_with_the_rule(directory: None) -> None:
     for days in (182, 183, 184, 365, 366):
         Service.objects.create(name=f"{days}", checked_on=TODAY - timedelta(days=days))
-    held = load_rules()
+    review_rules = load_rules()
 
     for condition, expected in (
-        (held.overdue(TODAY), {Freshness.OVERDUE}),
-        (held.due(TODAY), {Freshness.DUE, Freshness.OVERDUE}),
+        (review_rules.overdue(TODAY), {Freshness.OVERDUE}),
+        (review_rules.due(TODAY), {Freshness.DUE, Freshness.OVERDUE}),
     ):
-        found = set(Service.objects.filter(condition))
-        assert found == {each for each in Service.objects.all() if held.freshness(each, today=TODAY) in expected}
+        result = set(Service.objects.filter(condition))
+        assert result == {
+            item for item in Service.objects.all() if review_rules.freshness(item, today=TODAY) in expected
+        }

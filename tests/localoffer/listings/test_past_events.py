@@ -1,4 +1,4 @@
-"""An event whose last day is past is nothing to look for. Whoever has its address reads that it is over."""
+"""Past events leave search and reviews, and their pages say that they are over."""
 
 from datetime import date, time, timedelta
 
@@ -8,7 +8,13 @@ from django.test import Client
 
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Kind, Location, Schedule, Service, ServiceAtLocation
-from localoffer.reviews.actions.request import SendingDays, get_daily_quota, close_answered, open_request, get_due_recipients
+from localoffer.reviews.actions.request import (
+    SendingDays,
+    close_answered,
+    get_daily_quota,
+    get_due_recipients,
+    open_request,
+)
 from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.search.documents import service_document, service_documents
 from search.indexing.actions import rebuild
@@ -19,26 +25,26 @@ DAY = date(2027, 1, 10)
 pytestmark = pytest.mark.usefixtures("directory")
 
 
-def an_event(**values) -> Service:
+def create_event(**values) -> Service:
     return Service.objects.create(**{"name": "Relaxed show", "kind": Kind.EVENT, "email": "box@example.org"} | values)
 
 
-def test_an_event_is_found_until_its_last_day_and_not_after_it(settings) -> None:
-    event = an_event()
+def test_event_is_indexed_until_its_last_day(settings) -> None:
+    event = create_event()
     at = ServiceAtLocation.objects.create(service=event, location=Location.objects.create(name="Theatre"))
     Schedule.objects.create(service_at_location=at, valid_from=DAY, valid_to=DAY)
 
     settings.TODAY = DAY
-    assert [each.id for each in service_documents()] == [str(event.pk)]
+    assert [item.id for item in service_documents()] == [str(event.pk)]
     settings.TODAY = DAY + timedelta(days=1)
     assert list(service_documents()) == []
     assert service_document(str(event.pk)) is None
 
 
 @pytest.mark.parametrize("renew", [refresh_if_due, lambda: call_command("look_after_listings")])
-def test_the_day_after_nobody_finds_it_any_more(client: Client, settings, tmp_path, renew) -> None:
+def test_daily_job_removes_past_events_from_search(client: Client, settings, tmp_path, renew) -> None:
     settings.DATA_DIR, settings.TODAY = tmp_path, DAY
-    Schedule.objects.create(service=an_event(), valid_from=DAY, valid_to=DAY, opens_at=time(10))
+    Schedule.objects.create(service=create_event(), valid_from=DAY, valid_to=DAY, opens_at=time(10))
     rebuild()
     assert titles(page(client, q="relaxed show")) == ["Relaxed show"]
 
@@ -48,42 +54,42 @@ def test_the_day_after_nobody_finds_it_any_more(client: Client, settings, tmp_pa
     assert titles(page(client, q="relaxed show")) == []
 
 
-def test_its_page_says_that_it_is_over(client: Client, settings) -> None:
-    event = an_event()
+def test_past_event_page_says_it_is_over(client: Client, settings) -> None:
+    event = create_event()
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
 
     settings.TODAY = DAY
     assert not page(client, event.get_absolute_url()).select(".govuk-warning-text")
     settings.TODAY = DAY + timedelta(days=1)
-    said = text(page(client, event.get_absolute_url()).main)
+    content = text(page(client, event.get_absolute_url()).main)
 
-    assert "This is over. The last day was 10 January 2027." in said
-    assert "No fixed times" not in said
+    assert "This is over. The last day was 10 January 2027." in content
+    assert "No fixed times" not in content
 
 
 @pytest.mark.parametrize("first_day", ["valid_from", "dtstart"])
-def test_an_event_that_names_only_its_first_day_is_over_the_day_after(client: Client, settings, first_day: str) -> None:
-    """As feeds have it."""
-    event, course = an_event(), an_event(name="Course", kind=Kind.ACTIVITY)
+def test_event_with_only_a_start_date_ends_that_day(client: Client, settings, first_day: str) -> None:
+    """Imported feeds often give only a start date."""
+    event, course = create_event(), create_event(name="Course", kind=Kind.ACTIVITY)
     for service in (event, course):
         Schedule.objects.create(service=service, **{first_day: DAY}, opens_at=time(10))
 
     assert not Service.objects.over(DAY).exists()
     settings.TODAY = DAY + timedelta(days=1)
     assert list(Service.objects.over(settings.TODAY)) == [event]
-    said = text(page(client, event.get_absolute_url()).main)
-    assert "This is over. The last day was 10 January 2027." in said
+    content = text(page(client, event.get_absolute_url()).main)
+    assert "This is over. The last day was 10 January 2027." in content
     assert "The last day was" not in text(page(client, course.get_absolute_url()).main)
 
 
-def test_a_club_between_two_seasons_is_found_and_says_when_it_was_on_last(client: Client, settings) -> None:
-    club = an_event(kind=Kind.ACTIVITY, name="Summer camp")
+def test_activity_between_seasons_stays_indexed_with_its_last_day(client: Client, settings) -> None:
+    club = create_event(kind=Kind.ACTIVITY, name="Summer camp")
     Schedule.objects.create(service=club, valid_from=date(2026, 7, 20), valid_to=date(2026, 8, 28), byday="MO")
     settings.TODAY = DAY
 
-    found = service_document(str(club.pk))
-    assert found is not None
-    assert found.card["when"] == "Last day: 28 August 2026"
+    result = service_document(str(club.pk))
+    assert result is not None
+    assert result.card["when"] == "Last day: 28 August 2026"
     assert "The last day was 28 August 2026. Ask them if it is on again." in text(
         page(client, club.get_absolute_url()).main
     )
@@ -91,11 +97,11 @@ def test_a_club_between_two_seasons_is_found_and_says_when_it_was_on_last(client
 
 def test_an_event_without_a_last_day_is_not_over(settings) -> None:
     settings.TODAY = DAY
-    an_event()
-    yearly = an_event(name="Every first Sunday")
+    create_event()
+    yearly = create_event(name="Every first Sunday")
     Schedule.objects.create(service=yearly, valid_from=date(2026, 1, 1), valid_to=date(2026, 6, 1))
     Schedule.objects.create(service=yearly, freq="MONTHLY", byday="1SU")
-    in_words = an_event(name="Winter fair")
+    in_words = create_event(name="Winter fair")
     Schedule.objects.create(service=in_words, valid_from=date(2026, 12, 1), description="Daily until spring")
 
     assert Service.objects.over(DAY).count() == 0
@@ -103,18 +109,17 @@ def test_an_event_without_a_last_day_is_not_over(settings) -> None:
 
 
 @pytest.mark.slow
-def test_what_is_over_is_no_work_to_come(settings) -> None:
-    """Neither in the forecast, nor among those over whom a day's mail is spread."""
+def test_past_events_are_excluded_from_the_forecast_and_quota(settings) -> None:
     for number in range(300):
-        Schedule.objects.create(service=an_event(name=f"Fair {number}"), valid_from=DAY, valid_to=DAY)
+        Schedule.objects.create(service=create_event(name=f"Fair {number}"), valid_from=DAY, valid_to=DAY)
     settings.TODAY = DAY + timedelta(days=1)
 
     assert forecast(load_rules(), today=settings.TODAY).overdue == 0
     assert get_daily_quota(SendingDays(), load_rules(), settings.TODAY) == 1
 
 
-def test_who_was_asked_about_an_event_is_not_reminded_once_it_is_over(settings) -> None:
-    event = an_event()
+def test_review_request_closes_when_the_event_ends(settings) -> None:
+    event = create_event()
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
     settings.TODAY = DAY
     [party] = get_due_recipients(load_rules(), DAY)
@@ -126,8 +131,8 @@ def test_who_was_asked_about_an_event_is_not_reminded_once_it_is_over(settings) 
     assert not request.unanswered().exists()
 
 
-def test_nobody_is_asked_whether_an_event_that_is_over_is_still_right() -> None:
-    event = an_event()
+def test_past_events_are_not_reviewed() -> None:
+    event = create_event()
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
 
     assert [party.listings for party in get_due_recipients(load_rules(), DAY)] == [(event,)]

@@ -1,4 +1,4 @@
-"""A listing that may do harm goes at once from everywhere, and nobody but those who look after safety reads why."""
+"""A suspended listing disappears from every public URL, and the reason stays private."""
 
 from datetime import timedelta
 
@@ -17,11 +17,11 @@ from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Service, Status, Suspension
 from tests.errors import raises_code
 from tests.localoffer.support.council import LISTINGS, page, text
-from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 from tests.localoffer.support.oruk_feed import FEED, get, names
 
 pytestmark = pytest.mark.usefixtures("council")
-WHY = "A disclosure about a quokka"
+REASON = "A disclosure about a quokka"
 NAME = "Saturday swimming"
 PAGE = "/local-offer/services/saturday-swimming/"
 
@@ -32,7 +32,7 @@ def swimming(council: None) -> Service:
 
 
 @pytest.fixture
-def keeper(council: None) -> User:
+def staff_user(council: None) -> User:
     return User.objects.create_user(email="keeper@example.org")
 
 
@@ -41,7 +41,7 @@ def moderator(council: None) -> Client:
     return signed_in("Moderator")
 
 
-def test_the_first_page_of_a_moderator_says_what_waits_for_them(moderator: Client, swimming: Service) -> None:
+def test_moderator_dashboard_shows_only_their_tasks(moderator: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(flagged_on=timezone.localdate())
     lines = dashboard_links(moderator)
     assert "1 listing flagged for checking" in lines
@@ -49,16 +49,16 @@ def test_the_first_page_of_a_moderator_says_what_waits_for_them(moderator: Clien
     assert moderator.get(lines["1 listing flagged for checking"]).status_code == 200
 
 
-def test_a_listing_that_somebody_suspended_meanwhile_keeps_their_reason(swimming: Service, keeper: User) -> None:
-    suspend(service=swimming, reason=WHY, by=keeper)  # `swimming` is as it was read before
+def test_bulk_suspend_preserves_an_existing_reason(swimming: Service, staff_user: User) -> None:
+    suspend(service=swimming, reason=REASON, by=staff_user)  # `swimming` is now stale
 
-    SuspendNow.act(swimming, by=keeper, said={"reason": "Another"})
+    SuspendNow.act(swimming, by=staff_user, said={"reason": "Another"})
 
-    assert Suspension.objects.get().reason == WHY
+    assert Suspension.objects.get().reason == REASON
 
 
-def naming(service: Service) -> list[str]:
-    """Every public address that names a listing while it is there."""
+def get_public_urls(service: Service) -> list[str]:
+    """Return every public URL that shows the listing."""
     return [
         "/local-offer/search/?q=swimming",
         "/local-offer/search.json?q=swimming",
@@ -77,33 +77,31 @@ def naming(service: Service) -> list[str]:
     ]
 
 
-def said(client: Client, address: str) -> str:
+def fetch_text(client: Client, address: str) -> str:
     response = client.get(address)
     return b"".join(response).decode() if response.streaming else response.content.decode()
 
 
-def test_no_public_address_gives_it_away_and_each_named_it_before(
-    client: Client, swimming: Service, keeper: User, django_capture_on_commit_callbacks
+def test_suspended_listing_is_removed_from_every_public_url(
+    client: Client, swimming: Service, staff_user: User, django_capture_on_commit_callbacks
 ) -> None:
-    addresses = naming(swimming)
-    before = {address for address in addresses if NAME.lower() in said(client, address).lower()}
+    addresses = get_public_urls(swimming)
+    before = {address for address in addresses if NAME.lower() in fetch_text(client, address).lower()}
     assert before == set(addresses)
 
     with django_capture_on_commit_callbacks(execute=True):
-        suspend(service=swimming, reason=WHY, by=keeper)
+        suspend(service=swimming, reason=REASON, by=staff_user)
 
     for address in addresses:
-        words = said(client, address).lower()
-        assert NAME.lower() not in words, address
-        assert "quill pool" not in words, address
-        assert "quokka" not in words, address
-        assert "suspen" not in words, address
+        content = fetch_text(client, address).lower()
+        assert NAME.lower() not in content, address
+        assert "quill pool" not in content, address
+        assert "quokka" not in content, address
+        assert "suspen" not in content, address
 
 
-def test_families_read_the_same_words_on_its_page_and_in_their_list(
-    client: Client, swimming: Service, keeper: User
-) -> None:
-    suspend(service=swimming, reason=WHY, by=keeper)
+def test_page_and_shortlist_say_it_is_not_available(client: Client, swimming: Service, staff_user: User) -> None:
+    suspend(service=swimming, reason=REASON, by=staff_user)
 
     gone = page(client, PAGE, status=410)
     assert text(gone.h1) == "This listing is not available"
@@ -113,114 +111,108 @@ def test_families_read_the_same_words_on_its_page_and_in_their_list(
     assert kept.select_one(f'a[href="{PAGE}"]')
 
 
-def test_the_feed_says_nothing_of_what_was_never_public(client: Client, council: None, keeper: User) -> None:
+def test_feed_omits_a_suspended_listing_that_was_never_public(client: Client, council: None, staff_user: User) -> None:
     since = timezone.now()
     proposal = Service.objects.create(name="Proposed", status=Status.INACTIVE)
-    suspend(service=proposal, reason=WHY, by=keeper)
+    suspend(service=proposal, reason=REASON, by=staff_user)
 
     assert names(client, modified_after=since.isoformat()) == set()
     assert client.get(f"{FEED}/services/{proposal.pk}").status_code == 404
 
 
-def test_the_feed_says_that_it_is_inactive_to_who_holds_a_copy_and_nothing_else(
-    client: Client, swimming: Service, keeper: User
-) -> None:
+def test_feed_returns_an_inactive_stub(client: Client, swimming: Service, staff_user: User) -> None:
     since = timezone.now()
-    suspend(service=swimming, reason=WHY, by=keeper)
+    suspend(service=swimming, reason=REASON, by=staff_user)
 
-    husk = get(client, f"/services/{swimming.pk}")
+    stub = get(client, f"/services/{swimming.pk}")
 
-    assert husk.pop("last_modified")
-    assert husk == {"id": str(swimming.pk), "name": NAME, "status": "inactive"}
+    assert stub.pop("last_modified")
+    assert stub == {"id": str(swimming.pk), "name": NAME, "status": "inactive"}
     assert names(client, modified_after=since.isoformat()) == {NAME}
     assert names(client, modified_after=since.isoformat(), search="no such word") == {NAME}
     assert names(client, modified_after=(timezone.now() + timedelta(days=1)).isoformat()) == set()
     assert NAME not in names(client)
 
 
-def test_lifting_it_with_a_reason_brings_it_back(
-    client: Client, swimming: Service, keeper: User, django_capture_on_commit_callbacks
+def test_lifting_a_suspension_restores_the_listing(
+    client: Client, swimming: Service, staff_user: User, django_capture_on_commit_callbacks
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
-        suspend(service=swimming, reason=WHY, by=keeper)
+        suspend(service=swimming, reason=REASON, by=staff_user)
         with raises_code(ActionError, "reason_required"):
-            lift(service=swimming, reason=" ", by=keeper)
-        lift(service=swimming, reason="It was another club", by=keeper)
+            lift(service=swimming, reason=" ", by=staff_user)
+        lift(service=swimming, reason="It was another club", by=staff_user)
 
     assert client.get(PAGE).status_code == 200
-    assert NAME in said(client, "/local-offer/search/?q=swimming")
+    assert NAME in fetch_text(client, "/local-offer/search/?q=swimming")
     once = Suspension.objects.get()
     assert (once.reason, once.lifted_because, once.suspended_by, once.lifted_by) == (
-        WHY,
+        REASON,
         "It was another club",
-        keeper.pk,
-        keeper.pk,
+        staff_user.pk,
+        staff_user.pk,
     )
 
 
-def test_it_is_suspended_once_at_a_time_and_for_a_reason(swimming: Service, keeper: User) -> None:
+def test_suspension_needs_a_reason_and_cannot_be_duplicated(swimming: Service, staff_user: User) -> None:
     with raises_code(ActionError, "reason_required"):
-        suspend(service=swimming, reason="\n", by=keeper)
-    suspend(service=swimming, reason=WHY, by=keeper)
+        suspend(service=swimming, reason="\n", by=staff_user)
+    suspend(service=swimming, reason=REASON, by=staff_user)
     with raises_code(ActionError, "already_suspended"):
-        suspend(service=swimming, reason="Again", by=keeper)
+        suspend(service=swimming, reason="Again", by=staff_user)
     with pytest.raises(IntegrityError), transaction.atomic():
-        Suspension.objects.create(service=swimming, reason="Again", suspended_by=keeper.pk)
+        Suspension.objects.create(service=swimming, reason="Again", suspended_by=staff_user.pk)
 
 
-def test_neither_an_import_nor_an_edit_shows_it_again_and_nobody_deletes_it(
-    client: Client, swimming: Service, keeper: User
+def test_suspension_survives_imports_and_edits_and_blocks_deletion(
+    client: Client, swimming: Service, staff_user: User
 ) -> None:
-    suspend(service=swimming, reason=WHY, by=keeper)
+    suspend(service=swimming, reason=REASON, by=staff_user)
 
-    import_services([each | {"description": "New words."} for each in LISTINGS], source="test")
-    held = Service.objects.get(pk=swimming.pk)
-    held.status = "active"
-    held.save()
+    import_services([item | {"description": "New words."} for item in LISTINGS], source="test")
+    listing = Service.objects.get(pk=swimming.pk)
+    listing.status = "active"
+    listing.save()
 
     assert client.get(PAGE).status_code == 410
     with pytest.raises(ProtectedError):
-        held.delete()
+        listing.delete()
 
 
-def test_the_reason_is_in_no_history_of_the_listing(swimming: Service, keeper: User) -> None:
-    suspend(service=swimming, reason=WHY, by=keeper)
-    lift(service=swimming, reason=WHY, by=keeper)
+def test_reason_is_not_in_the_history(swimming: Service, staff_user: User) -> None:
+    suspend(service=swimming, reason=REASON, by=staff_user)
+    lift(service=swimming, reason=REASON, by=staff_user)
 
     assert "Suspended" in {row["history_change_reason"] for row in swimming.history.values()}
     assert "quokka" not in str(list(swimming.history.values()))
 
 
-def test_a_moderator_suspends_from_the_list_of_listings_and_lifts_it(moderator: Client, swimming: Service) -> None:
+def test_moderator_can_suspend_and_lift(moderator: Client, swimming: Service) -> None:
     address = reverse("service:suspend", args=[swimming.pk])
     assert address in moderator.get(reverse("service:index")).content.decode()
 
-    moderator.post(address, form_of(moderator, address) | {"reason": WHY})
+    moderator.post(address, form_of(moderator, address) | {"reason": REASON})
 
     assert Service.objects.get(pk=swimming.pk).suspended_on
-    assert WHY in moderator.get(address).content.decode()
+    assert REASON in moderator.get(address).content.decode()
     moderator.post(address, form_of(moderator, address) | {"reason": "All is well"})
     assert Service.objects.get(pk=swimming.pk).is_public
 
 
-def test_who_read_suspend_now_never_lifts_what_somebody_suspended_meanwhile(
-    moderator: Client, swimming: Service, keeper: User
-) -> None:
+def test_stale_suspend_form_does_not_lift_a_suspension(moderator: Client, swimming: Service, staff_user: User) -> None:
     address = reverse("service:suspend", args=[swimming.pk])
     form = form_of(moderator, address)
-    suspend(service=swimming, reason="Another reason", by=keeper)
+    suspend(service=swimming, reason="Another reason", by=staff_user)
 
-    answer = moderator.post(address, form | {"reason": WHY}).content.decode()
+    response = moderator.post(address, form | {"reason": REASON}).content.decode()
 
-    assert "already suspended" in answer
-    assert WHY in answer
+    assert "already suspended" in response
+    assert REASON in response
     assert Service.objects.get(pk=swimming.pk).suspended_on
 
 
-def test_an_editor_sees_that_it_is_suspended_but_neither_why_nor_a_way_to_lift_it(
-    moderator: Client, swimming: Service, keeper: User
-) -> None:
-    suspend(service=swimming, reason=WHY, by=keeper)
+def test_editor_cannot_read_the_reason_or_lift(moderator: Client, swimming: Service, staff_user: User) -> None:
+    suspend(service=swimming, reason=REASON, by=staff_user)
     editor, address = signed_in("Editor"), reverse("service:suspend", args=[swimming.pk])
 
     edit = editor.get(reverse("service:edit", args=[swimming.pk])).content.decode()

@@ -1,4 +1,4 @@
-"""A listing's page: what it costs, when, how to get in, and how far it can be relied on."""
+"""The public listing page."""
 
 from datetime import date
 from typing import Any
@@ -72,26 +72,26 @@ def today(directory, settings, tmp_path):
     settings.TODAY = TODAY
 
 
-def published(**values: Any) -> str:
-    """Imports a listing and gives its address."""
+def publish_listing(**values: Any) -> str:
+    """Import a listing and return its URL."""
     outcome = import_services([a_service("Sunbeams", **values)], source="test")
     assert outcome.refused == 0
     return Service.objects.get().get_absolute_url()
 
 
-def rows(soup: Any) -> dict[str, str]:
+def summary_rows(soup: Any) -> dict[str, str]:
     return {text(row.dt): text(row.dd) for row in soup.select(".govuk-summary-list__row")}
 
 
-def access(soup: Any) -> dict[str, list[str]]:
+def access_rows(soup: Any) -> dict[str, list[str]]:
     return {text(row.th): [text(cell) for cell in row.select("td")] for row in soup.select(".listing__access tbody tr")}
 
 
-def test_the_first_screen_answers_what_families_ask_first(client):
-    soup = page(client, published(**FULL))
+def test_summary_shows_the_key_details(client):
+    soup = page(client, publish_listing(**FULL))
 
-    said = rows(soup)
-    assert list(said) == [
+    summary = summary_rows(soup)
+    assert list(summary) == [
         "Who it is for",
         "What it costs",
         "When",
@@ -100,39 +100,39 @@ def test_the_first_screen_answers_what_families_ask_first(client):
         "Contact",
         "Details confirmed",
     ]
-    assert said["Who it is for"] == (
+    assert summary["Who it is for"] == (
         "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis. "
         "You do not need an EHC plan. A parent or carer stays."
     )
-    assert said["What it costs"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
-    assert said["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
-    assert said["Where"] == "Quill Hall, CV6"
-    assert said["How to get it"] == "Ask yourself, through school Ring us first."
-    assert said["Details confirmed"] == "Details confirmed by the provider (manager) 3 weeks ago"
+    assert summary["What it costs"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
+    assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
+    assert summary["Where"] == "Quill Hall, CV6"
+    assert summary["How to get it"] == "Ask yourself, through school Ring us first."
+    assert summary["Details confirmed"] == "Details confirmed by the provider (manager) 3 weeks ago"
     assert text(soup.h1) == "Sunbeams"
     assert "Run by Sunbeams CIC" in text(soup)
 
 
-def test_nothing_known_is_said_as_such(client):
-    said = rows(page(client, published()))
+def test_unknown_details_are_labelled(client):
+    shown = summary_rows(page(client, publish_listing()))
 
-    assert said["What it costs"] == "We do not know."
-    assert said["Details confirmed"] == "Not confirmed by a person yet"
-    assert "Contact" not in said
-
-
-def test_without_a_way_to_reach_them_the_council_offers_to_ask(client):
-    assert "We have no contact details for this yet. Ask us" in text(page(client, published()))
+    assert shown["What it costs"] == "We do not know."
+    assert shown["Details confirmed"] == "Not confirmed by a person yet"
+    assert "Contact" not in shown
 
 
-def test_a_providers_words_are_never_markup(client):
-    soup = page(client, published(**FULL))
+def test_missing_contact_details_offer_council_help(client):
+    assert "We have no contact details for this yet. Ask us" in text(page(client, publish_listing()))
+
+
+def test_provider_text_is_not_rendered_as_html(client):
+    soup = page(client, publish_listing(**FULL))
 
     assert soup.find("b") is None
 
 
-def test_getting_in_is_a_table_in_which_not_asked_is_not_no(client):
-    facts = access(page(client, published(**FULL)))
+def test_accessibility_table_distinguishes_not_asked_from_no(client):
+    facts = access_rows(page(client, publish_listing(**FULL)))
 
     assert facts["Hoist"] == ["Partly", "A ceiling hoist."]
     assert facts["Lift"] == ["No", ""]
@@ -141,8 +141,8 @@ def test_getting_in_is_a_table_in_which_not_asked_is_not_no(client):
     assert len(not_asked.split(", ")) == Term.objects.of("access").count() - 2
 
 
-def test_ways_to_reach_them_are_links(client):
-    soup = page(client, published(**FULL))
+def test_contact_details_are_links(client):
+    soup = page(client, publish_listing(**FULL))
 
     links = {link["href"] for link in soup.main.select("a")}
     assert {
@@ -153,38 +153,38 @@ def test_ways_to_reach_them_are_links(client):
     } <= links
 
 
-def test_a_number_stands_once_however_it_is_written_and_once_for_each_extension(client):
+def test_phone_numbers_are_deduplicated_per_extension(client):
     written = [("01632 960123", ""), ("+44 1632 960123", ""), ("(01632) 960123", "7")]
     phones = [{"id": key(number), "number": number, "extension": extension} for number, extension in written]
 
-    soup = page(client, published(phones=phones))
+    soup = page(client, publish_listing(phones=phones))
 
-    said = {text(link) for link in soup.main.select("a.listing__way[href^='tel:']")}
-    assert said == {"Call 01632 960123", "Call (01632) 960123"}
+    shown = {text(link) for link in soup.main.select("a.listing__way[href^='tel:']")}
+    assert shown == {"Call 01632 960123", "Call (01632) 960123"}
 
 
-def test_a_second_number_stands_though_the_first_beside_it_was_given_before(client):
+def test_second_number_in_a_field_is_not_dropped_as_a_duplicate(client):
     written = ["01632 960123", "01632 960123 or 01632 960222", "01632 960222"]
 
-    soup = page(client, published(phones=[{"id": key(number), "number": number} for number in written]))
+    soup = page(client, publish_listing(phones=[{"id": key(number), "number": number} for number in written]))
 
-    said = {text(link) for link in soup.main.select("a.listing__way[href^='tel:']")}
-    assert said == {"Call 01632 960123", "Call 01632 960123 or 01632 960222"}
+    shown = {text(link) for link in soup.main.select("a.listing__way[href^='tel:']")}
+    assert shown == {"Call 01632 960123", "Call 01632 960123 or 01632 960222"}
 
 
-def test_links_elsewhere_tell_nobody_where_the_family_was(client):
-    soup = page(client, published(**FULL))
+def test_external_links_send_no_referrer(client):
+    soup = page(client, publish_listing(**FULL))
 
     outside = [link for link in soup.main.select("a") if link["href"].startswith("http")]
     assert outside
     assert all({"noopener", "noreferrer"} <= set(link["rel"]) for link in outside)
 
 
-def test_the_next_three_dates_and_those_it_is_not_on(client):
-    soup = page(client, published(**FULL))
+def test_next_dates_and_cancellations_are_shown(client):
+    soup = page(client, publish_listing(**FULL))
 
     dates = soup.find("h2", string="Next dates").find_next("ul")
-    assert [text(each) for each in dates.select("li")] == [
+    assert [text(item) for item in dates.select("li")] == [
         "Saturday 28 November , 10am to midday",
         "Saturday 12 December , 10am to midday",
         "Saturday 19 December , 10am to midday",
@@ -192,63 +192,65 @@ def test_the_next_three_dates_and_those_it_is_not_on(client):
     assert "Not on: Saturday 5 December" in text(soup)
 
 
-def test_a_cancelled_event_is_said_to_be_off_before_anything_else(client):
+def test_cancelled_event_shows_a_warning(client):
     fair = {"id": key("fair"), "valid_from": "2026-11-28", "valid_to": "2026-11-28", "opens_at": "10:00"}
 
-    soup = page(client, published(schedules=[fair | {"send": {"except": ["2026-11-28"]}}], send={"kind": "event"}))
+    soup = page(
+        client, publish_listing(schedules=[fair | {"send": {"except": ["2026-11-28"]}}], send={"kind": "event"})
+    )
 
     assert "Not on: Saturday 28 November." in text(soup.select_one(".govuk-warning-text"))
-    assert rows(soup)["When"] == "Not on: Saturday 28 November"
+    assert summary_rows(soup)["When"] == "Not on: Saturday 28 November"
 
 
-def test_who_would_come_to_the_next_date_is_warned_when_it_is_cancelled(client):
+def test_cancelling_the_next_date_shows_a_warning(client):
     def warnings():
-        return " ".join(text(each) for each in page(client, where).select(".govuk-warning-text"))
+        return " ".join(text(item) for item in page(client, url).select(".govuk-warning-text"))
 
-    where = published(**FULL)
-    assert "Not on" not in warnings()  # the second is
+    url = publish_listing(**FULL)
+    assert "Not on" not in warnings()  # only the second date is cancelled
 
     Schedule.objects.update(except_dates=["2026-11-28", "2026-12-12"])
 
     assert "Not on: Saturday 28 November." in warnings()
 
 
-def test_a_cancelled_time_is_told_from_another_on_the_same_day(client):
+def test_cancellation_names_the_time_when_a_day_has_two_sessions(client):
     times = [{"id": key(at), "freq": "WEEKLY", "byday": "SA", "opens_at": at} for at in ("10:00", "14:00")]
-    where = published(schedules=times)
+    url = publish_listing(schedules=times)
     Schedule.objects.filter(opens_at="10:00").update(except_dates=["2026-11-28"])
 
-    soup = page(client, where)
+    soup = page(client, url)
 
     assert "Saturday 28 November , 2pm" in text(soup.find("h2", string="Next dates").find_next("ul").li)
     assert "Not on: Saturday 28 November, 10am" in text(soup)
 
 
-def test_a_cancelled_day_is_told_no_more_once_the_time_moved_to_another_day(client):
-    where = published(**FULL)
+def test_cancellation_is_hidden_after_the_schedule_moves_day(client):
+    url = publish_listing(**FULL)
     Schedule.objects.update(byday="SU")
 
-    assert "Not on:" not in text(page(client, where))
+    assert "Not on:" not in text(page(client, url))
 
 
 def test_times_stay_right_when_the_clocks_change(client, settings):
     settings.TODAY = date(2027, 3, 26)
 
-    dates = page(client, published(**FULL)).find("h2", string="Next dates").find_next("ul")
+    dates = page(client, publish_listing(**FULL)).find("h2", string="Next dates").find_next("ul")
 
-    assert [text(each).split(" , ")[1] for each in dates.select("li")] == ["10am to midday"] * 3
+    assert [text(item).split(" , ")[1] for item in dates.select("li")] == ["10am to midday"] * 3
 
 
-def test_a_masked_place_gives_its_area_only(client):
-    address = published(service_at_locations=[at("CV6 1AA", 52.4281, -1.5083, "Safe House")])
+def test_confidential_venue_shows_only_its_area(client):
+    address = publish_listing(service_at_locations=[at("CV6 1AA", 52.4281, -1.5083, "Safe House")])
     Location.objects.update(mask_exact_address=True)
 
-    said = client.get(address).content.decode()
+    shown = client.get(address).content.decode()
 
-    assert "CV6" in said
-    assert "private" in said
+    assert "CV6" in shown
+    assert "private" in shown
     for secret in ("Safe House", "1 Hall Street", "1AA", "52.4281", "1.5083"):
-        assert secret not in said
+        assert secret not in shown
 
 
 def test_places_each_have_their_own_times(client):
@@ -256,7 +258,7 @@ def test_places_each_have_their_own_times(client):
     for place, day in zip(places, ("MO", "TU"), strict=True):
         place["schedules"] = [{"id": key(day), "freq": "WEEKLY", "byday": day, "opens_at": "09:30"}]
 
-    soup = page(client, published(service_at_locations=places))
+    soup = page(client, publish_listing(service_at_locations=places))
 
     sections = soup.select(".listing__place")
     assert ["Every Monday, from 9:30am" in text(sections[0]), "Every Tuesday, from 9:30am" in text(sections[1])] == [
@@ -266,23 +268,23 @@ def test_places_each_have_their_own_times(client):
     assert "Tuesday" not in text(sections[0])
 
 
-def test_beside_each_time_stands_its_place_when_there_are_several(client):
+def test_times_name_their_venue_when_there_are_several(client):
     places = [at("CV6 1AA", 52.428, -1.508, "North Hall"), at("CV3 1AA", 52.39, -1.48, "South Hall")]
     for place, days in zip(places, (("MO", "FR"), ("TU", "FR")), strict=True):
         place["schedules"] = [
             {"id": key(f"{place['id']} {day}"), "freq": "WEEKLY", "byday": day, "opens_at": "09:30"} for day in days
         ]
 
-    soup = page(client, published(service_at_locations=places))
+    soup = page(client, publish_listing(service_at_locations=places))
 
-    assert rows(soup)["When"] == (
+    assert summary_rows(soup)["When"] == (
         "Every Monday, from 9:30am, North Hall "
         "Every Friday, from 9:30am, North Hall and South Hall "
         "Every Tuesday, from 9:30am, South Hall"
     )
 
 
-def test_what_holds_online_stands_with_the_listing(client):
+def test_virtual_venue_details_are_shown_with_the_listing(client):
     online = {
         "id": key("online"),
         "location": {"id": key("online place"), "location_type": "virtual"},
@@ -293,23 +295,23 @@ def test_what_holds_online_stands_with_the_listing(client):
     hall = at("CV6 1AA", 52.428, -1.508, "North Hall")
     hall["schedules"] = [{"id": key("tuesdays"), "freq": "WEEKLY", "byday": "TU", "opens_at": "09:30"}]
 
-    soup = page(client, published(service_at_locations=[hall, online]))
+    soup = page(client, publish_listing(service_at_locations=[hall, online]))
 
-    said = rows(soup)
-    assert said["When"] == "Every Tuesday, from 9:30am, North Hall Every Monday, from 7pm, online or by phone"
-    assert said["What it costs"] == "Online: £3"
-    assert said["Contact"] == "Call 01632 960200"
+    shown = summary_rows(soup)
+    assert shown["When"] == "Every Tuesday, from 9:30am, North Hall Every Monday, from 7pm, online or by phone"
+    assert shown["What it costs"] == "Online: £3"
+    assert shown["Contact"] == "Call 01632 960200"
 
 
-def test_a_full_listing_says_so_first_and_what_to_do_meanwhile(client):
-    soup = page(client, published(**FULL))
+def test_full_listing_shows_a_warning_and_interim_support(client):
+    soup = page(client, publish_listing(**FULL))
 
     assert "Full: waiting about 12 weeks (as of 3 November 2026)." in text(soup.select_one(".govuk-warning-text"))
     assert "Come to the open day." in text(soup)
 
 
-def test_closed_is_the_first_thing_said_and_no_dates_are_given(client):
-    soup = page(client, published(**{**FULL, "status": "temporarily closed"}))
+def test_closed_listing_shows_a_warning_and_no_dates(client):
+    soup = page(client, publish_listing(**{**FULL, "status": "temporarily closed"}))
 
     assert "Closed for now." in text(soup.select_one(".govuk-warning-text"))
     assert "Saturday 28 November" not in text(soup)
@@ -322,23 +324,23 @@ def test_closed_is_the_first_thing_said_and_no_dates_are_given(client):
         ("2025-01-01", "Nobody has told us since 1 January 2025 that these details are right."),
     ],
 )
-def test_old_details_are_said_to_be_old_in_words(client, on, says):
-    soup = page(client, published(send={"checked": {"on": on, "by": "council"}}))
+def test_stale_details_show_a_warning(client, on, says):
+    soup = page(client, publish_listing(send={"checked": {"on": on, "by": "council"}}))
 
     assert says in text(soup)
     assert "Details confirmed by the council" in text(soup)
 
 
-def test_the_foot_promises_nothing(client):
-    foot = text(page(client, published(**FULL)).select_one(".listing__foot"))
+def test_footer_has_the_disclaimer(client):
+    foot = text(page(client, publish_listing(**FULL)).select_one(".listing__foot"))
 
     assert "The council does not inspect or recommend this service." in foot
     assert "Questions to ask before you go" in foot
     assert "Is something wrong or missing? Tell us" in foot
 
 
-def test_where_the_words_came_from_stands_where_the_source_says_so(client):
-    address = published(**FULL)
+def test_source_attribution_is_shown(client):
+    address = publish_listing(**FULL)
     Source.objects.filter(name="test").update(
         title="Buckinghamshire's directory, open licence", url="https://example.org/"
     )
@@ -347,17 +349,17 @@ def test_where_the_words_came_from_stands_where_the_source_says_so(client):
 
 
 def test_every_source_of_a_listing_is_named(client):
-    address = published(**FULL)
+    address = publish_listing(**FULL)
     import_services([a_service("Sunbeams", **FULL)], source="another-feed.json")
 
-    said = text(page(client, address))
+    shown = text(page(client, address))
 
-    assert "Source: test" in said
-    assert "Source: another-feed.json" in said
+    assert "Source: test" in shown
+    assert "Source: another-feed.json" in shown
 
 
-def test_an_inspectorates_number_leads_to_it(client):
-    address = published(**FULL)
+def test_registration_number_links_to_the_inspectorate(client):
+    address = publish_listing(**FULL)
     OrganizationIdentifier.objects.create(
         organization=Organization.objects.get(), identifier_type="Ofsted URN", identifier="EY123456"
     )
@@ -367,7 +369,7 @@ def test_an_inspectorates_number_leads_to_it(client):
     assert "See what Ofsted says" in text(link)
 
 
-SAID_BESIDES = {
+EXTRA_DETAILS = {
     "alternate_name": "The Sunbeams",
     "organization": {
         "id": key("Sunbeams CIC"),
@@ -393,10 +395,10 @@ SAID_BESIDES = {
 }  # fmt: skip
 
 
-def test_what_else_families_call_it_is_said_once(client):
-    soup = page(client, published(**SAID_BESIDES))
+def test_other_names_are_deduplicated(client):
+    soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    assert [text(each) for each in soup.main.select("p") if "Also called" in text(each)] == [
+    assert [text(item) for item in soup.main.select("p") if "Also called" in text(item)] == [
         "Also called: Music club, Saturday singers"
     ]
 
@@ -409,147 +411,151 @@ def test_what_else_families_call_it_is_said_once(client):
         ("specialist", "You need an assessment first."),
     ],
 )
-def test_it_says_whether_somebody_has_to_assess_a_child_first(client, tier, said):
-    soup = page(client, published(send={"tier": tier}))
+def test_support_level_is_shown(client, tier, said):
+    soup = page(client, publish_listing(send={"tier": tier}))
 
-    assert said in rows(soup)["Who it is for"]
-
-
-def test_it_says_who_decides_whether_a_child_gets_it(client):
-    said = rows(page(client, published(send={"who_decides": "The SENCO and the council’s panel decide together."})))
-
-    assert said["Who decides"] == "The SENCO and the council’s panel decide together."
+    assert said in summary_rows(soup)["Who it is for"]
 
 
-def test_who_confirmed_the_details_is_said_by_role(client):
-    said = "Details confirmed by the provider (club leader) 3 weeks ago"
+def test_eligibility_decision_maker_is_shown(client):
+    shown = summary_rows(
+        page(client, publish_listing(send={"who_decides": "The SENCO and the council’s panel decide together."}))
+    )
 
-    soup = page(client, published(**SAID_BESIDES))
+    assert shown["Who decides"] == "The SENCO and the council’s panel decide together."
 
-    assert rows(soup)["Details confirmed"] == said
-    assert f"{said}." in text(soup.select_one(".listing__foot"))
+
+def test_confirmer_role_is_shown(client):
+    shown = "Details confirmed by the provider (club leader) 3 weeks ago"
+
+    soup = page(client, publish_listing(**EXTRA_DETAILS))
+
+    assert summary_rows(soup)["Details confirmed"] == shown
+    assert f"{shown}." in text(soup.select_one(".listing__foot"))
 
 
 def test_a_role_that_repeats_who_confirmed_is_left_out(client):
     checked = {"on": "2026-11-03", "by": "provider", "role": "Provider"}
 
-    soup = page(client, published(send={"checked": checked}))
+    soup = page(client, publish_listing(send={"checked": checked}))
 
-    assert rows(soup)["Details confirmed"] == "Details confirmed by the provider 3 weeks ago"
+    assert summary_rows(soup)["Details confirmed"] == "Details confirmed by the provider 3 weeks ago"
 
 
-def test_notes_stand_beside_the_times_unless_already_said(client):
-    soup = page(client, published(**SAID_BESIDES))
+def test_schedule_notes_are_shown_without_repetition(client):
+    soup = page(client, publish_listing(**EXTRA_DETAILS))
 
     when = soup.find("dt", string=lambda words: words and words.strip() == "When").find_next("dd")
-    assert [text(each) for each in when.select("li")] == [
+    assert [text(item) for item in when.select("li")] == [
         "Every Saturday, from 10am The quiet hour is at 11am. Ring the bell.",
         "Every Monday Bring a towel.",
         "Some evenings in May.",
     ]
 
 
-def test_the_organisation_tells_of_itself_beside_the_contact_details(client):
-    soup = page(client, published(**SAID_BESIDES))
+def test_organisation_description_is_in_the_contact_section(client):
+    soup = page(client, publish_listing(**EXTRA_DETAILS))
 
     heading = soup.find("h3", string="Run by Sunbeams CIC")
     assert text(heading.find_previous("h2")) == "Contact"
     assert text(heading.find_next("p")) == "Parents began it in 2009."
     assert "More about Sunbeams CIC All of us have disabled children." in [
-        text(each) for each in soup.select("details")
+        text(item) for item in soup.select("details")
     ]
 
 
 @pytest.mark.parametrize("says", ["Sunbeams CIC", "Sunbeams", "Music for all.", None])
-def test_an_organisation_that_says_nothing_new_gets_no_heading(client, says):
+def test_redundant_organisation_description_is_omitted(client, says):
     organisation = {"id": key("Sunbeams CIC"), "name": "Sunbeams CIC", "description": says}
 
-    soup = page(client, published(description="Music for all.", organization=organisation))
+    soup = page(client, publish_listing(description="Music for all.", organization=organisation))
 
     assert soup.find("h3", string="Run by Sunbeams CIC") is None
 
 
-def test_the_numbers_an_organisation_is_registered_by_are_shown(client):
-    foot = page(client, published(**SAID_BESIDES)).select_one(".listing__foot")
+def test_registration_numbers_are_shown(client):
+    foot = page(client, publish_listing(**EXTRA_DETAILS)).select_one(".listing__foot")
 
-    assert "Charity number 123456" in [text(each) for each in foot.select("p")]
+    assert "Charity number 123456" in [text(item) for item in foot.select("p")]
     assert "Number at Ofsted: EY123456." in text(foot)
     assert "Number at the Care Quality Commission: 1-234567." in text(foot)
     assert "07654321" not in text(foot)
 
 
-def test_nothing_said_gets_no_label(client):
-    said = text(page(client, published()).main)
+def test_empty_fields_have_no_label(client):
+    shown = text(page(client, publish_listing()).main)
 
     for label in ("Also called", "Charity number", "Run by", "Who runs it", "Number at", "()"):
-        assert label not in said
+        assert label not in shown
 
 
 @pytest.mark.slow
-def test_all_it_says_takes_no_more_queries(client, django_assert_max_num_queries):
+def test_query_count_is_bounded_with_extra_details(client, django_assert_max_num_queries):
     places = [at("CV6 1AA", 52.4 + number / 100, -1.5, f"Hall {number}") for number in range(30)]
     for number, place in enumerate(places):
         place["schedules"] = [
             {"id": key(f"notes {number}"), "freq": "WEEKLY", "byday": "SA", "notes": f"Door {number}."}
         ]
-    address = published(**{**SAID_BESIDES, "service_at_locations": places})
+    address = publish_listing(**{**EXTRA_DETAILS, "service_at_locations": places})
     page(client, address)
 
     with django_assert_max_num_queries(40):
         page(client, address)
 
 
-def test_an_age_that_nobody_has_is_not_known_and_loses_no_listing(client):
-    address = published(minimum_age=5, maximum_age=999, send={"maximum_age_with_plan": -1})
+def test_impossible_age_is_imported_as_unknown(client):
+    address = publish_listing(minimum_age=5, maximum_age=999, send={"maximum_age_with_plan": -1})
 
     service = Service.objects.get()
     assert (service.minimum_age, service.maximum_age, service.maximum_age_with_plan) == (5, None, None)
     assert service.extra == {"maximum_age": 999, "send": {"maximum_age_with_plan": -1}}
-    assert rows(page(client, address))["Who it is for"] == "Age 5 and over"
+    assert summary_rows(page(client, address))["Who it is for"] == "Age 5 and over"
 
 
-def test_an_age_that_is_no_longer_known_is_taken_back(client):
-    published(maximum_age=18)
+def test_impossible_age_clears_the_previous_value(client):
+    publish_listing(maximum_age=18)
 
-    published(maximum_age=999)
+    publish_listing(maximum_age=999)
 
     assert Service.objects.get().maximum_age is None
 
 
-def test_free_is_said_once(client):
+def test_free_is_shown_once(client):
     free = [{"id": key("free"), "option": "Free", "amount": 0, "send": {"for": "family"}}]
 
-    assert rows(page(client, published(cost_options=free, fees="Free.")))["What it costs"] == "Family: Free"
+    assert (
+        summary_rows(page(client, publish_listing(cost_options=free, fees="Free.")))["What it costs"] == "Family: Free"
+    )
 
 
-def test_a_school_leads_to_its_sen_information_report(client):
-    where = "https://example.org/school/sen-report"
-    answers = [{"question": SEN_REPORT_QUESTION, "answer": where}, {"question": "Can we visit?", "answer": "Yes."}]
+def test_school_links_to_its_sen_information_report(client):
+    url = "https://example.org/school/sen-report"
+    answers = [{"question": SEN_REPORT_QUESTION, "answer": url}, {"question": "Can we visit?", "answer": "Yes."}]
 
-    main = page(client, published(send={"kind": "setting", "answers": answers})).main
+    main = page(client, publish_listing(send={"kind": "setting", "answers": answers})).main
 
-    assert "SEN information report" in text(main.select_one(f'a[href="{where}"]'))
+    assert "SEN information report" in text(main.select_one(f'a[href="{url}"]'))
     assert SEN_REPORT_QUESTION not in text(main)
     assert "Can we visit?" in text(main)
 
 
-def test_a_school_says_which_places_it_has_and_how_to_apply_for_one(client):
+def test_school_shows_admission_details(client):
     admission = {"places": "14 places. Two are free.", "process": "Apply by 31 October."}
 
-    main = text(page(client, published(send={"kind": "setting", "admission": admission})).main)
+    main = text(page(client, publish_listing(send={"kind": "setting", "admission": admission})).main)
 
     assert "Getting a place 14 places. Two are free. How to apply, and by when Apply by 31 October." in main
 
 
-def test_answers_to_the_local_offers_questions_open_one_by_one(client):
-    soup = page(client, published(**FULL))
+def test_local_offer_answers_are_expandable(client):
+    soup = page(client, publish_listing(**FULL))
 
-    assert "How do you talk with families? Every week." in [text(each) for each in soup.select("details")]
+    assert "How do you talk with families? Every week." in [text(item) for item in soup.select("details")]
 
 
 @pytest.mark.parametrize("status", ["inactive", "defunct"])
-def test_what_is_not_public_says_so_without_a_reason_and_shows_similar_ones(client, status):
-    address = published(**{**FULL, "status": status})
+def test_unpublished_listing_returns_410_with_similar_listings(client, status):
+    address = publish_listing(**{**FULL, "status": status})
     import_services([a_service("Music for all", attributes=topics("Things to do"))], source="more")
     search.indexing.actions.rebuild()
 
@@ -561,14 +567,14 @@ def test_what_is_not_public_says_so_without_a_reason_and_shows_similar_ones(clie
     assert soup.main.find("a", string="Things to do")["href"] == "/local-offer/search/?topic=things-to-do"
 
 
-def test_the_address_to_print_leads_to_the_page_which_prints_whole(client):
-    address = published(**FULL)
+def test_print_url_redirects_to_the_page(client):
+    address = publish_listing(**FULL)
 
     assert client.get(f"{address}print/")["Location"] == address
 
 
-def test_an_old_address_leads_to_the_new_one(client):
-    address = published(**FULL)
+def test_old_slug_redirects(client):
+    address = publish_listing(**FULL)
     ServiceSlug.objects.create(slug="old-name", service_id=Service.objects.get().pk)
 
     response = client.get("/local-offer/services/old-name/")
@@ -576,21 +582,21 @@ def test_an_old_address_leads_to_the_new_one(client):
     assert (response.status_code, response["Location"]) == (301, address)
 
 
-def test_an_address_nobody_had_is_not_found(client):
+def test_unknown_slug_returns_404(client):
     assert client.get("/local-offer/services/nothing/").status_code == 404
 
 
 def test_the_number_of_queries_does_not_grow_with_the_listing(client, django_assert_max_num_queries):
     places = [at("CV6 1AA", 52.4 + number / 100, -1.5, f"Hall {number}") for number in range(30)]
-    address = published(**{**FULL, "service_at_locations": places})
+    address = publish_listing(**{**FULL, "service_at_locations": places})
     page(client, address)
 
     with django_assert_max_num_queries(40):
         page(client, address)
 
 
-def test_nothing_is_kept_in_the_browser_and_nobody_else_is_asked(client):
-    address = published(**FULL)
+def test_page_sets_no_cookies_and_loads_nothing_external(client):
+    address = publish_listing(**FULL)
     response = client.get(address)
 
     assert not response.cookies
@@ -598,7 +604,7 @@ def test_nothing_is_kept_in_the_browser_and_nobody_else_is_asked(client):
         assert (element.get("src") or element.get("href")).startswith("/")
 
 
-def test_the_page_of_a_refuge_can_be_left_at_once(client):
+def test_refuge_page_has_an_exit_button(client):
     refuge = Service.objects.create(name="Lantern House", also_called=["women's refuge"])
     club = Service.objects.create(name="Climbing")
 

@@ -1,4 +1,4 @@
-"""Who runs a listing looks after it: in by a link, out of everybody else's listings, field by field."""
+"""Provider sign-in, quick updates, change requests, claims and versions."""
 
 import re
 from collections.abc import Iterator
@@ -61,20 +61,20 @@ from search.lib import dates as date_utils
 from search.models import KnownPlace
 from tests import databases
 from tests.errors import raises_code
-from tests.localoffer.listings.test_suspend import naming, said
+from tests.localoffer.listings.test_suspend import fetch_text, get_public_urls
 from tests.localoffer.support import council as council_of
-from tests.localoffer.support.council import TODAY, page, text, access_term
+from tests.localoffer.support.council import TODAY, access_term, page, text
 from tests.localoffer.support.editors import form_of as admin_form
 from tests.localoffer.support.editors import signed_in as role
 from tests.localoffer.support.oruk_feed import FEED, get
 
 pytestmark = pytest.mark.usefixtures("council")
-OURS = {"HTTP_ORIGIN": "http://testserver"}
-AGREED: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "They, to Jo"}
+SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
+CONSENT: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "They, to Jo"}
 
 
 @pytest.fixture(scope="module")
-def standing_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[None]:
+def module_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[None]:
     """Import the listings and set up the change rules once for the module."""
     with django_db_blocker.unblock(), databases.standing():
         with override_settings(DATA_DIR=tmp_path_factory.mktemp("listings"), TODAY=TODAY):
@@ -84,31 +84,30 @@ def standing_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> I
 
 
 @pytest.fixture
-def council(standing_listings: None, db: None, settings: Any, tmp_path: Path) -> None:
-    """The listings of `council.py` on its day, with the rules for changes and nothing that only search needs."""
+def council(module_listings: None, db: None, settings: Any, tmp_path: Path) -> None:
+    """The shared listings and change rules, on a fixed date, without search data."""
     settings.DATA_DIR = tmp_path
     settings.TODAY = council_of.TODAY
 
 
 @pytest.fixture
-def searched(council: None) -> None:
-    """With an index too."""
+def search_index(council: None) -> None:
     search.indexing.actions.rebuild()
 
 
 @pytest.fixture
 def swimming(council: None) -> Service:
-    found = Service.objects.get(name="Saturday swimming")
-    found.organization = Organization.objects.create(name="Quill Swimmers")
-    found.save()
-    return found
+    result = Service.objects.get(name="Saturday swimming")
+    result.organization = Organization.objects.create(name="Quill Swimmers")
+    result.save()
+    return result
 
 
 @pytest.fixture
 def provider(swimming: Service) -> Provider:
-    made = Provider.objects.create(email="pat@quill.example", joined_on=TODAY, terms_accepted_on=TODAY)
-    ProviderAccess.objects.create(provider=made, organization=swimming.organization, role="Manager", given_on=TODAY)
-    return made
+    created = Provider.objects.create(email="pat@quill.example", joined_on=TODAY, terms_accepted_on=TODAY)
+    ProviderAccess.objects.create(provider=created, organization=swimming.organization, role="Manager", given_on=TODAY)
+    return created
 
 
 @pytest.fixture
@@ -118,153 +117,155 @@ def moderator(council: None) -> User:
 
 @pytest.fixture
 def signed_in(client: Client, provider: Provider) -> Client:
-    return enter(client, provider)
+    return sign_in_as(client, provider)
 
 
-def enter(client: Client, provider: Provider) -> Client:
+def sign_in_as(client: Client, provider: Provider) -> Client:
     session = client.session
     session[auth.SESSION_KEY] = provider.pk
     session.save()
     return client
 
 
-def address(name: str, *args: object) -> str:
+def url_for(name: str, *args: object) -> str:
     return reverse(f"localoffer:{name}", args=args)
 
 
 def send(client: Client, where: str, **values: Any) -> Any:
-    return client.post(where, values, **OURS)
+    return client.post(where, values, **SAME_ORIGIN)
 
 
 def form_of(client: Client, where: str) -> dict[str, Any]:
     form = page(client, where).select_one("main form[method=post]")
     assert form is not None
     values: dict[str, Any] = {}
-    for each in form.select("input[name], textarea[name], select[name]"):
-        if each.get("type") in ("checkbox", "radio") and not each.has_attr("checked"):
+    for item in form.select("input[name], textarea[name], select[name]"):
+        if item.get("type") in ("checkbox", "radio") and not item.has_attr("checked"):
             continue
-        if each.name == "select":
-            chosen = each.select_one("option[selected]") or each.select_one("option")
-            values[str(each["name"])] = chosen["value"]  # type: ignore[index]
+        if item.name == "select":
+            chosen = item.select_one("option[selected]") or item.select_one("option")
+            values[str(item["name"])] = chosen["value"]  # type: ignore[index]
         else:
-            value = each.text.removeprefix("\n") if each.name == "textarea" else each.get("value", "")
-            values.setdefault(str(each["name"]), []).append(value)
+            value = item.text.removeprefix("\n") if item.name == "textarea" else item.get("value", "")
+            values.setdefault(str(item["name"]), []).append(value)
     return values
 
 
-def change(client: Client, service: Service, which: str, **values: Any) -> Any:
-    where = address("provider-change-page", service.slug, which)
-    return client.post(where, form_of(client, where) | values, **OURS)
+def submit_form_page(client: Client, service: Service, which: str, **values: Any) -> Any:
+    url = url_for("provider-change-page", service.slug, which)
+    return client.post(url, form_of(client, url) | values, **SAME_ORIGIN)
 
 
-def waiting(service: Service) -> dict[str, PatchRow]:
+def get_pending_rows(service: Service) -> dict[str, PatchRow]:
     return {row.key: row for row in PatchRow.objects.filter(patch__service=service, state=RowState.WAITING)}
 
 
-def proposed(service: Service, provider: Provider, **values: Any) -> Patch:
-    """A change that was sent."""
-    held = editable_fields.load_listing(service.pk)
-    rows = [(key, editable_fields.read(held, key), value) for key, value in values.items()]
-    changes.save_draft_page(service=held, provider=provider, page=rows)
-    draft = changes.get_draft(service=held, provider=provider)
+def submit_changes(service: Service, provider: Provider, **values: Any) -> Patch:
+    """Draft and submit a change request."""
+    listing = editable_fields.load_listing(service.pk)
+    rows = [(key, editable_fields.read(listing, key), value) for key, value in values.items()]
+    changes.save_draft_page(service=listing, provider=provider, page=rows)
+    draft = changes.get_draft(service=listing, provider=provider)
     assert draft is not None
     return changes.submit_draft(patch=draft, role="Manager")
 
 
-def take(patch: Patch, by: User, **other: RowDecision) -> Patch:
-    """Takes all that waits, but for what `other` says of a field."""
-    held = editable_fields.load_listing(patch.service_id)
+def review_changes(patch: Patch, by: User, **other: RowDecision) -> Patch:
+    """Accept every pending row, except for the decisions given in `other`."""
+    listing = editable_fields.load_listing(patch.service_id)
     rows = patch.in_state(RowState.WAITING)
-    choices = {row.pk: other.get(row.key, RowDecision(RowState.TAKEN, editable_fields.read(held, row.key))) for row in rows}
+    choices = {
+        row.pk: other.get(row.key, RowDecision(RowState.TAKEN, editable_fields.read(listing, row.key))) for row in rows
+    }
     return changes.decide(patch=patch, choices=choices, by=by)
 
 
 # Signing in
 
 
-def link_in_the_mail() -> str:
-    found = re.search(r"/local-offer/providers/sign-in/\S+/", str(mail.outbox[-1].body))
-    assert found is not None
-    return found[0]
+def get_emailed_link() -> str:
+    result = re.search(r"/local-offer/providers/sign-in/\S+/", str(mail.outbox[-1].body))
+    assert result is not None
+    return result[0]
 
 
-def test_a_link_signs_in_once_by_its_button_and_not_by_being_opened(
+def test_link_signs_in_once_and_only_on_post(
     client: Client, provider: Provider, django_capture_on_commit_callbacks: Any
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
-        send(client, address("provider-sign-in"), email=" Pat@Quill.example ")
-    where = link_in_the_mail()
+        send(client, url_for("provider-sign-in"), email=" Pat@Quill.example ")
+    url = get_emailed_link()
 
     for _ in range(2):  # a mail scanner opens it, perhaps twice
-        assert "Press the button" in text(page(Client(), where).main)
+        assert "Press the button" in text(page(Client(), url).main)
     assert SignInLink.objects.get().used_at is None
 
-    assert send(client, where).headers["Location"] == address("providers")
-    assert "Saturday swimming" in text(page(client, address("providers")).main)
-    assert send(Client(), where).status_code == 410
-    assert "works no more" in text(page(Client(), where, status=410).main)
+    assert send(client, url).headers["Location"] == url_for("providers")
+    assert "Saturday swimming" in text(page(client, url_for("providers")).main)
+    assert send(Client(), url).status_code == 410
+    assert "works no more" in text(page(Client(), url, status=410).main)
 
 
-def test_a_link_of_yesterday_and_a_forged_one_sign_nobody_in(client: Client, provider: Provider) -> None:
+def test_expired_and_forged_links_are_rejected(client: Client, provider: Provider) -> None:
     now = timezone.now()
     old = SignInLink.objects.create(provider=provider, sent_at=now - auth.LINK_LIFETIME, expires_at=now)
     for token in (auth.make_token(old), f"{old.pk.hex}.forged", old.pk.hex):
-        assert send(client, address("provider-link", token)).status_code == 410
+        assert send(client, url_for("provider-link", token)).status_code == 410
         assert auth.SESSION_KEY not in client.session
 
 
-def test_who_is_no_provider_reads_the_same_and_gets_no_mail(
+def test_sign_in_hides_unknown_addresses_and_is_rate_limited(
     client: Client, provider: Provider, django_capture_on_commit_callbacks: Any
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
-        answers = {send(client, address("provider-sign-in"), email=each).headers["Location"] for each in
+        answers = {send(client, url_for("provider-sign-in"), email=item).headers["Location"] for item in
                    ("pat@quill.example", "nobody@quill.example")}  # fmt: skip
         for _ in range(auth.MAX_LINKS_PER_HOUR):
-            send(client, address("provider-sign-in"), email="pat@quill.example")
+            send(client, url_for("provider-sign-in"), email="pat@quill.example")
 
-    assert answers == {address("provider-link-sent")}
+    assert answers == {url_for("provider-link-sent")}
     assert {tuple(message.to) for message in mail.outbox} == {("pat@quill.example",)}
     assert len(mail.outbox) == auth.MAX_LINKS_PER_HOUR
 
 
-def test_signing_in_ends_whatever_else_the_browser_was_signed_in_to(client: Client, provider: Provider) -> None:
+def test_sign_in_ends_any_other_session(client: Client, provider: Provider) -> None:
     client.force_login(User.objects.create_superuser("admin@example.org", "x"))
     link = SignInLink.objects.create(
         provider=provider, sent_at=timezone.now(), expires_at=timezone.now() + auth.LINK_LIFETIME
     )
 
-    send(client, address("provider-link", auth.make_token(link)))
+    send(client, url_for("provider-link", auth.make_token(link)))
 
     assert client.get(reverse("wagtailadmin_home")).status_code == 302
-    send(client, address("provider-sign-out"))
-    assert "Send me a link" in text(page(client, address("providers")).main)
+    send(client, url_for("provider-sign-out"))
+    assert "Send me a link" in text(page(client, url_for("providers")).main)
 
 
-def test_the_terms_come_first_and_are_dated(client: Client, provider: Provider) -> None:
+def test_terms_must_be_accepted_first(client: Client, provider: Provider) -> None:
     provider.terms_accepted_on = None
     provider.save()
-    enter(client, provider)
+    sign_in_as(client, provider)
 
-    assert client.get(address("providers")).headers["Location"] == address("provider-terms")
-    assert "Tick the box" in send(client, address("provider-terms")).content.decode()
-    send(client, address("provider-terms"), accept="yes")
+    assert client.get(url_for("providers")).headers["Location"] == url_for("provider-terms")
+    assert "Tick the box" in send(client, url_for("provider-terms")).content.decode()
+    send(client, url_for("provider-terms"), accept="yes")
 
     provider.refresh_from_db()
     assert provider.terms_accepted_on == TODAY
 
 
-# Whose listings
+# Access control
 
 
-def addresses_of(slug: str) -> list[str]:
-    """Every address about one listing of a provider."""
+def get_provider_urls(slug: str) -> list[str]:
+    """Return every provider URL for one listing."""
     names = ("listing", "still-right", "dates", "places", "change", "check", "preview", "discard")
-    found = [address(f"provider-{name}", slug) for name in names]
-    found += [address("provider-change-page", slug, code) for code, _ in editable_fields.PAGES]
-    return [*found, address("provider-take-back", slug, 1)]
+    result = [url_for(f"provider-{name}", slug) for name in names]
+    result += [url_for("provider-change-page", slug, code) for code, _ in editable_fields.PAGES]
+    return [*result, url_for("provider-take-back", slug, 1)]
 
 
-def test_every_address_of_a_provider_is_closed_to_strangers(
+def test_provider_urls_reject_other_providers_and_anonymous_users(
     client: Client, signed_in: Client, swimming: Service
 ) -> None:
     named = {
@@ -273,191 +274,181 @@ def test_every_address_of_a_provider_is_closed_to_strangers(
     other = Service.objects.get(name="Sleep clinic")
     before = str(list(Service.objects.order_by("pk").values()))
     assert len(named) == 10
-    for mine, theirs in zip(addresses_of(swimming.slug), addresses_of(other.slug), strict=True):
-        for where, who, status in ((theirs, signed_in, 404), (mine, Client(), 302)):
-            for answer in (
-                who.get(where),
-                send(who, where, name="Stolen", act="full", cancel="1:2026-11-28", closed="yes"),
+    for mine, theirs in zip(get_provider_urls(swimming.slug), get_provider_urls(other.slug), strict=True):
+        for url, who, status in ((theirs, signed_in, 404), (mine, Client(), 302)):
+            for response in (
+                who.get(url),
+                send(who, url, name="Stolen", act="full", cancel="1:2026-11-28", closed="yes"),
             ):
-                assert answer.status_code in (status, 405), where
-                if status == 302 and answer.status_code == 302:
-                    assert answer.headers["Location"] == address("providers")
+                assert response.status_code in (status, 405), url
+                if status == 302 and response.status_code == 302:
+                    assert response.headers["Location"] == url_for("providers")
     assert str(list(Service.objects.order_by("pk").values())) == before
     assert not Patch.objects.exists()
 
 
-def test_a_provider_has_no_way_into_the_admin(signed_in: Client, swimming: Service) -> None:
-    for where in ("wagtailadmin_home", "service:index", "changes:index", "claims:index", "providers:index"):
-        assert signed_in.get(reverse(where)).status_code == 302
+def test_provider_cannot_access_the_admin(signed_in: Client, swimming: Service) -> None:
+    for url in ("wagtailadmin_home", "service:index", "changes:index", "claims:index", "providers:index"):
+        assert signed_in.get(reverse(url)).status_code == 302
     assert signed_in.get(reverse("service:edit", args=[swimming.pk])).status_code == 302
 
 
-def test_one_person_may_hold_several_organisations_and_each_ends_by_itself(
-    signed_in: Client, provider: Provider, moderator: User
-) -> None:
+def test_ending_one_access_leaves_the_others(signed_in: Client, provider: Provider, moderator: User) -> None:
     clinic = Service.objects.get(name="Sleep clinic")
     one = ProviderAccess.objects.create(provider=provider, service=clinic, given_on=TODAY)
-    shown = text(page(signed_in, address("providers")).main)
+    shown = text(page(signed_in, url_for("providers")).main)
     assert "Saturday swimming" in shown
     assert "Sleep clinic" in shown
 
     claims.end_access(access=one, by=moderator)
 
-    assert "Sleep clinic" not in text(page(signed_in, address("providers")).main)
-    assert signed_in.get(address("provider-change", clinic.slug)).status_code == 404
+    assert "Sleep clinic" not in text(page(signed_in, url_for("providers")).main)
+    assert signed_in.get(url_for("provider-change", clinic.slug)).status_code == 404
 
 
-# Two taps
+# Quick updates
 
 
-def test_a_date_is_cancelled_in_two_taps_and_families_see_it_at_once(
-    signed_in: Client, client: Client, swimming: Service
-) -> None:
-    first = page(signed_in, address("providers"))
-    where = first.select_one(f'a[href="{address("provider-dates", swimming.slug)}"]')
-    assert where is not None
-    dates = page(signed_in, str(where["href"]))
-    assert text(dates.select_one(".govuk-breadcrumbs a")) == "Your listings"  # all that a phone shows, with the last
+def test_date_can_be_cancelled_and_reinstated_immediately(signed_in: Client, client: Client, swimming: Service) -> None:
+    first = page(signed_in, url_for("providers"))
+    link = first.select_one(f'a[href="{url_for("provider-dates", swimming.slug)}"]')
+    assert link is not None
+    dates = page(signed_in, str(link["href"]))
+    assert (
+        text(dates.select_one(".govuk-breadcrumbs a")) == "Your listings"
+    )  # phones show only the first and last breadcrumbs
     button = dates.select_one("button[name=cancel]")
     assert button is not None
     assert text(button) == "Cancel Saturday 28 November, 10am"
 
-    for _ in range(2):  # a phone may send a tap twice
-        send(signed_in, str(where["href"]), cancel=button["value"])
+    for _ in range(2):  # a double tap
+        send(signed_in, str(link["href"]), cancel=button["value"])
 
     assert Schedule.objects.get().except_dates == ["2026-11-28"]
     shown = text(page(client, swimming.get_absolute_url()).main)
     assert "Not on: Saturday 28 November" in shown
-    again = page(signed_in, str(where["href"])).select_one("button[name=on]")
+    again = page(signed_in, str(link["href"])).select_one("button[name=on]")
     assert text(again) == "Put back Saturday 28 November, 10am"
-    send(signed_in, str(where["href"]), on=button["value"])
+    send(signed_in, str(link["href"]), on=button["value"])
     assert Schedule.objects.get().except_dates == []
-    # The editors read of each, and no press says that the rest is right.
+    # Both updates are queued for checking, and neither confirms the listing.
     assert Patch.objects.needing_check().count() == 2
     swimming.refresh_from_db()
     assert str(swimming.checked_on) == "2026-11-03"
     assert swimming.history.first().history_change_reason != ""
 
 
-def test_a_date_that_is_over_by_now_is_said_to_be_so(signed_in: Client, swimming: Service) -> None:
+def test_cancelling_a_past_date_shows_an_error(signed_in: Client, swimming: Service) -> None:
     pressed = f"{Schedule.objects.get().pk}:2026-11-21"
 
-    answer = send(signed_in, address("provider-dates", swimming.slug), cancel=pressed)
+    response = send(signed_in, url_for("provider-dates", swimming.slug), cancel=pressed)
 
-    assert "That date is over, or its time was changed" in answer.content.decode()
+    assert "That date is over, or its time was changed" in response.content.decode()
     assert not Schedule.objects.get().except_dates
 
 
-def test_who_is_on_each_day_can_cancel_one_of_next_month(signed_in: Client, swimming: Service) -> None:
+def test_daily_schedule_offers_dates_next_month(signed_in: Client, swimming: Service) -> None:
     Schedule.objects.update(byday="MO,TU,WE,TH,FR")
-    where = address("provider-dates", swimming.slug)
+    url = url_for("provider-dates", swimming.slug)
 
-    later = page(signed_in, where).select_one("details")
+    later = page(signed_in, url).select_one("details")
 
     assert "Cancel Monday 4 January, 10am" in text(later)
-    send(signed_in, where, cancel=f"{Schedule.objects.get().pk}:2027-01-04")
+    send(signed_in, url, cancel=f"{Schedule.objects.get().pk}:2027-01-04")
     assert Schedule.objects.get().except_dates == ["2027-01-04"]
 
 
-def test_two_dates_that_are_pressed_at_once_are_both_cancelled(
+def test_concurrent_cancellations_are_both_saved(
     signed_in: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     dates = quick_updates.get_upcoming_dates
 
-    def read_just_before_the_other_tap(service: Service, **when: Any) -> list[quick_updates.UpcomingDate]:
-        found = dates(service, **when)
+    def get_dates_then_cancel_another(service: Service, **when: Any) -> list[quick_updates.UpcomingDate]:
+        result = dates(service, **when)
         Schedule.objects.update(except_dates=["2026-12-05"])
-        return found
+        return result
 
-    monkeypatch.setattr(quick_updates, "get_upcoming_dates", read_just_before_the_other_tap)
+    monkeypatch.setattr(quick_updates, "get_upcoming_dates", get_dates_then_cancel_another)
 
-    send(signed_in, address("provider-dates", swimming.slug), cancel=f"{Schedule.objects.get().pk}:2026-11-28")
+    send(signed_in, url_for("provider-dates", swimming.slug), cancel=f"{Schedule.objects.get().pk}:2026-11-28")
 
     assert Schedule.objects.get().except_dates == ["2026-11-28", "2026-12-05"]
 
 
-def test_whose_price_it_is_is_said_once() -> None:
+def test_price_label_does_not_repeat_the_payer() -> None:
     price = {"option": "Child or young person", "amount": "3.20", "per": "a session", "payer": "child"}
 
     assert editable_fields.get_field("price-1").shown(price) == "Child or young person, £3.20 a session"
 
 
-def test_full_space_closed_and_open_again_need_no_approval(
-    signed_in: Client, client: Client, swimming: Service
-) -> None:
-    where = address("provider-places", swimming.slug)
-    send(signed_in, where, act="space", weeks="")
+def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
+    url = url_for("provider-places", swimming.slug)
+    send(signed_in, url, act="space", weeks="")
     assert "Places now (as of 24 November 2026)" in text(page(client, swimming.get_absolute_url()).main)
-    send(signed_in, where, act="full", weeks="8")
+    send(signed_in, url, act="full", weeks="8")
     assert "Full: waiting about 8 weeks (as of 24 November 2026)" in text(
         page(client, swimming.get_absolute_url()).main
     )
-    assert "Write the weeks as a number" in send(signed_in, where, act="full", weeks="eight").content.decode()
+    assert "Write the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
 
-    send(signed_in, address("provider-dates", swimming.slug), closed="yes")
+    send(signed_in, url_for("provider-dates", swimming.slug), closed="yes")
     assert "Closed for now" in text(page(client, swimming.get_absolute_url()).main)
-    send(signed_in, where, act="open")
+    send(signed_in, url, act="open")
     swimming.refresh_from_db()
     assert swimming.status == Status.ACTIVE
     assert "By the provider (Manager)" in {entry.history_change_reason for entry in swimming.history.all()}
 
 
 @pytest.mark.slow
-def test_what_no_longer_runs_is_said_once_not_on_any_more_and_taken_back_by_still_right(
-    client: Client, signed_in: Client, swimming: Service
-) -> None:
+def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed_in: Client, swimming: Service) -> None:
     for _ in range(2):
-        send(signed_in, address("provider-dates", swimming.slug), ended="yes")
-    assert [each.reason for each in swimming.flags.open()] == ["closed"]
-    assert "they should call first" in text(page(signed_in, address("providers")).main)
+        send(signed_in, url_for("provider-dates", swimming.slug), ended="yes")
+    assert [item.reason for item in swimming.flags.open()] == ["closed"]
+    assert "they should call first" in text(page(signed_in, url_for("providers")).main)
     assert swimming.name not in text(page(client, "/local-offer/whats-on/").main)
     assert "Next dates" not in text(page(client, swimming.get_absolute_url()).main)
     assert "next" not in client.get("/local-offer/search.json?q=saturday+swimming").json()["results"][0]
     assert b"BEGIN:VEVENT" not in client.get(f"{swimming.get_absolute_url()}calendar.ics").content
 
-    send(signed_in, address("provider-still-right", swimming.slug), role="Manager")
+    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager")
 
     assert not swimming.flags.open().exists()
     assert swimming.name in text(page(client, "/local-offer/whats-on/").main)
 
 
 @pytest.mark.slow
-def test_who_closed_reads_so_when_asked_whether_all_is_right_and_opens_again_where_they_closed(
-    signed_in: Client, swimming: Service
-) -> None:
+def test_closed_listing_shows_its_status_and_can_be_reopened(signed_in: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(alert="No hot water until March.")
-    dates = address("provider-dates", swimming.slug)
+    dates = url_for("provider-dates", swimming.slug)
     send(signed_in, dates, closed="yes")
 
-    asked = text(page(signed_in, address("provider-still-right", swimming.slug)).main)
-    assert "Closed for now." in asked
-    assert "No hot water until March." in asked
+    form_page = text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
+    assert "Closed for now." in form_page
+    assert "No hot water until March." in form_page
     assert "We are open again" in text(page(signed_in, dates).main)
     send(signed_in, dates, open="yes")
 
-    assert "Closed for now." not in text(page(signed_in, address("provider-still-right", swimming.slug)).main)
+    assert "Closed for now." not in text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
 
 
-def test_the_enter_key_in_the_box_for_weeks_says_nothing_of_the_club(signed_in: Client, swimming: Service) -> None:
-    form = page(signed_in, address("provider-places", swimming.slug)).select_one("main form")
+def test_enter_key_does_not_submit_availability(signed_in: Client, swimming: Service) -> None:
+    form = page(signed_in, url_for("provider-places", swimming.slug)).select_one("main form")
     assert form is not None
     pressed_by_enter = form.select("button:not([type=button])")[0]
     assert pressed_by_enter.has_attr("disabled")
 
 
 @pytest.mark.parametrize(("name", "code"), [("provider-places", "waiting_open"), ("provider-dates", "dates")])
-def test_a_page_of_buttons_promises_no_more_than_the_rule(
-    signed_in: Client, swimming: Service, name: str, code: str
-) -> None:
-    assert "Families see it at once." in text(page(signed_in, address(name, swimming.slug)).main)
+def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Service, name: str, code: str) -> None:
+    assert "Families see it at once." in text(page(signed_in, url_for(name, swimming.slug)).main)
     ChangeRule.objects.filter(code=code).update(at_once=False)
-    said = text(page(signed_in, address(name, swimming.slug)).main)
-    assert "at once" not in said
-    assert "may look at it before families see it" in said
+    content = text(page(signed_in, url_for(name, swimming.slug)).main)
+    assert "at once" not in content
+    assert "may look at it before families see it" in content
 
 
-def test_still_right_is_the_providers_own_word(signed_in: Client, client: Client, swimming: Service) -> None:
-    send(signed_in, address("provider-still-right", swimming.slug), role="Manager")
+def test_provider_can_confirm_a_listing(signed_in: Client, client: Client, swimming: Service) -> None:
+    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager")
 
     said_by = swimming.confirmations.first()
     assert said_by is not None
@@ -467,7 +458,7 @@ def test_still_right_is_the_providers_own_word(signed_in: Client, client: Client
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("is_ours", "status"), [(True, "active"), (False, "active"), (False, "defunct")])
-def test_a_provider_says_of_getting_in_what_no_other_organisation_has_to_answer_for(
+def test_provider_confirms_accessibility_only_of_unshared_venues(
     signed_in: Client, swimming: Service, is_ours: bool, status: str
 ) -> None:
     place = swimming.places.get().location
@@ -477,104 +468,100 @@ def test_a_provider_says_of_getting_in_what_no_other_organisation_has_to_answer_
     ServiceAtLocation.objects.create(service=other, location=place)
     answers_for_it = is_ours or status == "defunct"
 
-    asked = page(signed_in, address("provider-still-right", swimming.slug))
-    send(signed_in, address("provider-still-right", swimming.slug), role="Manager", access="on")
+    form_page = page(signed_in, url_for("provider-still-right", swimming.slug))
+    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager", access="on")
 
     fact.refresh_from_db()
-    assert bool(asked.select("input[name=access]")) == answers_for_it
+    assert bool(form_page.select("input[name=access]")) == answers_for_it
     assert fact.checked_on == (TODAY if answers_for_it else None)
 
 
-def test_nobody_says_still_right_of_what_was_changed_since_they_read_it(
-    signed_in: Client, moderator: User, swimming: Service
-) -> None:
-    where = address("provider-still-right", swimming.slug)
-    before = form_of(signed_in, where)
+def test_confirmation_is_rejected_if_the_listing_changed(signed_in: Client, moderator: User, swimming: Service) -> None:
+    url = url_for("provider-still-right", swimming.slug)
+    before = form_of(signed_in, url)
     swimming.fees = "£50"
     swimming.save()
 
-    said = text(BeautifulSoup(send(signed_in, where, **before).content, "html.parser").main)
-    assert "Saturday swimming changed after you opened this page" in said
-    assert "£50" in said
+    content = text(BeautifulSoup(send(signed_in, url, **before).content, "html.parser").main)
+    assert "Saturday swimming changed after you opened this page" in content
+    assert "£50" in content
     assert not swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
-    read = form_of(signed_in, where)
+    read = form_of(signed_in, url)
     confirm(service=swimming, confirmer=Confirmer(CheckedBy.COUNCIL, "Officer", Way.PHONE, moderator))
-    send(signed_in, where, **read)
+    send(signed_in, url, **read)
     assert swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
 
-def test_nobody_says_still_right_while_a_change_of_it_waits(
+def test_confirmation_is_rejected_while_a_change_is_pending(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
-    sent = proposed(swimming, provider, fees="£50")
-    where = address("provider-still-right", swimming.slug)
+    sent = submit_changes(swimming, provider, fees="£50")
+    url = url_for("provider-still-right", swimming.slug)
 
-    said = text(BeautifulSoup(send(signed_in, where, **form_of(signed_in, where)).content, "html.parser").main)
-    assert "A change request is awaiting review: Saturday swimming." in said
+    content = text(BeautifulSoup(send(signed_in, url, **form_of(signed_in, url)).content, "html.parser").main)
+    assert "A change request is awaiting review: Saturday swimming." in content
     assert not swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
-    take(sent, moderator)
-    send(signed_in, where, **form_of(signed_in, where))
+    review_changes(sent, moderator)
+    send(signed_in, url, **form_of(signed_in, url))
     assert swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
 
-# A change, field by field
+# Change requests
 
 
-def test_who_has_no_place_yet_is_led_to_where_they_can_add_one(signed_in: Client, swimming: Service) -> None:
+def test_accessibility_page_links_to_adding_a_venue(signed_in: Client, swimming: Service) -> None:
     swimming.places.all().delete()
 
-    way = page(signed_in, address("provider-change-page", swimming.slug, "access")).select_one("main form p a")
+    way = page(signed_in, url_for("provider-change-page", swimming.slug, "access")).select_one("main form p a")
 
     assert way is not None
     assert page(signed_in, str(way["href"])).find("h2", string="Add another place")
 
 
-def test_times_take_effect_by_rule_and_words_wait(signed_in: Client, client: Client, swimming: Service) -> None:
+def test_times_publish_immediately_and_text_awaits_review(signed_in: Client, client: Client, swimming: Service) -> None:
     time = Schedule.objects.get()
-    change(signed_in, swimming, "about", description="Swimming with quokkas.")
-    change(signed_in, swimming, "times", **{f"schedule-{time.pk}-opens": "11:00"})
+    submit_form_page(signed_in, swimming, "about", description="Swimming with quokkas.")
+    submit_form_page(signed_in, swimming, "times", **{f"schedule-{time.pk}-opens": "11:00"})
 
-    tasks = text(page(signed_in, address("provider-change", swimming.slug)).main)
+    tasks = text(page(signed_in, url_for("provider-change", swimming.slug)).main)
     assert tasks.count("Changed") == 2
-    check = text(page(signed_in, address("provider-check", swimming.slug)).main)
+    check = text(page(signed_in, url_for("provider-check", swimming.slug)).main)
     assert check.index("Families see this at once") < check.index("This waits for the council") < check.index("quokkas")
-    preview = text(page(signed_in, address("provider-preview", swimming.slug)).main)
+    preview = text(page(signed_in, url_for("provider-preview", swimming.slug)).main)
     assert "Swimming with quokkas." in preview
     assert "11am to midday" in preview
     time.refresh_from_db()
     assert f"{time.opens_at:%H:%M}" == "10:00"
 
-    send(signed_in, address("provider-check", swimming.slug))
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     time.refresh_from_db()
     assert f"{time.opens_at:%H:%M}" == "11:00"
     assert time.history.first().history_change_reason == "By the provider (Manager)"
-    assert set(waiting(swimming)) == {"description"}
+    assert set(get_pending_rows(swimming)) == {"description"}
     shown = text(page(client, swimming.get_absolute_url()).main)
     assert "quokkas" not in shown
     assert "11am to midday" in shown
 
 
-def test_what_was_typed_is_never_lost_and_an_unchanged_page_is_no_change(signed_in: Client, swimming: Service) -> None:
-    answer = change(signed_in, swimming, "for", minimum_age="six", eligibility_description="My words")
-    assert "My words" in answer.content.decode()
-    assert "six" in answer.content.decode()
-    wrong = BeautifulSoup(answer.content, "html.parser").select_one(".govuk-error-summary")
+def test_invalid_input_is_preserved_and_unchanged_pages_create_no_draft(signed_in: Client, swimming: Service) -> None:
+    response = submit_form_page(signed_in, swimming, "for", minimum_age="six", eligibility_description="My words")
+    assert "My words" in response.content.decode()
+    assert "six" in response.content.decode()
+    wrong = BeautifulSoup(response.content, "html.parser").select_one(".govuk-error-summary")
     assert "From which age? We cannot read what you wrote." in text(wrong)
     for code, _ in editable_fields.PAGES:
-        change(signed_in, swimming, code)
+        submit_form_page(signed_in, swimming, code)
     assert not Patch.objects.exists()
 
 
-def test_what_was_sent_and_waits_is_shown_where_it_was_written(
-    signed_in: Client, swimming: Service, provider: Provider
-) -> None:
-    proposed(swimming, provider, description="Swimming daily.")
+def test_pending_change_is_shown_on_its_form_page(signed_in: Client, swimming: Service, provider: Provider) -> None:
+    submit_changes(swimming, provider, description="Swimming daily.")
 
-    pages = text(page(signed_in, address("provider-change", swimming.slug)).main)
-    about = page(signed_in, address("provider-change-page", swimming.slug, "about"))
+    pages = text(page(signed_in, url_for("provider-change", swimming.slug)).main)
+    about = page(signed_in, url_for("provider-change-page", swimming.slug, "about"))
 
     assert "What happens there Waits for the council" in pages
     assert "Who it is for As it is" in pages
@@ -582,50 +569,46 @@ def test_what_was_sent_and_waits_is_shown_where_it_was_written(
 
 
 @pytest.mark.slow
-def test_whoever_takes_the_place_of_a_person_to_ask_for_agrees_to_it_themselves(
-    signed_in: Client, swimming: Service, moderator: User
-) -> None:
+def test_replacing_a_contact_needs_new_consent(signed_in: Client, swimming: Service, moderator: User) -> None:
     agreed = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "Jane, to Jo"}
     jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **agreed)
     Contact.objects.create(service=swimming, name="Never asked", is_personal=True)
-    asked = address("provider-change-page", swimming.slug, "contact")
-    assert "Never asked" not in str(page(signed_in, asked))
+    url = url_for("provider-change-page", swimming.slug, "contact")
+    assert "Never asked" not in str(page(signed_in, url))
 
-    change(signed_in, swimming, "contact", url="quill.example")  # who changes something else is asked nothing
+    submit_form_page(signed_in, swimming, "contact", url="quill.example")  # other fields need no consent
     key = f"contact-{jane.pk}"
-    refused = change(signed_in, swimming, "contact", **{f"{key}-name": "Tom"})
+    refused = submit_form_page(signed_in, swimming, "contact", **{f"{key}-name": "Tom"})
     assert "Ask them first." in refused.content.decode()
-    change(signed_in, swimming, "contact", **{f"{key}-name": "Tom", f"{key}-agreed": "on"})
-    send(signed_in, address("provider-check", swimming.slug))
-    take(Patch.objects.get(), moderator)
+    submit_form_page(signed_in, swimming, "contact", **{f"{key}-name": "Tom", f"{key}-agreed": "on"})
+    send(signed_in, url_for("provider-check", swimming.slug))
+    review_changes(Patch.objects.get(), moderator)
 
     jane.refresh_from_db()
     assert (jane.name, jane.is_public, jane.agreed_with) == ("Tom", True, "Tom, as the provider says")
     assert jane.agreed_on == TODAY
 
 
-def test_who_takes_back_that_they_may_be_named_is_gone_at_once(signed_in: Client, swimming: Service) -> None:
-    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **AGREED)
-    told = {"name": "Dance", "description": "Ring Jane on 01632 960111."}
-    dance = Service.objects.create(organization=swimming.organization, status="active", **told)
+def test_removing_a_contact_takes_effect_immediately(signed_in: Client, swimming: Service) -> None:
+    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **CONSENT)
+    fields = {"name": "Dance", "description": "Ring Jane on 01632 960111."}
+    dance = Service.objects.create(organization=swimming.organization, status="active", **fields)
 
-    change(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
-    send(signed_in, address("provider-check", swimming.slug))
+    submit_form_page(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     assert not swimming.contacts.filter(name="Jane").exists()
     assert "960111" not in text(page(signed_in, dance.get_absolute_url()).main)
-    assert not waiting(swimming)
+    assert not get_pending_rows(swimming)
 
 
 @pytest.mark.slow
-def test_a_version_from_before_somebody_was_taken_away_does_not_tell_their_number(
-    swimming: Service, moderator: User
-) -> None:
+def test_restored_version_masks_a_removed_contacts_number(swimming: Service, moderator: User) -> None:
     swimming.description = "Ring Jane on 01632 960111."
     swimming.save()
     before = Service.history.filter(id=swimming.pk).latest("history_date")
     Service.history.filter(id=swimming.pk).update(history_date=before.history_date - timedelta(hours=1))
-    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **AGREED)
+    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **CONSENT)
     editable_fields.save_values(
         editable_fields.load_listing(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
     )
@@ -636,19 +619,21 @@ def test_a_version_from_before_somebody_was_taken_away_does_not_tell_their_numbe
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("other", [Contact(name="Tom Cole", **AGREED), Phone(description="The office")])
-def test_a_number_that_others_share_stays_when_one_of_them_is_taken_away(
+@pytest.mark.parametrize("other", [Contact(name="Tom Cole", **CONSENT), Phone(description="The office")])
+def test_shared_number_stays_public_when_one_contact_is_removed(
     signed_in: Client, swimming: Service, other: Contact | Phone
 ) -> None:
-    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", email="jane@x.example", **AGREED)
+    jane = Contact.objects.create(
+        service=swimming, name="Jane", phone="01632 960111", email="jane@x.example", **CONSENT
+    )
     other.service = swimming
     setattr(other, "phone" if isinstance(other, Contact) else "number", "+44 1632 960111")
     other.save()
-    told = {"name": "Dance", "description": "Ring the office on 01632 960111, or write to jane@x.example."}
-    dance = Service.objects.create(organization=swimming.organization, status="active", **told)
+    fields = {"name": "Dance", "description": "Ring the office on 01632 960111, or write to jane@x.example."}
+    dance = Service.objects.create(organization=swimming.organization, status="active", **fields)
 
-    change(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
-    send(signed_in, address("provider-check", swimming.slug))
+    submit_form_page(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     dance.refresh_from_db()
     assert dance.description == "Ring the office on 01632 960111, or write to (kept private)."
@@ -656,12 +641,12 @@ def test_a_number_that_others_share_stays_when_one_of_them_is_taken_away(
 
 
 @pytest.mark.slow
-def test_a_number_that_others_share_takes_no_privacy_from_the_one_beside_it(swimming: Service) -> None:
+def test_private_number_is_masked_next_to_a_shared_one(swimming: Service) -> None:
     both = "01632 960111 / 07700 900555"
-    jane = Contact.objects.create(service=swimming, name="Jane", phone=both, **AGREED)
+    jane = Contact.objects.create(service=swimming, name="Jane", phone=both, **CONSENT)
     Phone.objects.create(service=swimming, number="01632 960111")
-    told = {"name": "Dance", "description": "Ring 01632 960111, or Jane on 07700 900555."}
-    dance = Service.objects.create(organization=swimming.organization, status="active", **told)
+    fields = {"name": "Dance", "description": "Ring 01632 960111, or Jane on 07700 900555."}
+    dance = Service.objects.create(organization=swimming.organization, status="active", **fields)
 
     editable_fields.save_values(
         editable_fields.load_listing(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
@@ -671,72 +656,79 @@ def test_a_number_that_others_share_takes_no_privacy_from_the_one_beside_it(swim
     assert dance.description == "Ring 01632 960111, or Jane on (kept private)."
 
 
-def test_a_listing_that_is_closed_for_good_keeps_nobodys_number_public(signed_in: Client, swimming: Service) -> None:
-    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **AGREED)
+def test_defunct_listing_does_not_keep_a_number_public(signed_in: Client, swimming: Service) -> None:
+    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **CONSENT)
     theirs = {"organization": swimming.organization}
     dance = Service.objects.create(name="Dance", description="Ring Jane on 01632 960111.", status="active", **theirs)
     closed = Service.objects.create(name="Summer club", status="defunct", **theirs)
-    Contact.objects.create(service=closed, name="Jane", phone="01632 960111", **AGREED)
+    Contact.objects.create(service=closed, name="Jane", phone="01632 960111", **CONSENT)
 
-    change(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
-    send(signed_in, address("provider-check", swimming.slug))
+    submit_form_page(signed_in, swimming, "contact", **{f"contact-{jane.pk}-gone": "on"})
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     dance.refresh_from_db()
     assert dance.description == "Ring Jane on (kept private)."
 
 
-def test_the_number_of_who_agreed_is_private_once_their_provider_names_somebody_else(swimming: Service) -> None:
-    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", email="us@x.example", **AGREED)
-    told = {"name": "Dance", "description": "Ring Jane on 01632 960111, or write to us@x.example."}
-    dance = Service.objects.create(organization=swimming.organization, status="active", **told)
+def test_replaced_contacts_number_is_masked(swimming: Service) -> None:
+    jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", email="us@x.example", **CONSENT)
+    fields = {"name": "Dance", "description": "Ring Jane on 01632 960111, or write to us@x.example."}
+    dance = Service.objects.create(organization=swimming.organization, status="active", **fields)
     key = f"contact-{jane.pk}"
-    tom = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {"name": "Tom", "phone": "01632 960222"}
+    tom = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {
+        "name": "Tom",
+        "phone": "01632 960222",
+    }
 
-    editable_fields.save_values(editable_fields.load_listing(swimming.pk), {key: tom}, by=None, reason="By the provider")
+    editable_fields.save_values(
+        editable_fields.load_listing(swimming.pk), {key: tom}, by=None, reason="By the provider"
+    )
 
     dance.refresh_from_db()
     assert dance.description == "Ring Jane on (kept private), or write to us@x.example."
     assert swimming.contacts.get().is_public
 
 
-def test_a_team_whose_number_its_provider_corrects_stays_a_team(swimming: Service, provider: Provider) -> None:
+def test_editing_a_team_contact_does_not_make_it_personal(swimming: Service, provider: Provider) -> None:
     team = Contact.objects.create(service=swimming, name="Carousel team", phone="01632 960111")
     key = f"contact-{team.pk}"
-    said = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {
+    value = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {
         "phone": "01632 960222",
         "agreed": "2026-11-24",
     }
 
-    editable_fields.save_values(editable_fields.load_listing(swimming.pk), {key: said}, by=None, reason="By the provider")
+    editable_fields.save_values(
+        editable_fields.load_listing(swimming.pk), {key: value}, by=None, reason="By the provider"
+    )
 
     team.refresh_from_db()
     assert (team.phone, team.is_personal) == ("01632 960222", False)
 
 
-def test_a_persons_own_number_is_asked_for_only_where_they_agree(signed_in: Client, swimming: Service) -> None:
-    asked = page(signed_in, address("provider-change-page", swimming.slug, "contact"))
+def test_phone_field_directs_personal_numbers_to_contacts(signed_in: Client, swimming: Service) -> None:
+    form_page = page(signed_in, url_for("provider-change-page", swimming.slug, "contact"))
 
-    label = asked.select_one('label[for$="phone-new-for"]')
+    label = form_page.select_one('label[for$="phone-new-for"]')
     assert label is not None
     assert text(label).startswith("What is it for?")
     assert "A person’s own number goes under “Whom to ask for”, once they agree." in text(label.parent)
 
 
 @pytest.mark.slow
-def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming: Service, moderator: User) -> None:
+def test_changes_from_every_form_page_are_applied(signed_in: Client, swimming: Service, moderator: User) -> None:
     at = swimming.places.get()
     time, price = Schedule.objects.get(), swimming.cost_options.get()
     hoist = f"access-{at.location_id.hex}-hoist"
-    change(
+    submit_form_page(
         signed_in,
         swimming,
         "cost",
         **{f"price-{price.pk}-gone": "on", "price-new-amount": "£4.50", "price-new-per": "a session"},
     )
-    change(signed_in, swimming, "times", **{"schedule-new-byday": ["MO", "WE"], "schedule-new-opens": "5pm"})
-    change(signed_in, swimming, "access", **{f"{hoist}-answer": "yes", f"{hoist}-words": "By the deep end"})
-    change(signed_in, swimming, "contact", **{"phone-new-number": "01632 960333", "url": "quill.example"})
-    change(
+    submit_form_page(signed_in, swimming, "times", **{"schedule-new-byday": ["MO", "WE"], "schedule-new-opens": "5pm"})
+    submit_form_page(signed_in, swimming, "access", **{f"{hoist}-answer": "yes", f"{hoist}-words": "By the deep end"})
+    submit_form_page(signed_in, swimming, "contact", **{"phone-new-number": "01632 960333", "url": "quill.example"})
+    submit_form_page(
         signed_in,
         swimming,
         "for",
@@ -745,9 +737,9 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
         **{"language-new-name": "british sign language"},
     )
     question = editable_fields.BY_CODE["answer"].changes(editable_fields.load_listing(swimming.pk)).__next__()
-    change(signed_in, swimming, "questions", **{question.key: "More confidence in water."})
-    preview = text(page(signed_in, address("provider-preview", swimming.slug)).main)
-    for words in (
+    submit_form_page(signed_in, swimming, "questions", **{question.key: "More confidence in water."})
+    preview = text(page(signed_in, url_for("provider-preview", swimming.slug)).main)
+    for content in (
         "£4.50 a session",
         "Every Monday and Wednesday",
         "By the deep end",
@@ -756,84 +748,99 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
         OUTPOST_QUESTIONS[0],
         "More confidence in water.",
     ):
-        assert words in preview
-    send(signed_in, address("provider-check", swimming.slug))
+        assert content in preview
+    send(signed_in, url_for("provider-check", swimming.slug))
 
-    take(Patch.objects.get(), moderator)
+    review_changes(Patch.objects.get(), moderator)
 
-    held = editable_fields.load_listing(swimming.pk)
-    assert [str(each.amount) for each in held.cost_options.all()] == ["4.50"]
-    assert [(each.byday, each.freq) for each in held.schedules.all()] == [(time.byday, "WEEKLY"), ("MO,WE", "WEEKLY")]
-    assert held.phones.get().number == "01632 960333"
-    assert [(each.code, each.name) for each in held.languages.all()] == [("bsl", "british sign language")]
-    assert [(each.question, each.answer) for each in held.answers.all()] == [(OUTPOST_QUESTIONS[0], "More confidence in water.")]
-    assert (held.url, held.minimum_age, held.diagnosis) == ("https://quill.example", 6.5, "needed")
-    fact = held.places.get().location.accessibility.get(point__code="hoist")
+    listing = editable_fields.load_listing(swimming.pk)
+    assert [str(item.amount) for item in listing.cost_options.all()] == ["4.50"]
+    assert [(item.byday, item.freq) for item in listing.schedules.all()] == [
+        (time.byday, "WEEKLY"),
+        ("MO,WE", "WEEKLY"),
+    ]
+    assert listing.phones.get().number == "01632 960333"
+    assert [(item.code, item.name) for item in listing.languages.all()] == [("bsl", "british sign language")]
+    assert [(item.question, item.answer) for item in listing.answers.all()] == [
+        (OUTPOST_QUESTIONS[0], "More confidence in water.")
+    ]
+    assert (listing.url, listing.minimum_age, listing.diagnosis) == ("https://quill.example", 6.5, "needed")
+    fact = listing.places.get().location.accessibility.get(point__code="hoist")
     assert (fact.answer, fact.description, fact.checked_on) == ("yes", "By the deep end", None)
 
 
-def test_the_oldest_age_is_never_below_the_youngest(
+def test_maximum_age_cannot_be_below_the_minimum(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
-    refused = change(signed_in, swimming, "for", minimum_age="14", maximum_age="5")
+    refused = submit_form_page(signed_in, swimming, "for", minimum_age="14", maximum_age="5")
     assert "The maximum age cannot be lower than the minimum age." in refused.content.decode()
     assert not PatchRow.objects.exists()
 
-    # Each fits, but a moderator may take one without the other.
-    patch = proposed(swimming, provider, minimum_age=14.0, maximum_age=18.0)
+    # The pair is valid, but a moderator can accept one without the other.
+    patch = submit_changes(swimming, provider, minimum_age=14.0, maximum_age=18.0)
     youngest = patch.rows.get(key="minimum_age")
     with pytest.raises(ActionError, match="Up to which age"):
         changes.decide(patch=patch, choices={youngest.pk: RowDecision(RowState.TAKEN, 5.0)}, by=moderator)
-    take(patch, moderator)
+    review_changes(patch, moderator)
     swimming.refresh_from_db()
     assert (swimming.minimum_age, swimming.maximum_age) == (14, 18)
 
 
-def test_what_waits_stands_before_what_is_done(swimming: Service) -> None:
+def test_queues_list_pending_items_first(swimming: Service) -> None:
     now = timezone.now()
     done = Patch.objects.create(service=swimming, sent_at=now, closed_at=now, harm=1)
-    waits = Patch.objects.create(service=swimming, sent_at=now - timedelta(days=9), harm=3)
+    pending = Patch.objects.create(service=swimming, sent_at=now - timedelta(days=9), harm=3)
     claimed = {"name": "Club", "email": "a@example.org", "received_on": TODAY}
     accepted = Claim.objects.create(**claimed, state="accepted", decided_on=TODAY)
     new = Claim.objects.create(**claimed)
 
-    assert list(Patch.objects.sent().work_first()) == [waits, done]
+    assert list(Patch.objects.sent().work_first()) == [pending, done]
     assert list(Claim.objects.work_first()) == [new, accepted]
 
 
-def test_a_postcode_that_cannot_be_is_said_at_once(signed_in: Client, swimming: Service, moderator: User) -> None:
-    slip = "No postcode starts with CV56."
+def test_unknown_postcode_district_is_rejected(signed_in: Client, swimming: Service, moderator: User) -> None:
+    message = "No postcode starts with CV56."
     KnownPlace.objects.create(key="cv7", name="CV7", kind="outcode", latitude=52.5, longitude=-1.6)
 
-    assert slip in change(signed_in, swimming, "where", **{"place-new-postcode": "CV56 9ZZ"}).content.decode()
-    with pytest.raises(ValidationError, match=slip):
+    assert (
+        message in submit_form_page(signed_in, swimming, "where", **{"place-new-postcode": "CV56 9ZZ"}).content.decode()
+    )
+    with pytest.raises(ValidationError, match=message):
         Location(postal_code="CV56 9ZZ").full_clean()
-    Location(postal_code="CV6 9ZZ").full_clean()  # a new street, perhaps
+    Location(postal_code="CV6 9ZZ").full_clean()  # may be a new postcode in a known district
 
 
 @pytest.mark.slow
-def test_another_postcode_is_another_place_and_the_old_one_stays_what_it_is(
+def test_new_postcode_creates_a_new_location(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
     at = swimming.places.get()
     old = at.location
     lift = f"access-{old.pk.hex}-lift"
     AccessFact.objects.create(location=old, point=access_term("hoist"), answer="yes")
-    where = f"place-{at.pk}"
-    said = change(signed_in, swimming, "where", **{f"{where}-postcode": "CV1", "place-new-postcode": "CV2 1AA"})
-    assert "Write the whole postcode" in said.content.decode()
-    moved = {f"{where}-name": "Fern Baths", f"{where}-street": "2 Fern Street", f"{where}-postcode": "cv21ab"}
-    change(signed_in, swimming, "where", **moved, **{"place-new-postcode": "CV3 1AA", "place-new-secret": "on"})
-    change(signed_in, swimming, "access", **{f"{lift}-answer": "yes"})
-    preview = text(page(signed_in, address("provider-preview", swimming.slug)).main)
+    venue_key = f"place-{at.pk}"
+    content = submit_form_page(
+        signed_in, swimming, "where", **{f"{venue_key}-postcode": "CV1", "place-new-postcode": "CV2 1AA"}
+    )
+    assert "Write the whole postcode" in content.content.decode()
+    moved = {
+        f"{venue_key}-name": "Fern Baths",
+        f"{venue_key}-street": "2 Fern Street",
+        f"{venue_key}-postcode": "cv21ab",
+    }
+    submit_form_page(
+        signed_in, swimming, "where", **moved, **{"place-new-postcode": "CV3 1AA", "place-new-secret": "on"}
+    )
+    submit_form_page(signed_in, swimming, "access", **{f"{lift}-answer": "yes"})
+    preview = text(page(signed_in, url_for("provider-preview", swimming.slug)).main)
     assert "2 Fern Street" in preview
     assert "CV3 1AA" not in preview
-    send(signed_in, address("provider-check", swimming.slug))
+    send(signed_in, url_for("provider-check", swimming.slug))
     assert "Fern" not in text(page(client, swimming.get_absolute_url()).main)
 
-    take(Patch.objects.get(), moderator)
+    review_changes(Patch.objects.get(), moderator)
 
-    new, secret = (each.location for each in swimming.places.order_by("pk"))
+    new, secret = (item.location for item in swimming.places.order_by("pk"))
     assert (new.name, new.postal_code, [str(fact.point) for fact in new.accessibility.all()]) == (
         "Fern Baths",
         "CV2 1AB",
@@ -844,57 +851,55 @@ def test_another_postcode_is_another_place_and_the_old_one_stays_what_it_is(
     assert (old.name, [str(fact.point) for fact in old.accessibility.all()]) == ("Quill Pool", ["Hoist"])
 
 
-def test_how_one_gets_in_at_a_new_place_can_be_taken_after_its_address(
+def test_accessibility_can_be_accepted_after_a_venue_move(
     swimming: Service, provider: Provider, moderator: User
 ) -> None:
     at = swimming.places.get()
-    held = editable_fields.load_listing(swimming.pk)
-    where, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
-    new = editable_fields.read(held, where) | {"postcode": "CV2 1AB"}
-    patch = proposed(swimming, provider, **{where: new, lift: {"answer": "yes", "words": "At the back"}})
-    address_alone = {patch.rows.get(key=where).pk: RowDecision(RowState.TAKEN, editable_fields.read(held, where))}
+    listing = editable_fields.load_listing(swimming.pk)
+    venue_key, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
+    new = editable_fields.read(listing, venue_key) | {"postcode": "CV2 1AB"}
+    patch = submit_changes(swimming, provider, **{venue_key: new, lift: {"answer": "yes", "words": "At the back"}})
+    address_alone = {
+        patch.rows.get(key=venue_key).pk: RowDecision(RowState.TAKEN, editable_fields.read(listing, venue_key))
+    }
     changes.decide(patch=patch, choices=address_alone, by=moderator)
 
-    take(patch, moderator)
+    review_changes(patch, moderator)
 
     location = swimming.places.get().location
     assert location.postal_code == "CV2 1AB"
     assert [fact.description for fact in location.accessibility.all()] == ["At the back"]
 
 
-def test_what_holds_at_one_of_several_places_says_at_which(
-    signed_in: Client, swimming: Service, provider: Provider
-) -> None:
+def test_labels_name_the_venue_when_there_are_several(signed_in: Client, swimming: Service, provider: Provider) -> None:
     at = swimming.places.get()
     hall = ServiceAtLocation.objects.create(service=swimming, location=Location.objects.create(name="Fern Hall"))
     for place in (at, hall):
         Schedule.objects.create(service_at_location=place, byday="MO", opens_at=time(16), closes_at=time(17))
 
-    form = text(page(signed_in, address("provider-change-page", swimming.slug, "times")).main)
+    form = text(page(signed_in, url_for("provider-change-page", swimming.slug, "times")).main)
 
     for name in ("Quill Pool", "Fern Hall"):
         assert f"Time: Monday, 16:00 to 17:00, at {name}" in form
     hoist = f"access-{hall.location_id.hex}-hoist"
-    patch = proposed(swimming, provider, **{hoist: {"answer": "yes", "words": ""}})
+    patch = submit_changes(swimming, provider, **{hoist: {"answer": "yes", "words": ""}})
     assert patch.rows.get().label == "Fern Hall: Hoist"
 
 
-def test_a_place_that_is_taken_away_says_which_times_and_prices_go_with_it(
-    signed_in: Client, swimming: Service, moderator: User
-) -> None:
+def test_removing_a_venue_lists_its_times_and_prices(signed_in: Client, swimming: Service, moderator: User) -> None:
     at = swimming.places.get()
     Schedule.objects.create(service_at_location=at, byday="TH", opens_at=time(16), closes_at=time(17))
     CostOption.objects.create(service_at_location=at, option="Locker", amount=1)
-    form = page(signed_in, address("provider-change-page", swimming.slug, "where"))
+    form = page(signed_in, url_for("provider-change-page", swimming.slug, "where"))
     assert "Have you moved? Then write the new address above." in text(form.main)
 
-    change(signed_in, swimming, "where", **{f"place-{at.pk}-gone": "on"})
+    submit_form_page(signed_in, swimming, "where", **{f"place-{at.pk}-gone": "on"})
 
-    check = text(page(signed_in, address("provider-check", swimming.slug)).main)
+    check = text(page(signed_in, url_for("provider-check", swimming.slug)).main)
     assert "Place: Quill Pool, with Thursday, 16:00 to 17:00; Locker, £1.00" in check
 
 
-def test_the_place_of_another_listing_is_never_renamed(swimming: Service, provider: Provider, moderator: User) -> None:
+def test_renaming_a_shared_venue_copies_it(swimming: Service, provider: Provider, moderator: User) -> None:
     at = swimming.places.get()
     clinic = Service.objects.get(name="Sleep clinic")
     ServiceAtLocation.objects.create(service=clinic, location=at.location)
@@ -902,8 +907,8 @@ def test_the_place_of_another_listing_is_never_renamed(swimming: Service, provid
     Location.objects.filter(pk=at.location_id).update(description="Behind the library")
     key, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
     now = editable_fields.read(editable_fields.load_listing(swimming.pk), key)
-    said = {key: now | {"name": "Our pool"}, lift: {"answer": "no", "words": ""}}
-    take(proposed(swimming, provider, **said), moderator)
+    values = {key: now | {"name": "Our pool"}, lift: {"answer": "no", "words": ""}}
+    review_changes(submit_changes(swimming, provider, **values), moderator)
     ours = swimming.places.get().location
     assert (ours.name, ours.description) == ("Our pool", "Behind the library")
     assert {str(fact.point): fact.answer for fact in ours.accessibility.all()} == {"Hoist": "yes", "Lift": "no"}
@@ -911,111 +916,111 @@ def test_the_place_of_another_listing_is_never_renamed(swimming: Service, provid
     assert [str(fact.point) for fact in at.location.accessibility.all()] == ["Hoist"]
 
 
-def test_a_postcode_that_was_kept_without_its_space_is_no_change(
-    signed_in: Client, swimming: Service, provider: Provider
-) -> None:
+def test_postcode_formatting_is_not_a_change(signed_in: Client, swimming: Service, provider: Provider) -> None:
     Location.objects.filter(services__service=swimming).update(postal_code="cv15aa")
 
-    change(signed_in, swimming, "where")
+    submit_form_page(signed_in, swimming, "where")
 
     assert changes.get_draft(service=swimming, provider=provider) is None
 
 
-def test_an_address_is_kept_secret_at_once_and_not_when_somebody_has_read_it(
+def test_confidential_address_is_masked_without_review(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
     at = swimming.places.get()
-    where, street = f"place-{at.pk}", at.location.address_1
+    venue_key, street = f"place-{at.pk}", at.location.address_1
     same_house = Service.objects.create(name="Mothers' group", organization=swimming.organization, status="active")
     ServiceAtLocation.objects.create(service=same_house, location=at.location)
     assert street in text(page(client, same_house.get_absolute_url()).main)
 
-    change(signed_in, swimming, "where", **{f"{where}-secret": "on"})
-    assert "This waits" not in text(page(signed_in, address("provider-check", swimming.slug)).main)
-    send(signed_in, address("provider-check", swimming.slug))
+    submit_form_page(signed_in, swimming, "where", **{f"{venue_key}-secret": "on"})
+    assert "This waits" not in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     for listing in (swimming, same_house):
         assert street not in text(page(client, listing.get_absolute_url()).main)
-    assert not waiting(swimming)
+    assert not get_pending_rows(swimming)
 
 
-def test_an_address_that_is_only_written_to_says_so_can_be_changed_and_stays_so(
+def test_postal_address_is_labelled_and_keeps_its_type(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
     at = swimming.places.get()
     Location.objects.filter(pk=at.location_id).update(location_type=LocationType.POSTAL)
-    asked = text(page(signed_in, address("provider-change-page", swimming.slug, "where")).main)
-    assert f"Place: {at.location.name} (for letters only)" in asked
-    held = editable_fields.read(editable_fields.load_listing(swimming.pk), f"place-{at.pk}")
+    form_page = text(page(signed_in, url_for("provider-change-page", swimming.slug, "where")).main)
+    assert f"Place: {at.location.name} (for letters only)" in form_page
+    value = editable_fields.read(editable_fields.load_listing(swimming.pk), f"place-{at.pk}")
 
-    take(proposed(swimming, provider, **{f"place-{at.pk}": held | {"postcode": "CV2 1AB"}}), moderator)
+    review_changes(submit_changes(swimming, provider, **{f"place-{at.pk}": value | {"postcode": "CV2 1AB"}}), moderator)
 
     moved = swimming.places.get().location
     assert (moved.postal_code, moved.location_type) == ("CV2 1AB", LocationType.POSTAL)
 
 
-def test_what_a_source_left_half_said_keeps_nobody_from_changing_the_rest(
+def test_incomplete_imported_address_does_not_block_other_changes(
     signed_in: Client, swimming: Service, provider: Provider
 ) -> None:
     at = swimming.places.get()
     Location.objects.filter(pk=at.location_id).update(postal_code="Nationwide")
     hall = {"place-new-name": "Fern Hall", "place-new-postcode": "CV2 1AB"}
 
-    change(signed_in, swimming, "where", **hall)
-    change(signed_in, swimming, "where", **{f"place-{at.pk}-secret": "on"})
+    submit_form_page(signed_in, swimming, "where", **hall)
+    submit_form_page(signed_in, swimming, "where", **{f"place-{at.pk}-secret": "on"})
 
     draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert {row.key for row in draft.rows.all()} == {"place-new", f"place-{at.pk}"}
 
 
-def test_an_answer_that_no_form_of_ours_would_take_keeps_nobody_from_changing_the_rest(
-    signed_in: Client, swimming: Service
-) -> None:
+def test_invalid_existing_values_do_not_block_other_changes(signed_in: Client, swimming: Service) -> None:
     place = swimming.places.get().location
-    AccessFact.objects.create(location=place, point=access_term("lift"), answer="not_asked", description="Ask at the desk.")
+    AccessFact.objects.create(
+        location=place, point=access_term("lift"), answer="not_asked", description="Ask at the desk."
+    )
     Service.objects.filter(pk=swimming.pk).update(description="We swim.\n" * 1_000)
     long = "We swim.\r\n" * 1_000
 
-    change(signed_in, swimming, "about", description=long, alert="Bring a towel.")
+    submit_form_page(signed_in, swimming, "about", description=long, alert="Bring a towel.")
     key = f"access-{place.pk.hex}-hoist"
-    change(signed_in, swimming, "access", **{f"{key}-answer": "no", f"{key}-words": "It is broken."})
+    submit_form_page(signed_in, swimming, "access", **{f"{key}-answer": "no", f"{key}-words": "It is broken."})
 
     assert {row.key for row in PatchRow.objects.all()} == {"alert", key}
 
 
 @pytest.mark.slow
-def test_the_old_address_is_secret_at_once_where_the_new_one_waits(
+def test_old_address_is_masked_while_a_move_awaits_review(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
     at = swimming.places.get()
-    where, street = f"place-{at.pk}", at.location.address_1
-    moved = {f"{where}-secret": "on", f"{where}-street": "2 Fern Street", f"{where}-postcode": "CV2 1AB"}
-    change(signed_in, swimming, "where", **moved)
-    assert "Nobody reads the address" in text(page(signed_in, address("provider-check", swimming.slug)).main)
+    venue_key, street = f"place-{at.pk}", at.location.address_1
+    moved = {f"{venue_key}-secret": "on", f"{venue_key}-street": "2 Fern Street", f"{venue_key}-postcode": "CV2 1AB"}
+    submit_form_page(signed_in, swimming, "where", **moved)
+    assert "Nobody reads the address" in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
 
-    send(signed_in, address("provider-check", swimming.slug))
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     shown = text(page(client, swimming.get_absolute_url()).main)
     assert street not in shown
     assert "CV2" not in shown
-    take(Patch.objects.get(), moderator)
+    review_changes(Patch.objects.get(), moderator)
     assert swimming.places.get().location.address_1 == "2 Fern Street"
 
 
-def test_a_moderator_splits_a_patch_and_the_provider_reads_why(
+def test_mixed_decisions_are_applied_and_explained_to_the_provider(
     signed_in: Client, client: Client, swimming: Service, provider: Provider, moderator: User,
     django_capture_on_commit_callbacks: Any,
 ) -> None:  # fmt: skip
-    patch = proposed(
+    patch = submit_changes(
         swimming, provider, description="Swimming daily.", fees="Two pounds!!", application_process="Just come."
     )
-    held = editable_fields.load_listing(swimming.pk)
+    listing = editable_fields.load_listing(swimming.pk)
     with django_capture_on_commit_callbacks(execute=True):
-        take(
+        review_changes(
             patch,
             moderator,
-            fees=RowDecision(RowState.AMENDED, editable_fields.read(held, "fees"), "£2 a session", "We write prices so"),
+            fees=RowDecision(
+                RowState.AMENDED, editable_fields.read(listing, "fees"), "£2 a session", "We write prices so"
+            ),
             application_process=RowDecision(RowState.REFUSED, "", reason="The pool asks people to book"),
         )
 
@@ -1026,20 +1031,18 @@ def test_a_moderator_splits_a_patch_and_the_provider_reads_why(
     body = str(mail.outbox[-1].body)
     assert mail.outbox[-1].to == ["pat@quill.example"]
     assert "The pool asks people to book" in body
-    main = page(signed_in, address("provider-listing", swimming.slug)).main
+    main = page(signed_in, url_for("provider-listing", swimming.slug)).main
     own = text(main)
     assert "Not accepted" in own
     assert "Why: We write prices so" in own
-    assert "daily." in {text(mark) for mark in main.select("mark")}  # the words that differ
+    assert "daily." in {text(mark) for mark in main.select("mark")}  # the diff highlight
     swimming.refresh_from_db()
     assert swimming.history.first().history_user_id == moderator.pk
-    assert str(swimming.checked_on) == "2026-11-03"  # taking a change confirms nothing
+    assert str(swimming.checked_on) == "2026-11-03"  # accepting a change is not a confirmation
 
 
-def test_a_reason_is_needed_and_nothing_is_decided_twice(
-    swimming: Service, provider: Provider, moderator: User
-) -> None:
-    patch = proposed(swimming, provider, description="Swimming daily.")
+def test_decision_needs_a_reason_and_cannot_be_repeated(swimming: Service, provider: Provider, moderator: User) -> None:
+    patch = submit_changes(swimming, provider, description="Swimming daily.")
     row = patch.rows.get()
     live = swimming.description
     for choice in (RowDecision(RowState.REFUSED, live), RowDecision(RowState.AMENDED, live, "Other")):
@@ -1047,33 +1050,31 @@ def test_a_reason_is_needed_and_nothing_is_decided_twice(
             changes.decide(patch=patch, choices={row.pk: choice}, by=moderator)
     with raises_code(ActionError, "decision_required"):
         changes.decide(patch=patch, choices={}, by=moderator)
-    take(patch, moderator)
+    review_changes(patch, moderator)
     with raises_code(ActionError, "already_decided"):
         changes.decide(patch=patch, choices={row.pk: RowDecision(RowState.TAKEN, "Swimming daily.")}, by=moderator)
 
 
-def test_a_newer_value_on_the_listing_is_shown_and_not_overwritten(
+def test_draft_does_not_overwrite_a_newer_value(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
     time = Schedule.objects.get()
-    change(signed_in, swimming, "times", **{f"schedule-{time.pk}-opens": "11:00"})
+    submit_form_page(signed_in, swimming, "times", **{f"schedule-{time.pk}-opens": "11:00"})
     time.opens_at = "09:30"
     time.save()
 
     assert "It reads now: Saturday, 09:30 to 12:00" in text(
-        page(signed_in, address("provider-check", swimming.slug)).main
+        page(signed_in, url_for("provider-check", swimming.slug)).main
     )
-    send(signed_in, address("provider-check", swimming.slug))
+    send(signed_in, url_for("provider-check", swimming.slug))
 
     time.refresh_from_db()
     assert f"{time.opens_at:%H:%M}" == "09:30"
-    assert set(waiting(swimming)) == {f"schedule-{time.pk}"}  # times take effect at once, but not over another's
+    assert set(get_pending_rows(swimming)) == {f"schedule-{time.pk}"}  # a conflicting change needs review
 
 
-def test_what_a_moderator_did_not_read_is_not_overwritten(
-    swimming: Service, provider: Provider, moderator: User
-) -> None:
-    patch = proposed(swimming, provider, description="Swimming daily.")
+def test_decision_is_rejected_if_the_listing_changed(swimming: Service, provider: Provider, moderator: User) -> None:
+    patch = submit_changes(swimming, provider, description="Swimming daily.")
     read = swimming.description
     swimming.description = "Somebody else's words."
     swimming.save()
@@ -1085,117 +1086,111 @@ def test_what_a_moderator_did_not_read_is_not_overwritten(
     assert swimming.description == "Somebody else's words."
 
 
-def test_a_page_that_was_open_while_somebody_edited_is_no_word_of_the_provider(
-    signed_in: Client, swimming: Service
-) -> None:
-    where = address("provider-change-page", swimming.slug, "about")
-    form = form_of(signed_in, where)
+def test_stale_form_does_not_revert_an_editors_change(signed_in: Client, swimming: Service) -> None:
+    url = url_for("provider-change-page", swimming.slug, "about")
+    form = form_of(signed_in, url)
     swimming.description = "An editor's words."
     swimming.save()
 
-    signed_in.post(where, form | {"alert": "Bring a coin."}, **OURS)
+    signed_in.post(url, form | {"alert": "Bring a coin."}, **SAME_ORIGIN)
 
     assert set(PatchRow.objects.values_list("key", flat=True)) == {"alert"}
 
 
-def test_what_is_said_of_a_place_others_use_waits(swimming: Service, provider: Provider) -> None:
+def test_accessibility_of_a_shared_venue_needs_review(swimming: Service, provider: Provider) -> None:
     at = swimming.places.get()
     key = f"access-{at.location_id.hex}-lift"
     ChangeRule.objects.filter(code="access").update(at_once=True)
-    assert proposed(swimming, provider, **{key: {"answer": "yes", "words": ""}}).closed_at
+    assert submit_changes(swimming, provider, **{key: {"answer": "yes", "words": ""}}).closed_at
     ServiceAtLocation.objects.create(service=Service.objects.get(name="Sleep clinic"), location=at.location)
 
-    patch = proposed(swimming, provider, **{key: {"answer": "no", "words": ""}})
+    patch = submit_changes(swimming, provider, **{key: {"answer": "no", "words": ""}})
 
     assert patch.closed_at is None
 
 
-def test_the_rule_is_the_councils(swimming: Service, provider: Provider) -> None:
+def test_change_rules_are_configurable(swimming: Service, provider: Provider) -> None:
     assert ChangeRule.objects.get(code="schedule").at_once
     ChangeRule.objects.filter(code="fees").update(at_once=True)
 
-    proposed(swimming, provider, fees="£3")
+    submit_changes(swimming, provider, fees="£3")
 
     swimming.refresh_from_db()
     assert swimming.fees == "£3"
 
 
-def test_what_is_of_little_harm_takes_effect_at_once_for_who_was_right_often_enough(
-    swimming: Service, provider: Provider, moderator: User
-) -> None:
+def test_provider_earns_trust_with_accepted_changes(swimming: Service, provider: Provider, moderator: User) -> None:
     settings = OfferSettings.load()
     settings.accepted_to_be_trusted = 2
     settings.save()
-    for words in ("One.", "Two."):
-        patch = proposed(swimming, provider, alert=words)
+    for content in ("One.", "Two."):
+        patch = submit_changes(swimming, provider, alert=content)
         assert patch.closed_at is None
-        take(patch, moderator)
+        review_changes(patch, moderator)
 
-    patch = proposed(swimming, provider, alert="Three.", fees="£9")
+    patch = submit_changes(swimming, provider, alert="Three.", fees="£9")
     assert {row.key: row.state for row in patch.rows.all()} == {"alert": "at_once", "fees": "waiting"}
     assert patch in Patch.objects.needing_check()
 
-    take(patch, moderator, fees=RowDecision(RowState.REFUSED, editable_fields.read(swimming, "fees"), reason="Is it?"))
-    assert not is_trusted(provider)  # a refusal begins the count anew
+    review_changes(
+        patch, moderator, fees=RowDecision(RowState.REFUSED, editable_fields.read(swimming, "fees"), reason="Is it?")
+    )
+    assert not is_trusted(provider)  # a rejection resets the count
 
 
-def test_a_moderator_says_whom_we_trust(swimming: Service, provider: Provider) -> None:
+def test_moderator_can_set_trust(swimming: Service, provider: Provider) -> None:
     client, access = role("Moderator"), provider.accesses.get()
-    screen = reverse("providers:end", args=[access.pk])
-    assert "0 changes were accepted in a row" in client.get(screen).content.decode()
+    url = reverse("providers:end", args=[access.pk])
+    assert "0 changes were accepted in a row" in client.get(url).content.decode()
     client.post(reverse("providers:trust", args=[access.pk]), {"trust": "always"})
-    assert proposed(swimming, provider, alert="Bring a towel.").closed_at
+    assert submit_changes(swimming, provider, alert="Bring a towel.").closed_at
     client.post(reverse("providers:trust", args=[access.pk]), {"trust": "never"})
-    assert proposed(swimming, provider, alert="Bring two.").closed_at is None
+    assert submit_changes(swimming, provider, alert="Bring two.").closed_at is None
 
 
-def test_who_presses_send_twice_reads_what_was_sent(signed_in: Client, swimming: Service) -> None:
-    change(signed_in, swimming, "about", description="Swimming with quokkas.")
-    where = address("provider-check", swimming.slug)
-    send(signed_in, where)
+def test_double_submission_shows_the_sent_request(signed_in: Client, swimming: Service) -> None:
+    submit_form_page(signed_in, swimming, "about", description="Swimming with quokkas.")
+    url = url_for("provider-check", swimming.slug)
+    send(signed_in, url)
 
-    second = signed_in.post(where, follow=True, **OURS)
+    second = signed_in.post(url, follow=True, **SAME_ORIGIN)
 
     assert "quokkas" in text(BeautifulSoup(second.content, "html.parser").main)
 
 
-def test_a_tick_and_nothing_else_confirms_the_rest(signed_in: Client, swimming: Service) -> None:
-    change(signed_in, swimming, "asking", carer="free")
-    send(signed_in, address("provider-check", swimming.slug))
+def test_submission_confirms_only_when_ticked(signed_in: Client, swimming: Service) -> None:
+    submit_form_page(signed_in, swimming, "asking", carer="free")
+    send(signed_in, url_for("provider-check", swimming.slug))
     assert swimming.confirmations.filter(way="account").count() == 0
 
-    change(signed_in, swimming, "asking", carer="pays")
-    send(signed_in, address("provider-check", swimming.slug), right="yes")
+    submit_form_page(signed_in, swimming, "asking", carer="pays")
+    send(signed_in, url_for("provider-check", swimming.slug), right="yes")
     assert swimming.confirmations.filter(way="account").count() == 1
 
 
 @pytest.mark.slow
-def test_a_tick_confirms_nothing_that_was_changed_since_the_last_page_was_opened(
-    signed_in: Client, swimming: Service
-) -> None:
-    change(signed_in, swimming, "asking", carer="free")
-    where = address("provider-check", swimming.slug)
-    before = form_of(signed_in, where)
+def test_submission_does_not_confirm_a_changed_listing(signed_in: Client, swimming: Service) -> None:
+    submit_form_page(signed_in, swimming, "asking", carer="free")
+    url = url_for("provider-check", swimming.slug)
+    before = form_of(signed_in, url)
     swimming.fees = "£50"
     swimming.save()
 
-    said = text(BeautifulSoup(send(signed_in, where, **before, right="yes").content, "html.parser").main)
-    assert "Saturday swimming changed after you opened this page" in said
+    content = text(BeautifulSoup(send(signed_in, url, **before, right="yes").content, "html.parser").main)
+    assert "Saturday swimming changed after you opened this page" in content
     assert not swimming.patches.sent().exists()
 
-    send(signed_in, where, **form_of(signed_in, where), right="yes")
+    send(signed_in, url, **form_of(signed_in, url), right="yes")
     assert swimming.patches.sent().exists()
     assert swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
 
-def test_what_waits_can_be_taken_back_and_what_is_drafted_thrown_away(
-    signed_in: Client, swimming: Service, provider: Provider
-) -> None:
-    patch = proposed(swimming, provider, description="Oops.")
-    send(signed_in, address("provider-take-back", swimming.slug, patch.pk))
+def test_request_can_be_withdrawn_and_draft_discarded(signed_in: Client, swimming: Service, provider: Provider) -> None:
+    patch = submit_changes(swimming, provider, description="Oops.")
+    send(signed_in, url_for("provider-take-back", swimming.slug, patch.pk))
     assert not Patch.objects.waiting().exists()
-    change(signed_in, swimming, "about", description="Oops.")
-    send(signed_in, address("provider-discard", swimming.slug))
+    submit_form_page(signed_in, swimming, "about", description="Oops.")
+    send(signed_in, url_for("provider-discard", swimming.slug))
     assert changes.get_draft(service=swimming, provider=provider) is None
 
 
@@ -1208,18 +1203,18 @@ def test_what_waits_can_be_taken_back_and_what_is_drafted_thrown_away(
         ({"day": "05/12/2026"}, ("", "", date(2026, 12, 5)), "Saturday 5 December"),
     ],
 )
-def test_a_provider_adds_what_is_on_once_a_month_or_on_one_day(
+def test_provider_can_add_monthly_and_one_off_times(
     signed_in: Client, swimming: Service, moderator: User, given: dict[str, Any], kept: tuple[Any, ...], read: str
 ) -> None:
-    asked = {f"schedule-new-{name}": value for name, value in given.items()}
-    change(signed_in, swimming, "times", **asked, **{"schedule-new-opens": "10am"})
-    assert read in text(page(signed_in, address("provider-preview", swimming.slug)).main)
-    send(signed_in, address("provider-check", swimming.slug))
+    data = {f"schedule-new-{name}": value for name, value in given.items()}
+    submit_form_page(signed_in, swimming, "times", **data, **{"schedule-new-opens": "10am"})
+    assert read in text(page(signed_in, url_for("provider-preview", swimming.slug)).main)
+    send(signed_in, url_for("provider-check", swimming.slug))
 
-    made = Schedule.objects.latest("pk")
-    assert (made.byday, made.freq, made.valid_from) == kept
+    created = Schedule.objects.latest("pk")
+    assert (created.byday, created.freq, created.valid_from) == kept
     assert (
-        editable_fields.TIMES.of(made).items()
+        editable_fields.TIMES.of(created).items()
         >= {name: value for name, value in given.items() if name != "day"}.items()
     )
 
@@ -1228,71 +1223,71 @@ def test_a_provider_adds_what_is_on_once_a_month_or_on_one_day(
 @pytest.mark.parametrize(
     ("typed", "meant"), [("1,50", "1.50"), ("£3", "3.00"), ("1,250", "1250.00"), ("1,250.50", "1250.50")]
 )
-def test_a_price_is_read_as_people_write_it(swimming: Service, signed_in: Client, typed: str, meant: str) -> None:
-    change(signed_in, swimming, "cost", **{"price-new-amount": typed, "price-new-per": "a session"})
+def test_price_formats_are_parsed(swimming: Service, signed_in: Client, typed: str, meant: str) -> None:
+    submit_form_page(signed_in, swimming, "cost", **{"price-new-amount": typed, "price-new-per": "a session"})
 
     assert PatchRow.objects.get(key="price-new").proposed["amount"] == meant
 
 
 @pytest.mark.slow
-def test_a_stay_for_the_night_ends_the_next_morning(signed_in: Client, swimming: Service) -> None:
+def test_overnight_session_must_be_marked(signed_in: Client, swimming: Service) -> None:
     Schedule.objects.update(opens_at=time(18), closes_at=time(10))
-    held = Schedule.objects.get()
+    existing = Schedule.objects.get()
     stay = {"schedule-new-byday": ["FR"], "schedule-new-opens": "5pm", "schedule-new-closes": "9:30am"}
 
-    refused = change(signed_in, swimming, "times", **stay)
+    refused = submit_form_page(signed_in, swimming, "times", **stay)
     assert "tick that it ends the next morning" in refused.content.decode()
-    change(signed_in, swimming, "times", **stay, **{"schedule-new-overnight": "on"})
-    send(signed_in, address("provider-check", swimming.slug))
+    submit_form_page(signed_in, swimming, "times", **stay, **{"schedule-new-overnight": "on"})
+    send(signed_in, url_for("provider-check", swimming.slug))
 
-    new = Schedule.objects.exclude(pk=held.pk).get()
+    new = Schedule.objects.exclude(pk=existing.pk).get()
     assert (new.byday, new.opens_at, new.closes_at) == ("FR", time(17), time(9, 30))
 
 
-def test_a_new_day_is_still_to_come(signed_in: Client, swimming: Service) -> None:
+def test_new_date_cannot_be_in_the_past(signed_in: Client, swimming: Service) -> None:
     over = {"schedule-new-day": "05/12/2025", "schedule-new-opens": "10am"}
-    assert "This day is over" in change(signed_in, swimming, "times", **over).content.decode()
+    assert "This day is over" in submit_form_page(signed_in, swimming, "times", **over).content.decode()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("typed", ["05/12/2026", "5 December 2026", "5 Dec 2026", "5.12.2026"])
-def test_a_day_is_read_as_people_write_it(signed_in: Client, swimming: Service, typed: str) -> None:
-    change(signed_in, swimming, "times", **{"schedule-new-day": typed, "schedule-new-opens": "10am"})
+def test_date_formats_are_parsed(signed_in: Client, swimming: Service, typed: str) -> None:
+    submit_form_page(signed_in, swimming, "times", **{"schedule-new-day": typed, "schedule-new-opens": "10am"})
 
     assert PatchRow.objects.get(key="schedule-new").proposed["day"] == "2026-12-05"
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("typed", ["4.30", "4:30", "5"])
-def test_an_hour_of_the_afternoon_is_not_taken_for_the_night(signed_in: Client, swimming: Service, typed: str) -> None:
+def test_ambiguous_time_is_rejected(signed_in: Client, swimming: Service, typed: str) -> None:
     sent = {"schedule-new-byday": ["MO"], "schedule-new-opens": typed}
 
-    said = change(signed_in, swimming, "times", **sent).content.decode()
+    content = submit_form_page(signed_in, swimming, "times", **sent).content.decode()
 
-    assert "Write a time, such as 10:00 or 4pm." in said
-    assert f'value="{typed}"' in said
+    assert "Write a time, such as 10:00 or 4pm." in content
+    assert f'value="{typed}"' in content
 
 
-def test_days_of_the_week_and_one_day_are_not_said_together(signed_in: Client, swimming: Service) -> None:
+def test_weekdays_and_a_single_date_are_mutually_exclusive(signed_in: Client, swimming: Service) -> None:
     both = {"schedule-new-byday": ["SA"], "schedule-new-day": "05/12/2026", "schedule-new-opens": "10am"}
-    assert "not both" in change(signed_in, swimming, "times", **both).content.decode()
+    assert "not both" in submit_form_page(signed_in, swimming, "times", **both).content.decode()
 
 
-def test_a_suspended_listing_is_not_changed_and_its_provider_never_reads_why(
+def test_suspended_listing_cannot_be_changed_and_hides_the_reason(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
-    change(signed_in, swimming, "about", description="Oops.")
-    where = address("provider-change-page", swimming.slug, "about")
-    typed = form_of(signed_in, where) | {"description": "Typed while it was suspended."}
+    submit_form_page(signed_in, swimming, "about", description="Oops.")
+    url = url_for("provider-change-page", swimming.slug, "about")
+    typed = form_of(signed_in, url) | {"description": "Typed while it was suspended."}
     suspend(service=swimming, reason="A disclosure about a quokka", by=moderator)
 
-    shown = page(signed_in, address("providers")).main
+    shown = page(signed_in, url_for("providers")).main
     assert "Families cannot see it now. Please call the council." in text(shown)
-    assert "quokka" not in text(page(signed_in, address("provider-listing", swimming.slug)).main)
-    signed_in.post(where, typed, **OURS)
+    assert "quokka" not in text(page(signed_in, url_for("provider-listing", swimming.slug)).main)
+    signed_in.post(url, typed, **SAME_ORIGIN)
     for name in ("provider-check", "provider-change", "provider-places"):
-        answer = signed_in.get(address(name, swimming.slug), follow=True)
-        assert "What you wrote is kept." in text(BeautifulSoup(answer.content, "html.parser").main)
+        response = signed_in.get(url_for(name, swimming.slug), follow=True)
+        assert "What you wrote is kept." in text(BeautifulSoup(response.content, "html.parser").main)
     draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "Typed while it was suspended."
@@ -1300,39 +1295,37 @@ def test_a_suspended_listing_is_not_changed_and_its_provider_never_reads_why(
         changes.submit_draft(patch=draft, role="")
 
 
-def test_a_school_is_asked_for_its_places_and_a_club_is_not(
-    signed_in: Client, swimming: Service, provider: Provider
-) -> None:
-    asked = "How do families apply for a place, and by when?"
-    where = address("provider-change-page", swimming.slug, "asking")
-    assert asked not in signed_in.get(where).content.decode()
+def test_admissions_fields_are_only_for_settings(signed_in: Client, swimming: Service, provider: Provider) -> None:
+    label = "How do families apply for a place, and by when?"
+    url = url_for("provider-change-page", swimming.slug, "asking")
+    assert label not in signed_in.get(url).content.decode()
 
     Service.objects.filter(pk=swimming.pk).update(kind=Kind.SETTING)
-    change(signed_in, swimming, "asking", admission_process="By 31 October.")
+    submit_form_page(signed_in, swimming, "asking", admission_process="By 31 October.")
 
-    assert asked in signed_in.get(where).content.decode()
+    assert label in signed_in.get(url).content.decode()
     draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "By 31 October."
 
 
-# Nothing unapproved is public
+# Unapproved text is never public
 
 
 WORD = "quokka"
 
 
-def test_no_public_address_shows_an_unapproved_word(
+def test_no_public_url_shows_unapproved_text(
     client: Client,
-    searched: None,
+    search_index: None,
     swimming: Service,
     provider: Provider,
     moderator: User,
     django_capture_on_commit_callbacks: Any,
 ) -> None:
-    held = editable_fields.load_listing(swimming.pk)
+    listing = editable_fields.load_listing(swimming.pk)
     texts = {
-        key: f"{editable_fields.read(held, key)} {WORD}".strip()
+        key: f"{editable_fields.read(listing, key)} {WORD}".strip()
         for key in ("name", "description", "alert", "eligibility_description", "application_process", "fees",
                     "wait_time", "waiting_meanwhile", "who_decides", "admission_places", "admission_process")
     }  # fmt: skip
@@ -1348,11 +1341,13 @@ def test_no_public_address_shows_an_unapproved_word(
     text_fields = {
         field.code for field in editable_fields.FIELDS if getattr(field, "kind", "") in ("text", "long", "web", "mail")
     }
-    assert text_fields <= texts.keys() | parts.keys()  # a field that is added is walked too
+    assert text_fields <= texts.keys() | parts.keys()  # fails if a new text field is not covered here
     with django_capture_on_commit_callbacks(execute=True):
-        sent = proposed(swimming, provider, **texts, **parts)
+        sent = submit_changes(swimming, provider, **texts, **parts)
         changes.save_draft_page(service=swimming, provider=provider, page=[("description", "", f"A draft {WORD}")])
-        claims.submit_claim(email=f"{WORD}@example.org", role="Owner", name=f"New {WORD}", kind="activity", description=WORD)
+        claims.submit_claim(
+            email=f"{WORD}@example.org", role="Owner", name=f"New {WORD}", kind="activity", description=WORD
+        )
         claims.submit_claim(email=f"{WORD}@example.org", role="Owner", proof=WORD, service=swimming)
         new = Claim.objects.get(is_new=True)
         claims.accept(claim=new, by=moderator)
@@ -1360,8 +1355,8 @@ def test_no_public_address_shows_an_unapproved_word(
     new.refresh_from_db()
     assert new.service is not None
 
-    for where in [
-        *naming(swimming),
+    for url in [
+        *get_public_urls(swimming),
         f"/local-offer/my-list/?ids={new.service.pk.hex}",
         f"/local-offer/services/{new.service.slug}/calendar.ics",
         f"{FEED}/services?modified_after=2020-01-01T00:00:00Z&full=true",
@@ -1371,32 +1366,32 @@ def test_no_public_address_shows_an_unapproved_word(
         "/local-offer/coverage/",
         "/local-offer/",
     ]:
-        words = said(client, where).lower().replace(new.service.slug, "")
-        assert WORD not in words, where
-    found = f"/local-offer/search.json?q={WORD}"
-    assert client.get(found).json()["results"] == []
+        content = fetch_text(client, url).lower().replace(new.service.slug, "")
+        assert WORD not in content, url
+    result = f"/local-offer/search.json?q={WORD}"
+    assert client.get(result).json()["results"] == []
     assert get(client, "/services", search=WORD)["contents"] == []
 
     with django_capture_on_commit_callbacks(execute=True):
-        take(sent, moderator)
-    assert WORD in said(client, swimming.get_absolute_url())
-    assert client.get(found).json()["results"]
+        review_changes(sent, moderator)
+    assert WORD in fetch_text(client, swimming.get_absolute_url())
+    assert client.get(result).json()["results"]
 
 
 # Claims
 
 
-def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
+def test_claim_grants_access_only_when_accepted(
     client: Client, swimming: Service, moderator: User, django_capture_on_commit_callbacks: Any, monkeypatch: Any
 ) -> None:
     monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
-    where = address("claim-listing", swimming.slug)
-    assert page(client, swimming.get_absolute_url()).select_one(f'a[href="{where}"]')
-    form = form_of(client, where) | {"email": "Ann@Quill.example", "role": "Owner", "proof": "Call our number"}
-    assert "Leave the last box empty" in client.post(where, form | {"website": "x"}, **OURS).content.decode()
-    client.post(where, form, **OURS)
-    client.post(where, form_of(client, where) | {"email": "ann@quill.example", "role": "Owner"}, **OURS)
-    claim = Claim.objects.get()  # asked twice, it is one
+    url = url_for("claim-listing", swimming.slug)
+    assert page(client, swimming.get_absolute_url()).select_one(f'a[href="{url}"]')
+    form = form_of(client, url) | {"email": "Ann@Quill.example", "role": "Owner", "proof": "Call our number"}
+    assert "Leave the last box empty" in client.post(url, form | {"website": "x"}, **SAME_ORIGIN).content.decode()
+    client.post(url, form, **SAME_ORIGIN)
+    client.post(url, form_of(client, url) | {"email": "ann@quill.example", "role": "Owner"}, **SAME_ORIGIN)
+    claim = Claim.objects.get()  # the repeat is merged
     assert not Provider.objects.exists()
 
     with django_capture_on_commit_callbacks(execute=True), raises_code(ActionError, "reason_required"):
@@ -1405,7 +1400,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
         claims.accept(claim=claim, by=moderator)
 
     assert mail.outbox[-1].to == ["ann@quill.example"]
-    assert address("providers") in str(mail.outbox[-1].body)
+    assert url_for("providers") in str(mail.outbox[-1].body)
     assert list(Provider.objects.get().listings()) == [swimming]
     with raises_code(ActionError, "already_decided"):
         claims.reject(claim=claim, by=moderator, reason="No")
@@ -1413,14 +1408,18 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("named", [None, "gone@example.org"])
-def test_when_the_officer_has_left_everybody_who_may_decide_hears_of_changes_and_claims(
-    desk: Client, swimming: Service, provider: Provider, named: str | None, django_capture_on_commit_callbacks: Any
+def test_missing_owner_falls_back_to_all_permitted_users(
+    moderator_client: Client,
+    swimming: Service,
+    provider: Provider,
+    named: str | None,
+    django_capture_on_commit_callbacks: Any,
 ) -> None:
     gone = User.objects.create_superuser(email=named, is_active=False) if named else None
     OfferSettings.objects.update_or_create(pk=OfferSettings.load().pk, defaults={"providers_owner": gone})
 
     with django_capture_on_commit_callbacks(execute=True):
-        proposed(swimming, provider, description="A warm pool.")
+        submit_changes(swimming, provider, description="A warm pool.")
         claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
 
     assert [(message.to, message.subject) for message in mail.outbox] == [
@@ -1437,47 +1436,49 @@ def test_when_the_officer_has_left_everybody_who_may_decide_hears_of_changes_and
         ("provider-change-page", ["saturday-swimming", "about"]),
     ],
 )
-def test_whom_to_ring_in_danger_stands_before_the_first_box(signed_in: Client, name: str, of: list[str]) -> None:
-    said = signed_in.get(address(name, *of)).content.decode()
+def test_crisis_numbers_appear_before_the_form(signed_in: Client, name: str, of: list[str]) -> None:
+    content = signed_in.get(url_for(name, *of)).content.decode()
 
-    form = said.index('<form method="post" novalidate>')
-    assert said.index('href="tel:999"') < form
-    assert said.index('href="tel:08001111"') < form
+    form = content.index('<form method="post" novalidate>')
+    assert content.index('href="tel:999"') < form
+    assert content.index('href="tel:08001111"') < form
 
 
 @pytest.mark.parametrize(
     ("name", "of", "box"),
     [("claim-listing", ["sleep-clinic"], "proof"), ("propose-listing", [], "description")],
 )
-def test_who_names_a_danger_is_told_whom_to_ring(
+def test_crisis_phrase_in_a_claim_shows_the_urgent_panel(
     client: Client, monkeypatch: Any, name: str, of: list[str], box: str
 ) -> None:
     monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
-    where = address(name, *of)
-    asked = {"name": "Help", "kind": "service", "description": "Help.", "email": "kim@help.example", "role": "Owner"}
-    form = form_of(client, where) | asked
+    url = url_for(name, *of)
+    data = {"name": "Help", "kind": "service", "description": "Help.", "email": "kim@help.example", "role": "Owner"}
+    form = form_of(client, url) | data
 
-    def is_told(**more: str) -> bool:
-        said = client.post(where, form | more, **OURS, follow=True).content.decode()
-        return bool(BeautifulSoup(said, "html.parser").select(".urgent a[href='tel:999']"))
+    def shows_urgent_panel(**more: str) -> bool:
+        content = client.post(url, form | more, **SAME_ORIGIN, follow=True).content.decode()
+        return bool(BeautifulSoup(content, "html.parser").select(".urgent a[href='tel:999']"))
 
-    assert not is_told()
-    assert is_told(**{box: "My husband hits me"})
-    assert is_told(**{box: "My husband hits me", "email": ""})  # before it is put right
+    assert not shows_urgent_panel()
+    assert shows_urgent_panel(**{box: "My husband hits me"})
+    assert shows_urgent_panel(**{box: "My husband hits me", "email": ""})  # even if the form is invalid
 
 
-def test_what_one_does_there_is_chosen_and_not_taken_for_granted(client: Client, monkeypatch: Any) -> None:
+def test_role_and_type_have_no_default(client: Client, monkeypatch: Any) -> None:
     monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
-    where = address("propose-listing")
-    form = form_of(client, where) | {"name": "Knots", "description": "We tie knots.", "email": "kim@knots.example"}
+    url = url_for("propose-listing")
+    form = form_of(client, url) | {"name": "Knots", "description": "We tie knots.", "email": "kim@knots.example"}
 
-    said = client.post(where, form, **OURS).content.decode()
+    content = client.post(url, form, **SAME_ORIGIN).content.decode()
 
-    assert "Choose what you do there" in said
-    assert "Choose what kind of thing it is" in said
+    assert "Choose what you do there" in content
+    assert "Choose what kind of thing it is" in content
 
 
-def test_a_refused_claim_says_why(swimming: Service, moderator: User, django_capture_on_commit_callbacks: Any) -> None:
+def test_rejected_claim_emails_the_reason_and_is_later_erased(
+    swimming: Service, moderator: User, django_capture_on_commit_callbacks: Any
+) -> None:
     claim = claims.submit_claim(email="eve@example.org", role="Owner", service=swimming)
     with django_capture_on_commit_callbacks(execute=True):
         claims.reject(claim=claim, by=moderator, reason="The club does not know you.")
@@ -1488,7 +1489,7 @@ def test_a_refused_claim_says_why(swimming: Service, moderator: User, django_cap
     assert "eve" not in claim.email
 
 
-def test_the_address_of_a_provider_is_erased_a_year_after_they_stopped(provider: Provider, moderator: User) -> None:
+def test_provider_email_is_erased_a_year_after_access_ends(provider: Provider, moderator: User) -> None:
     in_two_years = TODAY.replace(year=TODAY.year + 2)
     assert claims.erase_former_providers(today=in_two_years) == 0
     claims.end_access(access=provider.accesses.get(), by=moderator)
@@ -1501,225 +1502,223 @@ def test_the_address_of_a_provider_is_erased_a_year_after_they_stopped(provider:
     assert claims.erase_former_providers(today=in_two_years) == 0
 
 
-def test_a_new_listing_is_public_only_once_a_person_takes_the_row_that_says_so(
-    client: Client, moderator: User, monkeypatch: Any
-) -> None:
+def test_new_listing_is_public_only_after_review(client: Client, moderator: User, monkeypatch: Any) -> None:
     monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
-    where = address("propose-listing")
-    form = form_of(client, where) | {
+    url = url_for("propose-listing")
+    form = form_of(client, url) | {
         "name": "Knot club", "kind": "activity", "organisation_name": "Knots", "description": "We tie knots.",
         "email": "kim@knots.example", "role": "Owner",
     }  # fmt: skip
-    client.post(where, form, **OURS)
+    client.post(url, form, **SAME_ORIGIN)
     claims.accept(claim=Claim.objects.get(), by=moderator)
-    made, kim = Service.objects.get(name="Knot club"), Provider.objects.get()
+    created, kim = Service.objects.get(name="Knot club"), Provider.objects.get()
     kim.terms_accepted_on = TODAY
     kim.save()
-    enter(client, kim)
-    assert client.get(made.get_absolute_url()).status_code == 410
-    assert "We tie knots." in text(page(client, address("provider-preview", made.slug)).main)
+    sign_in_as(client, kim)
+    assert client.get(created.get_absolute_url()).status_code == 410
+    assert "We tie knots." in text(page(client, url_for("provider-preview", created.slug)).main)
 
-    send(client, address("provider-check", made.slug))
+    send(client, url_for("provider-check", created.slug))
     patch = Patch.objects.get()
-    assert set(waiting(made)) == {"description", "status"}
-    take(patch, moderator)
+    assert set(get_pending_rows(created)) == {"description", "status"}
+    review_changes(patch, moderator)
 
-    assert "We tie knots." in text(page(client, made.get_absolute_url()).main)
-
-
-# The moderators' screens
+    assert "We tie knots." in text(page(client, created.get_absolute_url()).main)
 
 
-def test_a_new_listing_of_an_organisation_we_know_hands_over_no_other_of_its_listings(
-    desk: Client, swimming: Service
-) -> None:
+# Admin views
+
+
+def test_new_listing_grants_no_access_to_the_organisations_others(moderator_client: Client, swimming: Service) -> None:
     new = claims.submit_claim(email="kim@knots.example", role="Volunteer", name="Knots", kind="activity")
-    screen = reverse("claims:act", args=[new.pk, "accept"])
+    url = reverse("claims:act", args=[new.pk, "accept"])
 
-    desk.post(screen, admin_form(desk, screen) | {"organization": str(swimming.organization_id)})
+    moderator_client.post(url, admin_form(moderator_client, url) | {"organization": str(swimming.organization_id)})
 
     kim = Provider.objects.get(email="kim@knots.example")
-    assert [each.name for each in kim.listings()] == ["Knots"]
+    assert [item.name for item in kim.listings()] == ["Knots"]
     assert Service.objects.get(name="Knots").organization == swimming.organization
 
 
 @pytest.fixture
-def desk(council: None) -> Client:
+def moderator_client(council: None) -> Client:
     create_strategies_page(create_home_page())
     create_roles()
     return role("Moderator")
 
 
-def rows_of(client: Client, where: str) -> BeautifulSoup:
-    answer = client.get(where)
-    assert answer.status_code == 200
-    return BeautifulSoup(answer.content, "html.parser")
+def get_soup(client: Client, where: str) -> BeautifulSoup:
+    response = client.get(where)
+    assert response.status_code == 200
+    return BeautifulSoup(response.content, "html.parser")
 
 
-def test_a_moderator_decides_field_by_field_on_one_screen(
-    desk: Client, client: Client, swimming: Service, provider: Provider
+def test_moderator_decides_field_by_field(
+    moderator_client: Client, client: Client, swimming: Service, provider: Provider
 ) -> None:
-    patch = proposed(swimming, provider, description="Swimming daily for all.", fees="Two pounds!!", alert="Oops")
-    listed = rows_of(desk, f"{reverse('changes:index')}?to_do=waiting")
+    patch = submit_changes(swimming, provider, description="Swimming daily for all.", fees="Two pounds!!", alert="Oops")
+    listed = get_soup(moderator_client, f"{reverse('changes:index')}?to_do=waiting")
     assert "3 to review" in text(listed)
-    where = reverse("changes:detail", args=[patch.pk])
-    screen = rows_of(desk, where)
-    assert "daily" in "".join(each.text for each in screen.select("ins"))
-    assert screen.select("del")
-    assert desk.get(screen.find("a", string="View listing")["href"]).status_code == 200
-    assert "Swimming daily for all." in desk.get(reverse("changes:preview", args=[patch.pk])).content.decode()
-    row = {each.key: f"row-{each.pk}" for each in patch.rows.all()}
+    url = reverse("changes:detail", args=[patch.pk])
+    soup = get_soup(moderator_client, url)
+    assert "daily" in "".join(item.text for item in soup.select("ins"))
+    assert soup.select("del")
+    assert moderator_client.get(soup.find("a", string="View listing")["href"]).status_code == 200
+    assert (
+        "Swimming daily for all." in moderator_client.get(reverse("changes:preview", args=[patch.pk])).content.decode()
+    )
+    row = {item.key: f"row-{item.pk}" for item in patch.rows.all()}
     amend = f"amend-{patch.rows.get(key='fees').pk}-fees"
-    form = admin_form(desk, where)
+    form = admin_form(moderator_client, url)
     chosen = {
         f"{row['description']}-act": "taken",
         f"{row['fees']}-act": "amended",
         amend: "£2",
         f"{row['alert']}-act": "refused",
     }
-    refused = desk.post(where, form | chosen | {f"{row['fees']}-reason": "So we write it"})
+    refused = moderator_client.post(url, form | chosen | {f"{row['fees']}-reason": "So we write it"})
     assert "enter a reason" in refused.content.decode()
     assert "£2" in refused.content.decode()
 
-    desk.post(where, form | chosen | {f"{row['fees']}-reason": "So we write it", f"{row['alert']}-reason": "Not now"})
+    moderator_client.post(
+        url, form | chosen | {f"{row['fees']}-reason": "So we write it", f"{row['alert']}-reason": "Not now"}
+    )
 
     swimming.refresh_from_db()
     assert (swimming.description, swimming.fees, swimming.alert) == ("Swimming daily for all.", "£2", "")
-    assert "Published automatically" not in text(rows_of(desk, where))
+    assert "Published automatically" not in text(get_soup(moderator_client, url))
 
 
 @pytest.mark.slow
-def test_a_second_moderator_reads_what_the_first_decided_meanwhile(
-    desk: Client, swimming: Service, provider: Provider, moderator: User
+def test_concurrent_decision_shows_an_error(
+    moderator_client: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
-    patch = proposed(swimming, provider, description="Swimming daily.", fees="£2")
-    where = reverse("changes:detail", args=[patch.pk])
-    form = admin_form(desk, where)
-    row = {each.key: each.pk for each in patch.rows.all()}
+    patch = submit_changes(swimming, provider, description="Swimming daily.", fees="£2")
+    url = reverse("changes:detail", args=[patch.pk])
+    form = admin_form(moderator_client, url)
+    row = {item.key: item.pk for item in patch.rows.all()}
     refusal = RowDecision(RowState.REFUSED, "", reason="It is weekly")
     changes.decide(patch=patch, choices={row["description"]: refusal}, by=moderator)
 
-    said = desk.post(where, form | {f"row-{pk}-act": "taken" for pk in row.values()}).content.decode()
+    content = moderator_client.post(url, form | {f"row-{pk}-act": "taken" for pk in row.values()}).content.decode()
 
-    assert "someone else has already reviewed this" in said
-    assert set(waiting(swimming)) == {"fees"}
+    assert "someone else has already reviewed this" in content
+    assert set(get_pending_rows(swimming)) == {"fees"}
 
 
 @pytest.mark.slow
-def test_a_moderator_reads_that_the_listing_changed_hands_since(
-    desk: Client, swimming: Service, provider: Provider
+def test_review_warns_if_the_provider_has_lost_access(
+    moderator_client: Client, swimming: Service, provider: Provider
 ) -> None:
-    where = reverse("changes:detail", args=[proposed(swimming, provider, description="Ours.").pk])
+    url = reverse("changes:detail", args=[submit_changes(swimming, provider, description="Ours.").pk])
     warning = "no longer manages this listing"
-    assert warning not in desk.get(where).content.decode()
+    assert warning not in moderator_client.get(url).content.decode()
 
     swimming.organization = Organization.objects.create(name="New hands")
     swimming.save()
 
-    assert warning in desk.get(where).content.decode()
+    assert warning in moderator_client.get(url).content.decode()
 
 
 @pytest.mark.slow
-def test_what_is_pressed_waits_where_the_councils_rule_says_so(
-    desk: Client, client: Client, swimming: Service, provider: Provider
+def test_quick_updates_await_review_if_the_rule_requires_it(
+    moderator_client: Client, client: Client, swimming: Service, provider: Provider
 ) -> None:
     ChangeRule.objects.update(at_once=False)
-    pressing_it = enter(Client(), provider)
-    dates = address("provider-dates", swimming.slug)
+    pressing_it = sign_in_as(Client(), provider)
+    dates = url_for("provider-dates", swimming.slug)
     pressed = page(pressing_it, dates).select_one("button[name=cancel]")
     assert pressed is not None
 
     for where, values in (
         (dates, {"cancel": pressed["value"]}),
-        (address("provider-places", swimming.slug), {"act": "full"}),
+        (url_for("provider-places", swimming.slug), {"act": "full"}),
     ):
-        said = pressing_it.post(where, values, follow=True, **OURS).content.decode()
-        assert "Families see it now" not in said
+        content = pressing_it.post(where, values, follow=True, **SAME_ORIGIN).content.decode()
+        assert "Families see it now" not in content
     for patch in Patch.objects.waiting():
-        screen = reverse("changes:detail", args=[patch.pk])
-        desk.post(screen, admin_form(desk, screen) | {"all": "take"})
+        url = reverse("changes:detail", args=[patch.pk])
+        moderator_client.post(url, admin_form(moderator_client, url) | {"all": "take"})
 
-    held = editable_fields.load_listing(swimming.pk)
-    assert (held.waiting_open, len(held.schedules.get().except_dates)) == (False, 1)
+    listing = editable_fields.load_listing(swimming.pk)
+    assert (listing.waiting_open, len(listing.schedules.get().except_dates)) == (False, 1)
 
 
 @pytest.mark.slow
-def test_a_moderator_sees_both_values_where_the_listing_moved_and_must_look_again(
-    desk: Client, swimming: Service, provider: Provider
-) -> None:
-    patch = proposed(swimming, provider, description="Swimming daily.")
-    where = reverse("changes:detail", args=[patch.pk])
-    form = admin_form(desk, where)
+def test_review_shows_a_conflicting_live_value(moderator_client: Client, swimming: Service, provider: Provider) -> None:
+    patch = submit_changes(swimming, provider, description="Swimming daily.")
+    url = reverse("changes:detail", args=[patch.pk])
+    form = admin_form(moderator_client, url)
     swimming.description = "Somebody else's words."
     swimming.save()
-    answer = desk.post(where, form | {"all": "take"})
-    assert "Check it again" in answer.content.decode()
-    shown = rows_of(desk, where)
+    response = moderator_client.post(url, form | {"all": "take"})
+    assert "Check it again" in response.content.decode()
+    shown = get_soup(moderator_client, url)
     assert text(shown.select_one(".patch-moved")) == "Somebody else's words."
 
-    desk.post(where, admin_form(desk, where) | {"all": "take"})
+    moderator_client.post(url, admin_form(moderator_client, url) | {"all": "take"})
 
     swimming.refresh_from_db()
     assert swimming.description == "Swimming daily."
 
 
-def test_what_somebody_adds_to_their_proposal_stands_below_what_they_said(council: None) -> None:
-    said = {"email": "kim@knots.example", "role": "Owner", "name": "Knots", "kind": "activity"}
-    first = claims.submit_claim(**said, description="Knots.", proof="Ring the hall")
-    claims.submit_claim(**said, description="We tie them on Mondays.")
-    again = claims.submit_claim(**said, description="We tie them on Mondays.")
+def test_repeated_proposal_appends_its_text(council: None) -> None:
+    fields = {"email": "kim@knots.example", "role": "Owner", "name": "Knots", "kind": "activity"}
+    first = claims.submit_claim(**fields, description="Knots.", proof="Ring the hall")
+    claims.submit_claim(**fields, description="We tie them on Mondays.")
+    again = claims.submit_claim(**fields, description="We tie them on Mondays.")
 
     first.refresh_from_db()
     assert again == first
     assert (first.description, first.proof) == ("Knots.\n\nWe tie them on Mondays.", "Ring the hall")
 
 
-def test_who_answers_a_claim_can_open_the_listing_that_is_claimed(desk: Client, swimming: Service) -> None:
+def test_claim_page_links_to_the_listing(moderator_client: Client, swimming: Service) -> None:
     claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
 
-    for screen in (reverse("claims:detail", args=[claim.pk]), reverse("claims:act", args=[claim.pk, "accept"])):
-        link = rows_of(desk, screen).find("a", string="Saturday swimming")
-        assert desk.get(link["href"]).status_code == 200
+    for url in (reverse("claims:detail", args=[claim.pk]), reverse("claims:act", args=[claim.pk, "accept"])):
+        link = get_soup(moderator_client, url).find("a", string="Saturday swimming")
+        assert moderator_client.get(link["href"]).status_code == 200
 
 
-def test_staff_answer_claims_end_access_and_see_what_took_effect(
-    desk: Client, swimming: Service, provider: Provider, signed_in: Client
+def test_staff_can_accept_claims_end_access_and_check_changes(
+    moderator_client: Client, swimming: Service, provider: Provider, signed_in: Client
 ) -> None:
     claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
-    assert "Saturday swimming" in text(rows_of(desk, reverse("claims:detail", args=[claim.pk])))
-    desk.post(reverse("claims:act", args=[claim.pk, "accept"]), {"only_this": "yes", "reason": "Welcome"})
+    assert "Saturday swimming" in text(get_soup(moderator_client, reverse("claims:detail", args=[claim.pk])))
+    moderator_client.post(reverse("claims:act", args=[claim.pk, "accept"]), {"only_this": "yes", "reason": "Welcome"})
     access = ProviderAccess.objects.get(provider__email="ann@quill.example")
     assert access.service == swimming
-    desk.post(reverse("providers:end", args=[access.pk]))
+    moderator_client.post(reverse("providers:end", args=[access.pk]))
     access.refresh_from_db()
     assert access.ended_on is not None
-    new = claims.submit_claim(email="kim@knots.example", role="Owner", name="Knots", kind="activity", description="Knots.")
-    desk.post(reverse("claims:act", args=[new.pk, "accept"]), {"organization": "", "reason": ""})
+    new = claims.submit_claim(
+        email="kim@knots.example", role="Owner", name="Knots", kind="activity", description="Knots."
+    )
+    moderator_client.post(reverse("claims:act", args=[new.pk, "accept"]), {"organization": "", "reason": ""})
     assert Provider.objects.get(email="kim@knots.example").listings().get().name == "Knots"
 
-    send(signed_in, address("provider-places", swimming.slug), act="full")
+    send(signed_in, url_for("provider-places", swimming.slug), act="full")
     patch = Patch.objects.needing_check().get()
-    desk.post(reverse("changes:seen", args=[patch.pk]))
+    moderator_client.post(reverse("changes:seen", args=[patch.pk]))
     assert not Patch.objects.needing_check().exists()
 
 
 # Versions
 
 
-def a_while_ago() -> datetime:
-    """Puts all that happened so far into the past."""
+def backdate_history() -> datetime:
+    """Move all existing history three days back, and return that time."""
     then = timezone.now() - timedelta(days=3)
     for model in (Service, ServiceAtLocation, Schedule, CostOption, Contact, AccessFact):
         model.history.update(history_date=then)
     return then
 
 
-def test_any_version_of_a_listing_can_be_put_back(
-    client: Client, swimming: Service, provider: Provider, moderator: User
-) -> None:
+def test_version_can_be_restored(client: Client, swimming: Service, provider: Provider, moderator: User) -> None:
     price, time = swimming.cost_options.get(), Schedule.objects.get()
-    before = a_while_ago()
-    sent = proposed(
+    before = backdate_history()
+    sent = submit_changes(
         swimming, provider, description="Gone wrong.",
         **{
             f"price-{price.pk}": None,
@@ -1727,27 +1726,27 @@ def test_any_version_of_a_listing_can_be_put_back(
             f"access-{swimming.places.get().location_id.hex}-lift": {"answer": "yes", "words": "Wrong"},
         },
     )  # fmt: skip
-    take(sent, moderator)
+    review_changes(sent, moderator)
     assert "Gone wrong." in text(page(client, swimming.get_absolute_url()).main)
     assert len(list_revisions(swimming)) >= 2
 
     restore(service=swimming, at=before, by=moderator)
 
-    held = editable_fields.load_listing(swimming.pk)
-    assert held.description.startswith("Swimming for disabled children.")
-    assert held.cost_options.get().pk == price.pk
-    assert held.schedules.get().byday == "SA"
-    assert not held.places.get().location.accessibility.exists()
-    assert held.history.first().history_change_reason.startswith("Restored as it was on")
+    listing = editable_fields.load_listing(swimming.pk)
+    assert listing.description.startswith("Swimming for disabled children.")
+    assert listing.cost_options.get().pk == price.pk
+    assert listing.schedules.get().byday == "SA"
+    assert not listing.places.get().location.accessibility.exists()
+    assert listing.history.first().history_change_reason.startswith("Restored as it was on")
 
 
 @pytest.mark.slow
-def test_what_is_cancelled_or_full_stays_so_when_older_words_are_put_back(
+def test_restore_preserves_cancellations_and_availability(
     signed_in: Client, swimming: Service, moderator: User
 ) -> None:
-    before = a_while_ago()
-    send(signed_in, address("provider-places", swimming.slug), act="full")
-    dates = address("provider-dates", swimming.slug)
+    before = backdate_history()
+    send(signed_in, url_for("provider-places", swimming.slug), act="full")
+    dates = url_for("provider-dates", swimming.slug)
     pressed = page(signed_in, dates).select_one("button[name=cancel]")
     assert pressed is not None
     send(signed_in, dates, cancel=pressed["value"])
@@ -1755,11 +1754,11 @@ def test_what_is_cancelled_or_full_stays_so_when_older_words_are_put_back(
 
     restore(service=swimming, at=before, by=moderator)
 
-    held = editable_fields.load_listing(swimming.pk)
-    assert (held.waiting_open, len(held.schedules.get().except_dates)) == (False, 1)
+    listing = editable_fields.load_listing(swimming.pk)
+    assert (listing.waiting_open, len(listing.schedules.get().except_dates)) == (False, 1)
 
 
-def test_a_version_names_nobody_who_did_not_agree_to_be_named(swimming: Service) -> None:
+def test_version_preview_hides_contacts_without_consent(swimming: Service) -> None:
     Contact.objects.create(service=swimming, name="Quentin Quokka", phone="01632 960555", is_personal=True)
     Contact.objects.create(service=swimming, name="The desk", phone="01632 960556")
     version = version_at(swimming, timezone.now())
@@ -1771,11 +1770,11 @@ def test_a_version_names_nobody_who_did_not_agree_to_be_named(swimming: Service)
     assert [way.name for way in shown.ways] == ["The desk"]
 
 
-def test_who_was_public_without_being_asked_is_not_named_again_by_an_older_version(
+def test_restore_does_not_republish_a_deleted_personal_contact(
     client: Client, swimming: Service, moderator: User
 ) -> None:
     person = Contact.objects.create(service=swimming, name="Quentin Quokka", phone="01632 960555")
-    before = a_while_ago()
+    before = backdate_history()
     person.delete()
 
     restore(service=swimming, at=before, by=moderator)
@@ -1785,12 +1784,10 @@ def test_who_was_public_without_being_asked_is_not_named_again_by_an_older_versi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("how", ["took it back", "was taken away", "made way for somebody who agreed"])
-def test_nobody_is_named_again_by_an_older_version_whose_consent_is_gone(
-    client: Client, swimming: Service, moderator: User, how: str
-) -> None:
+def test_restore_does_not_restore_lapsed_consent(client: Client, swimming: Service, moderator: User, how: str) -> None:
     agreed = {"agreed_on": TODAY, "agreed_with": "Quentin, on the phone"}
     person = Contact.objects.create(service=swimming, name="Quentin Quokka", is_personal=True, **agreed)
-    before = a_while_ago()
+    before = backdate_history()
     if how == "took it back":
         person.agreed_on, person.agreed_with = None, ""
         person.save()
@@ -1807,38 +1804,38 @@ def test_nobody_is_named_again_by_an_older_version_whose_consent_is_gone(
 
 
 @pytest.mark.slow
-def test_a_provider_reads_that_their_change_does_not_stand_any_more(
+def test_provider_sees_that_their_change_was_superseded(
     signed_in: Client, swimming: Service, provider: Provider
 ) -> None:
     now = Schedule.objects.get()
     key = f"schedule-{now.pk}"
-    proposed(
+    submit_changes(
         swimming,
         provider,
         **{key: editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {"opens": "11:00"}},
     )
-    own = address("provider-listing", swimming.slug)
+    own = url_for("provider-listing", swimming.slug)
     assert "Families see it Before" in text(page(signed_in, own).main)
     Schedule.objects.filter(pk=now.pk).update(opens_at=time(9))
 
-    said = text(page(signed_in, own).main)
+    content = text(page(signed_in, own).main)
 
-    assert "Changed again since" in said
-    assert "Now: Saturday, 09:00 to 12:00" in said
-    assert "Families see it Before" not in said
+    assert "Changed again since" in content
+    assert "Now: Saturday, 09:00 to 12:00" in content
+    assert "Families see it Before" not in content
 
 
-def test_an_editor_reads_a_version_and_puts_it_back(editor: Client, swimming: Service) -> None:
-    a_while_ago()
+def test_editor_can_preview_and_restore_a_version(editor: Client, swimming: Service) -> None:
+    backdate_history()
     swimming.description = "Later words."
     swimming.save()
-    where = reverse("service:versions", args=[swimming.pk])
-    form = rows_of(editor, where).select("input[name=at]")[-1]
+    url = reverse("service:versions", args=[swimming.pk])
+    form = get_soup(editor, url).select("input[name=at]")[-1]
 
-    shown = editor.get(where, {"at": form["value"]}).content.decode()
+    shown = editor.get(url, {"at": form["value"]}).content.decode()
     assert "This is how the page read then." in shown
     assert "Later words." not in shown
-    editor.post(where, {"at": form["value"]})
+    editor.post(url, {"at": form["value"]})
 
     swimming.refresh_from_db()
     assert swimming.description.startswith("Swimming for disabled children.")

@@ -1,4 +1,4 @@
-"""What an officer sees and does: overdue shares by topic, the forecast, the call list, one call, a doubt."""
+"""Admin views for the review overview, the call list and flags."""
 
 from datetime import timedelta
 from decimal import Decimal
@@ -32,7 +32,7 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.selectors import summarise_freshness
 from tests.localoffer.support.council import TODAY
-from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 
 @pytest.fixture
@@ -41,11 +41,11 @@ def clubs(editor: Client, settings: Any) -> ReviewRequest:
     settings.TODAY = TODAY
     knots = Organization.objects.create(name="Knots", email="hello@knots.example")
     for name in ("Knot club", "Rope club"):
-        made = Service.objects.create(
+        created = Service.objects.create(
             name=name, organization=knots, kind="activity", checked_on=TODAY - timedelta(days=400)
         )
-        ServiceTerm.objects.create(service=made, term=Term.objects.get(code="things-to-do"))
-        Phone.objects.create(service=made, number="01632 960111")
+        ServiceTerm.objects.create(service=created, term=Term.objects.get(code="things-to-do"))
+        Phone.objects.create(service=created, number="01632 960111")
     ReviewSettings.objects.create(is_on=True)
     send_review_requests(today=TODAY)
     ReviewRequest.objects.update(call_reason="no_answer")
@@ -58,44 +58,42 @@ def page(client: Client, name: str, *args: object) -> BeautifulSoup:
     return BeautifulSoup(response.content, "html.parser")
 
 
-def said(soup: BeautifulSoup) -> str:
+def page_text(soup: BeautifulSoup) -> str:
     return " ".join(soup.get_text(" ").split())
 
 
-def test_the_overview_says_how_many_are_overdue_by_topic_and_what_to_expect(
-    editor: Client, clubs: ReviewRequest
-) -> None:
+def test_overview_shows_overdue_counts_and_the_forecast(editor: Client, clubs: ReviewRequest) -> None:
     travel = Service.objects.create(name="Bus help", kind="service", checked_on=TODAY)
     ServiceTerm.objects.create(service=travel, term=Term.objects.get(code="travel-and-transport"))
 
     soup = page(editor, "reviews:overview")
 
-    assert "2 of 3 listings (67%) are overdue" in said(soup)
-    assert "At the current rate (0.0 a week), 2 will be overdue by February 2027" in said(soup)
+    assert "2 of 3 listings (67%) are overdue" in page_text(soup)
+    assert "At the current rate (0.0 a week), 2 will be overdue by February 2027" in page_text(soup)
     rows = {row.th.get_text(): [cell.get_text() for cell in row.select("td")] for row in soup.select("tbody tr")}
     assert rows[Term.objects.get(code="things-to-do").name][:2] == ["100% (2)", "2"]
     assert rows[Term.objects.get(code="travel-and-transport").name][:2] == ["0% (0)", "1"]
     assert rows["Activity"][:2] == ["100% (2)", "2"]
 
 
-def test_a_listing_counts_once_under_a_topic_and_under_the_wider_one(editor: Client) -> None:
+def test_listing_counts_once_under_a_parent_topic(editor: Client) -> None:
     wide = Term.objects.get(code="things-to-do")
     narrow = [
         Term.objects.create(vocabulary=wide.vocabulary, parent=wide, name=name, code=name.lower())
         for name in ("Dance", "Drama")
     ]
-    made = Service.objects.create(name="Stage school", kind="activity")
+    created = Service.objects.create(name="Stage school", kind="activity")
     for term in narrow:
-        ServiceTerm.objects.create(service=made, term=term)
+        ServiceTerm.objects.create(service=created, term=term)
     Service.objects.create(name="About nothing", kind="activity")
 
-    found = {share.name: share.listings for share in summarise_freshness(load_rules(), today=TODAY).topics}
+    result = {share.name: share.listings for share in summarise_freshness(load_rules(), today=TODAY).topics}
 
-    assert found == {"Dance": 1, "Drama": 1, wide.name: 1, "No topic": 1}
+    assert result == {"Dance": 1, "Drama": 1, wide.name: 1, "No topic": 1}
 
 
 @pytest.mark.usefixtures("directory")
-def test_what_nobody_confirmed_for_too_long_is_overdue_also_where_it_may_be_wrong() -> None:
+def test_flagged_listing_can_also_be_overdue() -> None:
     Service.objects.create(name="Old", checked_on=TODAY - timedelta(days=900), flagged_on=TODAY)
     Service.objects.create(name="New", checked_on=TODAY, flagged_on=TODAY)
 
@@ -104,36 +102,36 @@ def test_what_nobody_confirmed_for_too_long_is_overdue_also_where_it_may_be_wron
     assert (whole.overdue, whole.counts[Freshness.FLAGGED]) == (1, 2)
 
 
-def test_a_call_shows_the_script_the_numbers_and_what_each_listing_says(editor: Client, clubs: ReviewRequest) -> None:
-    assert "Knots" in said(page(editor, "reviews:index"))
+def test_call_page_shows_the_script_numbers_and_listings(editor: Client, clubs: ReviewRequest) -> None:
+    assert "Knots" in page_text(page(editor, "reviews:index"))
 
     soup = page(editor, "reviews:call", clubs.pk)
 
     assert soup.select_one('a[href="tel:01632960111"]') is not None
-    assert "Can I read your listing to you?" in said(soup)
+    assert "Can I read your listing to you?" in page_text(soup)
     assert [title.get_text() for title in soup.select("section h3")] == ["Knot club", "Rope club"]
 
 
 @pytest.mark.slow
-def test_a_call_about_many_listings_asks_the_database_no_more_than_one_about_two(
+def test_call_page_query_count_is_constant(
     editor: Client, clubs: ReviewRequest, django_assert_max_num_queries: Any
 ) -> None:
     hall = Location.objects.create(name="Knot hall")
 
-    def meets_there(service: Service) -> None:
+    def add_venue_and_source(service: Service) -> None:
         seen = {"first_seen": TODAY, "last_seen": TODAY}
         ServiceAtLocation.objects.create(service=service, location=hall)
         SourceRecord.objects.create(service=service, source="feed", source_id=service.name, **seen)
 
-    for each in clubs.listings.all():
-        meets_there(each)
+    for item in clubs.listings.all():
+        add_venue_and_source(item)
     page(editor, "reviews:call", clubs.pk)
     with CaptureQueriesContext(connection) as about_two:
         page(editor, "reviews:call", clubs.pk)
     for number in range(5):
         more = Service.objects.create(name=f"Club {number}", organization=clubs.organization)
         clubs.listings.add(more)
-        meets_there(more)
+        add_venue_and_source(more)
 
     with django_assert_max_num_queries(len(about_two)):
         soup = page(editor, "reviews:call", clubs.pk)
@@ -141,22 +139,20 @@ def test_a_call_about_many_listings_asks_the_database_no_more_than_one_about_two
     assert len(soup.select("section h3")) == 7
 
 
-def test_who_confirms_by_phone_has_heard_the_times_the_prices_and_the_ages(
-    editor: Client, clubs: ReviewRequest
-) -> None:
+def test_call_page_shows_times_prices_and_ages(editor: Client, clubs: ReviewRequest) -> None:
     knot = Service.objects.get(name="Knot club")
     Service.objects.filter(pk=knot.pk).update(minimum_age=8, maximum_age=12)
     CostOption.objects.create(service=knot, amount=Decimal("4.50"), amount_description="a session")
     hall = ServiceAtLocation.objects.create(service=knot, location=Location.objects.create(name="Knot hall"))
     Schedule.objects.create(service_at_location=hall, freq="WEEKLY", byday="SA", opens_at="10:00", closes_at="12:00")
 
-    read_out = said(page(editor, "reviews:call", clubs.pk).select_one("section"))
+    read_out = page_text(page(editor, "reviews:call", clubs.pk).select_one("section"))
 
-    for words in ("Every Saturday, 10am to midday", "£4.50 a session", "8 to 12"):
-        assert words in read_out
+    for content in ("Every Saturday, 10am to midday", "£4.50 a session", "8 to 12"):
+        assert content in read_out
 
 
-def test_confirmed_by_phone_with_a_role_in_one_click(editor: Client, clubs: ReviewRequest) -> None:
+def test_phone_confirmation_records_the_role(editor: Client, clubs: ReviewRequest) -> None:
     knot, rope = Service.objects.filter(name__endswith="club").order_by("name")
     address = reverse("reviews:act", args=[clubs.pk, "by-phone"])
 
@@ -170,11 +166,11 @@ def test_confirmed_by_phone_with_a_role_in_one_click(editor: Client, clubs: Revi
     assert response.headers["Location"] == reverse("reviews:index")
     last = rope.confirmations.get()
     assert (last.by, last.role, last.way) == ("provider", "Leader", "phone")
-    assert "Knots" not in said(page(editor, "reviews:index"))
+    assert "Knots" not in page_text(page(editor, "reviews:index"))
 
 
 @pytest.mark.slow
-def test_what_came_due_since_the_call_began_is_not_confirmed_by_it(editor: Client, clubs: ReviewRequest) -> None:
+def test_phone_confirmation_skips_listings_added_since_page_load(editor: Client, clubs: ReviewRequest) -> None:
     form = form_of(editor, reverse("reviews:call", args=[clubs.pk])) | {"role": "Leader"}
     later = Service.objects.create(name="Later club", organization=clubs.organization)
     clubs.listings.add(later)
@@ -184,7 +180,7 @@ def test_what_came_due_since_the_call_began_is_not_confirmed_by_it(editor: Clien
     assert list(clubs.unanswered()) == [later]
 
 
-def test_mail_that_came_back_is_a_task_until_the_address_is_right(editor: Client, clubs: ReviewRequest) -> None:
+def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: ReviewRequest) -> None:
     editor.post(reverse("reviews:act", args=[clubs.pk, "came-back"]))
     assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)
 
@@ -196,7 +192,7 @@ def test_mail_that_came_back_is_a_task_until_the_address_is_right(editor: Client
     assert not any("came back" in line for line in dashboard_links(editor))
 
 
-def test_the_screens_are_for_those_who_look_after_listings(clubs: ReviewRequest) -> None:
+def test_review_views_require_permission(clubs: ReviewRequest) -> None:
     for role in ("Lead officer", "Moderator"):
         other = signed_in(role)
         for name, args in (("overview", ()), ("index", ()), ("call", (clubs.pk,))):
@@ -206,14 +202,14 @@ def test_the_screens_are_for_those_who_look_after_listings(clubs: ReviewRequest)
     assert clubs.called_on is None
 
 
-def test_an_auditor_reads_the_overview_and_rings_nobody(clubs: ReviewRequest) -> None:
+def test_auditor_can_see_the_overview_but_not_calls(clubs: ReviewRequest) -> None:
     auditor = signed_in("Auditor")
 
     assert auditor.get(reverse("reviews:overview")).status_code == 200
     assert auditor.get(reverse("reviews:call", args=[clubs.pk])).status_code == 302
 
 
-def test_an_editor_says_that_a_listing_may_be_wrong_and_settles_it(editor: Client, clubs: ReviewRequest) -> None:
+def test_editor_can_flag_and_resolve(editor: Client, clubs: ReviewRequest) -> None:
     knot = Service.objects.get(name="Knot club")
     address = reverse("service:flag", args=[knot.pk])
 
@@ -226,22 +222,24 @@ def test_an_editor_says_that_a_listing_may_be_wrong_and_settles_it(editor: Clien
     editor.post(address, {"settle": "yes"})
     knot.refresh_from_db()
     assert knot.flagged_on is None
-    assert knot.checked_on == TODAY - timedelta(days=400)  # that confirms nothing
+    assert knot.checked_on == TODAY - timedelta(days=400)  # resolving is not a confirmation
 
 
-def test_a_moderator_reads_from_their_list_why_a_listing_may_be_wrong_and_changes_nothing(
+def test_moderator_can_read_flags_but_not_change_them(
     clubs: ReviewRequest,
 ) -> None:
     knot = Service.objects.get(name="Knot club")
     flag(service=knot, reason=Flag.Reason.DOUBTED, words="The hall has burned down.")
     moderator = signed_in("Moderator")
-    listed = BeautifulSoup(moderator.get(dashboard_links(moderator)["1 listing flagged for checking"]).content, "html.parser")
+    listed = BeautifulSoup(
+        moderator.get(dashboard_links(moderator)["1 listing flagged for checking"]).content, "html.parser"
+    )
 
     why = next(link["href"] for link in listed.select("a") if link.text.strip() == "Review flags")
 
     shown = BeautifulSoup(moderator.get(why).content, "html.parser").main
-    assert "The hall has burned down." in said(shown)
+    assert "The hall has burned down." in page_text(shown)
     assert not shown.select("form[method=post]")
     for act in ({"settle": "yes"}, {"words": "Another"}):
         moderator.post(why, act)
-    assert [each.words for each in knot.flags.open()] == ["The hall has burned down."]
+    assert [item.words for item in knot.flags.open()] == ["The hall has burned down."]

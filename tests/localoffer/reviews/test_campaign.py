@@ -1,4 +1,4 @@
-"""A campaign for one and a half people: spread, two reminders, a holiday pause, then a call list; and its forecast."""
+"""Review emails: scheduling, reminders, bounces, the call list and the forecast."""
 
 from datetime import date, timedelta
 from smtplib import SMTPRecipientsRefused
@@ -21,10 +21,16 @@ from localoffer.models import (
     Way,
 )
 from localoffer.reviews.actions import bounces
-from localoffer.reviews.actions.call import record_phone_confirmation, correct_address, record_unanswered_call
+from localoffer.reviews.actions.call import correct_address, record_phone_confirmation, record_unanswered_call
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.flag import flag
-from localoffer.reviews.actions.request import SendingDays, send_review_requests, message_id, get_due_recipients, sending_days
+from localoffer.reviews.actions.request import (
+    SendingDays,
+    get_due_recipients,
+    message_id,
+    send_review_requests,
+    sending_days,
+)
 from localoffer.reviews.selectors import first_of_month, forecast, overdue_by
 
 MONDAY = date(2026, 11, 9)  # in term, with no bank holiday near
@@ -63,7 +69,7 @@ def campaign(directory: None, settings: Any) -> ReviewSettings:
 
 
 def listing(name: str, *, days: int | None = 200, **values: Any) -> Service:
-    """A listing confirmed so many days before the Monday, of an organisation of its own."""
+    """Create a listing with its own organisation, confirmed `days` before MONDAY."""
     organization = Organization.objects.create(name=f"{name} Ltd", email=f"hello@{name.lower()}.example")
     on = None if days is None else MONDAY - timedelta(days=days)
     return Service.objects.create(**({"name": name, "organization": organization, "checked_on": on} | values))
@@ -74,7 +80,7 @@ def officer() -> User:
     return User.objects.create_user(email="officer@example.org")
 
 
-def addressed() -> list[str]:
+def get_recipients() -> list[str]:
     return [message.to[0] for message in mail.outbox]
 
 
@@ -94,20 +100,20 @@ def test_nothing_is_sent_unless_it_is_switched_on(campaign: ReviewSettings) -> N
     assert not ReviewRequest.objects.exists()
 
 
-def test_the_longest_ago_are_asked_first_a_few_a_day() -> None:
+def test_least_recently_confirmed_are_emailed_first_up_to_the_limit() -> None:
     listing("One", days=200)
     listing("Two", days=300)
     listing("Three", days=None)
     listing("Fresh", days=10)
 
     send_review_requests(today=MONDAY)
-    assert addressed() == ["hello@three.example", "hello@two.example"]
-    send_review_requests(today=MONDAY)  # run twice by mistake: the third comes, nobody twice
-    assert addressed() == ["hello@three.example", "hello@two.example", "hello@one.example"]
+    assert get_recipients() == ["hello@three.example", "hello@two.example"]
+    send_review_requests(today=MONDAY)  # a second run repeats no email
+    assert get_recipients() == ["hello@three.example", "hello@two.example", "hello@one.example"]
 
 
 @pytest.mark.slow
-def test_without_a_number_they_are_spread_over_the_days_between_due_and_overdue(campaign: ReviewSettings) -> None:
+def test_default_quota_spreads_emails_over_the_review_window(campaign: ReviewSettings) -> None:
     campaign.most_a_day = None
     campaign.save()
     days = sending_days(campaign).between(MONDAY, MONDAY + timedelta(days=182))
@@ -119,7 +125,7 @@ def test_without_a_number_they_are_spread_over_the_days_between_due_and_overdue(
     assert len(mail.outbox) == 2
 
 
-def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fresh() -> None:
+def test_request_covers_listings_that_are_due_or_nearly_due() -> None:
     one = listing("One", days=200)
     listing("Soon", days=150, organization=one.organization)
     listing("Fresh", days=10, organization=one.organization)
@@ -128,11 +134,11 @@ def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fre
 
     (party,) = get_due_recipients(load_rules(), MONDAY)
 
-    assert [each.name for each in party.listings] == ["One", "Soon"]
+    assert [item.name for item in party.listings] == ["One", "Soon"]
 
 
 @pytest.mark.slow
-def test_what_comes_due_while_its_organisation_is_being_asked_is_in_the_next_reminder() -> None:
+def test_newly_due_listing_is_added_to_the_next_reminder() -> None:
     one = listing("One")
     send_review_requests(today=MONDAY)
     listing("Later", days=170, organization=one.organization)
@@ -148,7 +154,7 @@ def test_what_comes_due_while_its_organisation_is_being_asked_is_in_the_next_rem
 def test_two_reminders_then_the_call_list() -> None:
     listing("One")
 
-    run_days(date(2027, 1, 8))  # the third fourteen days end in the Christmas holidays
+    run_days(date(2027, 1, 8))  # the last reminder's deadline falls in the Christmas holidays
 
     assert [message.subject.split("?")[0] for message in mail.outbox] == [
         "Are your details still correct",
@@ -161,7 +167,7 @@ def test_two_reminders_then_the_call_list() -> None:
 
 
 @pytest.mark.slow
-def test_whoever_answered_in_any_way_gets_no_reminder() -> None:
+def test_confirmation_by_any_method_stops_reminders() -> None:
     one = listing("One")
     send_review_requests(today=MONDAY)
     confirm(service=one, confirmer=Confirmer(CheckedBy.COUNCIL, "Officer", Way.VISIT))
@@ -172,7 +178,7 @@ def test_whoever_answered_in_any_way_gets_no_reminder() -> None:
     assert ReviewRequest.objects.get().closed_on == MONDAY
 
 
-def test_nobody_is_written_to_at_weekends_on_bank_holidays_or_in_the_school_holidays(campaign: ReviewSettings) -> None:
+def test_sending_days_exclude_weekends_and_holidays(campaign: ReviewSettings) -> None:
     BankHoliday.objects.get_or_create(on=date(2026, 11, 10), defaults={"name": "A day off"})
     days = sending_days(campaign)
 
@@ -199,7 +205,7 @@ def test_a_reminder_waits_for_the_holidays_to_end(campaign: ReviewSettings) -> N
     assert len(mail.outbox) == 2
 
 
-def test_who_has_no_address_is_rung_and_a_listing_without_an_organisation_is_asked_by_its_own() -> None:
+def test_recipient_falls_back_to_the_listing_email_or_a_call() -> None:
     listing("Alone", organization=None, email="alone@example.org")
     silent = listing("Silent")
     assert silent.organization is not None
@@ -208,24 +214,29 @@ def test_who_has_no_address_is_rung_and_a_listing_without_an_organisation_is_ask
 
     send_review_requests(today=MONDAY)
 
-    assert addressed() == ["alone@example.org"]
-    assert [(each.name, each.call_reason) for each in ReviewRequest.objects.to_call()] == [("Silent Ltd", "no_address")]
+    assert get_recipients() == ["alone@example.org"]
+    assert [(item.name, item.call_reason) for item in ReviewRequest.objects.to_call()] == [("Silent Ltd", "no_address")]
 
 
-def test_confirmed_by_phone_with_a_role_in_one_act(officer: User) -> None:
+def test_phone_confirmation_closes_the_request(officer: User) -> None:
     one = listing("One")
     send_review_requests(today=MONDAY)
     (request,) = ReviewRequest.objects.all()
 
     assert record_phone_confirmation(request=request, role="Club leader", by=officer, listings=[one]) == 1
 
-    said = one.confirmations.get()
-    assert (said.by, said.role, said.way, said.recorded_by) == ("provider", "Club leader", "phone", officer.pk)
+    confirmation = one.confirmations.get()
+    assert (confirmation.by, confirmation.role, confirmation.way, confirmation.recorded_by) == (
+        "provider",
+        "Club leader",
+        "phone",
+        officer.pk,
+    )
     request.refresh_from_db()
     assert request.closed_on == MONDAY
 
 
-def test_who_was_not_reached_goes_behind_those_not_rung_yet(officer: User) -> None:
+def test_unanswered_call_moves_to_the_end_of_the_list(officer: User) -> None:
     listing("One", days=300)
     listing("Two", days=200)
     send_review_requests(today=MONDAY)
@@ -240,7 +251,7 @@ def test_who_was_not_reached_goes_behind_those_not_rung_yet(officer: User) -> No
 @pytest.mark.parametrize(
     ("action", "status", "taken"), [("failed", "5.1.1", 1), ("delayed", "4.4.1", 0), ("failed", "4.4.7", 0)]
 )
-def test_mail_that_came_back_for_good_is_a_task(action: str, status: str, taken: int) -> None:
+def test_only_a_permanent_bounce_creates_a_task(action: str, status: str, taken: int) -> None:
     listing("One")
     send_review_requests(today=MONDAY)
     link = ReviewRequest.objects.get().links.get()
@@ -250,7 +261,7 @@ def test_mail_that_came_back_for_good_is_a_task(action: str, status: str, taken:
     assert ReviewRequest.objects.bounced().count() == taken
 
 
-def test_the_report_names_the_message_that_we_sent_and_others_are_passed_over() -> None:
+def test_bounce_for_another_message_is_ignored() -> None:
     listing("One")
     send_review_requests(today=MONDAY)
 
@@ -260,7 +271,7 @@ def test_the_report_names_the_message_that_we_sent_and_others_are_passed_over() 
     assert bounces.process_bounce(b"Hello") == 0
 
 
-def test_an_address_that_our_server_refuses_is_a_task_too(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_refused_recipient_counts_as_a_bounce(monkeypatch: pytest.MonkeyPatch) -> None:
     def refused(*args: Any) -> int:
         raise SMTPRecipientsRefused({})
 
@@ -273,7 +284,7 @@ def test_an_address_that_our_server_refuses_is_a_task_too(monkeypatch: pytest.Mo
     assert (request.mails_sent, request.links.count()) == (0, 0)
 
 
-def test_mail_that_cannot_leave_today_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_email_is_retried(monkeypatch: pytest.MonkeyPatch) -> None:
     def down(*args: Any) -> int:
         raise OSError
 
@@ -285,22 +296,22 @@ def test_mail_that_cannot_leave_today_is_tried_again(monkeypatch: pytest.MonkeyP
 
     send_review_requests(today=MONDAY + timedelta(days=1))
 
-    assert addressed() == ["hello@one.example"]
+    assert get_recipients() == ["hello@one.example"]
 
 
-def test_a_mended_address_is_kept_and_asked_afresh(officer: User) -> None:
+def test_corrected_address_is_saved_and_emailed(officer: User) -> None:
     one = listing("One")
     send_review_requests(today=MONDAY)
     ReviewRequest.objects.update(call_reason="bounced")
 
     assert correct_address(request=ReviewRequest.objects.get(), address="new@one.example", by=officer)
 
-    assert addressed() == ["hello@one.example", "new@one.example"]
+    assert get_recipients() == ["hello@one.example", "new@one.example"]
     assert Organization.objects.get(pk=one.organization_id).email == "new@one.example"
     assert not ReviewRequest.objects.to_call().exists()
 
 
-def test_the_forecast_takes_what_comes_due_less_what_will_be_confirmed_at_this_pace() -> None:
+def test_forecast_subtracts_expected_confirmations() -> None:
     by = MONDAY + timedelta(days=100)
     days = [by - timedelta(days=number) for number in range(120)] + [by + timedelta(days=1)] * 50
 
@@ -310,7 +321,7 @@ def test_the_forecast_takes_what_comes_due_less_what_will_be_confirmed_at_this_p
     assert first_of_month(MONDAY, 3) == date(2027, 2, 1)
 
 
-def test_the_pace_counts_what_people_confirmed_and_no_import() -> None:
+def test_confirmation_rate_excludes_imports() -> None:
     one = listing("One", days=400)
     listing("Two", days=None)
     confirmer = Confirmer(CheckedBy.PROVIDER, "", Way.PHONE)
@@ -318,11 +329,11 @@ def test_the_pace_counts_what_people_confirmed_and_no_import() -> None:
     confirm(service=one, confirmer=confirmer)
     listing("Three", days=10).confirmations.create(by="provider", way=Way.IMPORT, on=MONDAY)
 
-    found = forecast(load_rules(), today=MONDAY)
+    result = forecast(load_rules(), today=MONDAY)
 
-    assert found.a_week == pytest.approx(7 / 90)
-    assert found.overdue == 1
+    assert result.a_week == pytest.approx(7 / 90)
+    assert result.overdue == 1
 
 
-def test_days_between_count_sending_days_alone() -> None:
+def test_between_counts_only_sending_days() -> None:
     assert SendingDays().between(MONDAY, MONDAY + timedelta(days=6)) == 5

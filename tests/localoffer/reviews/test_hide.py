@@ -1,5 +1,4 @@
-"""Nothing is hidden by time alone, unless a rule says so; and never what only a council, the NHS or a school runs, or
-what is the only one of its kind. Whoever switches it on reads first what that empties."""
+"""Hiding overdue listings: the rule, its exemptions and its preview."""
 
 from datetime import timedelta
 from typing import Any
@@ -36,7 +35,7 @@ LONG_AGO = TODAY - timedelta(days=365 + 91)
 
 
 @pytest.fixture(autouse=True)
-def a_fixed_day(settings: Any) -> None:
+def fixed_date(settings: Any) -> None:
     settings.TODAY = TODAY
 
 
@@ -47,54 +46,50 @@ def charity(directory: None) -> Organization:
 
 @pytest.fixture
 def rule(directory: None) -> ReviewRule:
-    """The rule for activities, which hides."""
+    """The rule for activities, with hiding enabled."""
     ReviewRule.objects.filter(kind=Kind.ACTIVITY).update(hides=True)
     return ReviewRule.objects.get(kind=Kind.ACTIVITY)
 
 
 def club(name: str, organization: Organization | None, topic: str = "things-to-do", **values: Any) -> Service:
     values = {"kind": Kind.ACTIVITY, "checked_on": LONG_AGO} | values
-    made = Service.objects.create(name=name, organization=organization, **values)
-    ServiceTerm.objects.create(service=made, term=Term.objects.get(code=topic))
-    return made
+    created = Service.objects.create(name=name, organization=organization, **values)
+    ServiceTerm.objects.create(service=created, term=Term.objects.get(code=topic))
+    return created
 
 
-def hidden() -> set[str]:
-    return {each.name for each in Service.objects.hidden()}
+def get_hidden_names() -> set[str]:
+    return {item.name for item in Service.objects.hidden()}
 
 
-def test_by_default_no_age_hides_anything(charity: Organization) -> None:
+def test_nothing_is_hidden_by_default(charity: Organization) -> None:
     club("One", charity, checked_on=TODAY - timedelta(days=5000))
     club("Two", charity, checked_on=TODAY)
 
     call_command("look_after_listings")
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_a_rule_hides_what_stays_overdue_everywhere_and_a_confirmation_brings_it_back(
-    client: Client, charity: Organization, rule: ReviewRule
-) -> None:
+def test_overdue_listing_is_hidden_until_confirmed(client: Client, charity: Organization, rule: ReviewRule) -> None:
     one = club("One", charity)
     club("Not long enough", charity, checked_on=LONG_AGO + timedelta(days=1))
     club("Never confirmed", charity, checked_on=None)
 
     call_command("look_after_listings")
 
-    assert hidden() == {"One"}
+    assert get_hidden_names() == {"One"}
     assert client.get(one.get_absolute_url()).status_code == 410
     assert client.get(f"/api/oruk/v3/services/{one.pk}").status_code == 404
     assert documents.service_document(str(one.pk)) is None
 
     confirm(service=one, confirmer=Confirmer(CheckedBy.PROVIDER, "", Way.PHONE))
-    assert hidden() == set()
+    assert get_hidden_names() == set()
     assert client.get(one.get_absolute_url()).status_code == 200
 
 
 @pytest.mark.parametrize("sector", [Sector.COUNCIL, Sector.NHS, Sector.SCHOOL, ""])
-def test_what_belongs_to_the_council_the_nhs_or_a_school_or_nobody_said_is_never_hidden(
-    sector: str, charity: Organization, rule: ReviewRule
-) -> None:
+def test_public_sector_and_unknown_owners_are_exempt(sector: str, charity: Organization, rule: ReviewRule) -> None:
     theirs = Organization.objects.create(name="Theirs", sector=sector)
     club("Theirs", theirs)
     club("Nobody's", None)
@@ -102,75 +97,74 @@ def test_what_belongs_to_the_council_the_nhs_or_a_school_or_nobody_said_is_never
 
     hide_overdue(today=TODAY)
 
-    assert hidden() == set()
-    assert {each.service.name for each in plan_hiding(rule, today=TODAY).keeps} == {"Theirs", "Nobody's"}
+    assert get_hidden_names() == set()
+    assert {item.service.name for item in plan_hiding(rule, today=TODAY).keeps} == {"Theirs", "Nobody's"}
 
 
-def test_a_school_s_listing_is_never_hidden_whoever_it_belongs_to(charity: Organization) -> None:
+def test_settings_are_exempt_whatever_their_owner(charity: Organization) -> None:
     ReviewRule.objects.update(hides=True)
     club("A school", charity, kind=Kind.SETTING)
     club("Another", charity, kind=Kind.SETTING, checked_on=TODAY)
 
     hide_overdue(today=TODAY)
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_what_waits_for_us_is_never_hidden(charity: Organization, rule: ReviewRule) -> None:
-    """Its provider told what is new, and can confirm nothing until somebody has decided."""
-    waits, _ = club("Knots on Monday", charity), club("Knots on Tuesday", charity)
+def test_listing_with_a_pending_change_is_exempt(charity: Organization, rule: ReviewRule) -> None:
+    pending, _ = club("Knots on Monday", charity), club("Knots on Tuesday", charity)
     club("Knots on Friday", charity, checked_on=TODAY)
-    patch = Patch.objects.create(service=waits, sent_at=timezone.now())
-    assert waits not in plan_hiding(rule, today=TODAY).hides
+    patch = Patch.objects.create(service=pending, sent_at=timezone.now())
+    assert pending not in plan_hiding(rule, today=TODAY).hides
     assert "a change request is awaiting review" in [kept.why for kept in plan_hiding(rule, today=TODAY).keeps]
 
     patch.closed_at = timezone.now()
     patch.save()
-    assert waits in plan_hiding(rule, today=TODAY).hides
+    assert pending in plan_hiding(rule, today=TODAY).hides
 
 
-def test_the_only_one_of_its_kind_about_a_topic_stays(charity: Organization, rule: ReviewRule) -> None:
+def test_last_listing_for_a_topic_is_exempt(charity: Organization, rule: ReviewRule) -> None:
     club("Older", charity, checked_on=LONG_AGO - timedelta(days=9))
     club("Old", charity)
     club("Travel", charity, topic="travel-and-transport")
 
-    found = plan_hiding(rule, today=TODAY)
+    result = plan_hiding(rule, today=TODAY)
     hide_overdue(today=TODAY)
 
-    assert hidden() == {"Older"}  # of two, the last one stays
-    assert {each.service.name for each in found.keeps} == {"Old", "Travel"}
+    assert get_hidden_names() == {"Older"}  # the more recently confirmed one remains
+    assert {item.service.name for item in result.keeps} == {"Old", "Travel"}
     hide_overdue(today=TODAY)
-    assert hidden() == {"Older"}
+    assert get_hidden_names() == {"Older"}
 
 
-def test_the_plan_says_which_rows_and_searches_would_stand_empty(charity: Organization, rule: ReviewRule) -> None:
+def test_plan_reports_coverage_losses_and_emptied_searches(charity: Organization, rule: ReviewRule) -> None:
     row = CoverageRow.objects.filter(guides_needed=0, listings_needed=1).first() or CoverageRow.objects.first()
     assert row is not None
     one = club("One", charity, statutory=[row.code])
     ServiceTerm.objects.create(service=one, term=Term.objects.get(code="autism"))
     club("Two", charity, checked_on=TODAY)
 
-    found = plan_hiding(rule, today=TODAY)
+    result = plan_hiding(rule, today=TODAY)
 
-    assert [each.name for each in found.hides] == ["One"]
-    assert [each.code for each in found.rows] == [row.code]
-    assert Term.objects.get(code="autism").public_name in found.searches
-    assert hidden() == set()  # a plan changes nothing
+    assert [item.name for item in result.hides] == ["One"]
+    assert [item.code for item in result.rows] == [row.code]
+    assert Term.objects.get(code="autism").public_name in result.searches
+    assert get_hidden_names() == set()  # a plan changes nothing
 
 
-def test_switching_it_off_shows_everything_again(charity: Organization, rule: ReviewRule) -> None:
+def test_disabling_the_rule_unhides_listings(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
     hide_overdue(today=TODAY)
-    assert hidden() == {"One"}
+    assert get_hidden_names() == {"One"}
 
     ReviewRule.objects.update(hides=False)
     hide_overdue(today=TODAY)
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_what_turns_out_to_be_the_council_s_comes_back(charity: Organization, rule: ReviewRule) -> None:
+def test_listing_is_unhidden_when_its_sector_becomes_exempt(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
     hide_overdue(today=TODAY)
@@ -179,23 +173,23 @@ def test_what_turns_out_to_be_the_council_s_comes_back(charity: Organization, ru
     charity.save()
     hide_overdue(today=TODAY)
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_what_has_become_the_only_one_of_its_kind_comes_back(charity: Organization, rule: ReviewRule) -> None:
+def test_listing_is_unhidden_when_it_becomes_the_last_of_its_type(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     other = club("Two", charity, checked_on=TODAY)
     hide_overdue(today=TODAY)
-    assert hidden() == {"One"}
+    assert get_hidden_names() == {"One"}
 
     other.status = Status.DEFUNCT
     other.save()
     hide_overdue(today=TODAY)
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_what_a_milder_rule_does_not_hide_comes_back(editor: Client, rule: ReviewRule, charity: Organization) -> None:
+def test_relaxing_the_rule_unhides_listings(editor: Client, rule: ReviewRule, charity: Organization) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
     hide_overdue(today=TODAY)
@@ -203,10 +197,10 @@ def test_what_a_milder_rule_does_not_hide_comes_back(editor: Client, rule: Revie
 
     editor.post(address, form_of(editor, address) | {"days_to_hidden": "200", "has_read": "on"})
 
-    assert hidden() == set()
+    assert get_hidden_names() == set()
 
 
-def test_hiding_is_switched_on_only_by_who_read_what_it_hides(editor: Client) -> None:
+def test_enabling_hiding_requires_checking_the_preview(editor: Client) -> None:
     charity = Organization.objects.create(name="Knots", sector=Sector.CHARITY)
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
@@ -230,7 +224,7 @@ def test_hiding_is_switched_on_only_by_who_read_what_it_hides(editor: Client) ->
     assert not rule.hides
 
 
-def test_an_administrator_sets_the_rules_and_an_officer_does_not(editor: Client) -> None:
+def test_administrator_can_edit_rules_and_lead_officer_cannot(editor: Client) -> None:
     address = reverse("review_rules:edit", args=[ReviewRule.objects.get(kind=Kind.EVENT).pk])
 
     administrator = signed_in("Administrator")
