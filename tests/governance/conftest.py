@@ -1,4 +1,4 @@
-"""The cast: two boards, and the route over both."""
+"""Shared governance fixtures: two boards, a route through both, and an edition submitted on it."""
 
 import shutil
 from copy import deepcopy
@@ -13,32 +13,34 @@ from tests import databases
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
-# What is made once for a module
+# Module-scoped data
 
 
 @pytest.fixture(scope="module")
-def once_a_module(django_db_setup, django_db_blocker):
-    """What fixtures of a module write after this stands until the module ends."""
+def module_db(django_db_setup, django_db_blocker):
+    """Keep the rows that module-scoped fixtures create until the module ends, then roll them back."""
     with django_db_blocker.unblock(), databases.standing():
         yield
 
 
 @pytest.fixture(scope="module")
-def standing():
-    """What all tests of a module begin with, by the names of their fixtures. A module whose tests begin alike makes it
-    once, in a fixture of its own by this name; in any other each test makes what it asks for."""
+def module_data():
+    """Objects shared by a module's tests, keyed by fixture name.
+
+    Override this in a test module to create them once. Otherwise each test creates the objects it needs.
+    """
     return {}
 
 
 @pytest.fixture(scope="module")
-def one_board(once_a_module):
-    """For modules whose tests start with one board."""
+def one_board(module_db):
+    """Module data with one board."""
     return {"send": making.board("SEND Board")}
 
 
 @pytest.fixture(scope="module")
-def under_way(once_a_module):
-    """For modules whose tests begin with an edition before the first of two boards."""
+def submitted_edition_data(module_db):
+    """Module data with an edition submitted to the first of two boards."""
     send, wellbeing = making.board("SEND Board"), making.board("Health and Wellbeing Board")
     route, edition = making.route(send, wellbeing), making.draft(send)
     submission = making.submit(edition, route, send)
@@ -47,124 +49,124 @@ def under_way(once_a_module):
 
 
 @pytest.fixture(scope="module")
-def before_a_quorum(once_a_module):
-    """For modules whose tests begin with a text before the first of two boards, which has a quorum; with their people."""
+def quorate_board_data(module_db):
+    """Module data with two staffed boards and an edition submitted to the first, which has a quorum rule."""
     cast = approval_rounds.boards()
     submission = approval_rounds.submit(cast, approval_rounds.draft(cast))
     return {"cast": cast, "members": officers.with_quorum(cast.board), "submission": submission}
 
 
 @pytest.fixture
-def beginning(standing, db):
-    """What stands, for one test: it may change what it gets."""
-    return deepcopy(standing)
+def initial_data(module_data, db):
+    """A copy of `module_data` that one test can modify."""
+    return deepcopy(module_data)
 
 
-# The cast
-
-
-@pytest.fixture
-def send(beginning):
-    return beginning.get("send") or making.board("SEND Board")
+# Boards, officers and submissions
 
 
 @pytest.fixture
-def wellbeing(beginning):
-    return beginning.get("wellbeing") or making.board("Health and Wellbeing Board")
+def send_board(initial_data):
+    return initial_data.get("send") or making.board("SEND Board")
 
 
 @pytest.fixture
-def monitoring(beginning):
-    return beginning.get("monitoring") or making.council_officer(Post.MONITORING_OFFICER)
+def wellbeing(initial_data):
+    return initial_data.get("wellbeing") or making.board("Health and Wellbeing Board")
 
 
 @pytest.fixture
-def protection(beginning):
-    return beginning.get("protection") or making.council_officer(Post.DATA_PROTECTION_OFFICER)
+def monitoring(initial_data):
+    return initial_data.get("monitoring") or making.council_officer(Post.MONITORING_OFFICER)
 
 
 @pytest.fixture
-def route(beginning, send, wellbeing):
-    return beginning.get("route") or making.route(send, wellbeing)
+def protection(initial_data):
+    return initial_data.get("protection") or making.council_officer(Post.DATA_PROTECTION_OFFICER)
 
 
 @pytest.fixture
-def edition(beginning, send):
-    return beginning.get("edition") or making.draft(send)
+def route(initial_data, send_board, wellbeing):
+    return initial_data.get("route") or making.route(send_board, wellbeing)
 
 
 @pytest.fixture
-def submission(beginning, send, route, edition):
-    return beginning.get("submission") or making.submit(edition, route, send)
+def edition(initial_data, send_board):
+    return initial_data.get("edition") or making.draft(send_board)
 
 
 @pytest.fixture
-def item(beginning, send, submission):
+def submission(initial_data, send_board, route, edition):
+    return initial_data.get("submission") or making.submit(edition, route, send_board)
+
+
+@pytest.fixture
+def item(initial_data, send_board, submission):
     """The submission on the agenda of a meeting that was held."""
-    return beginning.get("item") or making.item(send, submission)
+    return initial_data.get("item") or making.item(send_board, submission)
 
 
-# What only a module's own `standing` has
-
-
-@pytest.fixture
-def decision(beginning):
-    return beginning["decision"]
+# Fixtures that a module must provide in its own `module_data`
 
 
 @pytest.fixture
-def members(beginning):
-    return beginning["members"]
+def decision(initial_data):
+    return initial_data["decision"]
 
 
 @pytest.fixture
-def committee(beginning):
-    return beginning["committee"]
+def members(initial_data):
+    return initial_data["members"]
 
 
 @pytest.fixture
-def governed(beginning):
-    return beginning["governed"]
+def committee(initial_data):
+    return initial_data["committee"]
 
 
 @pytest.fixture
-def root(beginning):
-    return beginning["root"]
+def governed(initial_data):
+    return initial_data["governed"]
+
+
+@pytest.fixture
+def root(initial_data):
+    return initial_data["root"]
 
 
 @pytest.fixture(autouse=True)
 def no_checkpoints(settings):
-    """A database that rolls back leaves files behind: no checkpoint, key or check of another test's ledger."""
+    """Delete the checkpoint files and key, which survive a database rollback."""
     shutil.rmtree(checkpoints.folder(), ignore_errors=True)
     (settings.DATA_DIR / "checkpoint_key").unlink(missing_ok=True)
 
 
 @pytest.fixture
-def upload(beginning):
-    """The document of which the file was pinned with what stands. No database puts the file back for the next test."""
+def upload(initial_data):
+    """The uploaded document in the module's snapshot. Its file is restored afterwards, as rollback cannot do that."""
     document = get_document_model().objects.get()
     stored = Path(document.file.path)
-    kept = stored.read_bytes()
+    original = stored.read_bytes()
     yield document
-    stored.write_bytes(kept)
+    stored.write_bytes(original)
 
 
-# The officers' screens
+# Admin users
 
 
 @pytest.fixture
-def cast(beginning):
-    """The people of two boards, with the screens they work in."""
-    return beginning.get("cast") or approval_rounds.boards()
+def cast(initial_data):
+    """Two boards with their officers' accounts."""
+    return initial_data.get("cast") or approval_rounds.boards()
 
 
 @pytest.fixture
 def clerk(cast):
-    """The browser of the clerk of both boards."""
+    """A test client signed in as the clerk of both boards."""
     return officers.signed_in(cast.clerk)
 
 
 @pytest.fixture
 def lead(cast):
-    """The browser of the lead officer."""
+    """A test client signed in as the lead officer."""
     return officers.signed_in(cast.lead)

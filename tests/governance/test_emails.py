@@ -25,7 +25,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
@@ -43,31 +43,31 @@ def sent(mailoutbox, django_capture_on_commit_callbacks):
 
 
 @pytest.fixture
-def overdue(send):
+def overdue(send_board):
     """Something that was due yesterday, from somebody with an account."""
     owner = making.person("Olu Owner", signs_in=True)
     action = action_items.assign_action(
-        body=send.body, text="Write to Sam of Elm Street", owner=owner, due_on=timezone.localdate(), by=send.clerk
+        body=send_board.body, text="Write to Sam of Elm Street", owner=owner, due_on=timezone.localdate(), by=send_board.clerk
     )
     action.due_on -= timedelta(days=1)
     making.slip_in(action)
     return action
 
 
-def test_no_administrator_is_sent_what_a_text_before_its_boards_is_called(send, sent):
+def test_no_administrator_is_sent_what_a_text_before_its_boards_is_called(send_board, sent):
     get_user_model().objects.create_superuser("root@example.org")
-    edition = making.draft(send, titled="Placement of Sam Jones")
+    edition = making.draft(send_board, titled="Placement of Sam Jones")
 
-    assert sent(submit.submit_edition, edition=edition, route=making.route(send), by=send.lead) == []
+    assert sent(submit.submit_edition, edition=edition, route=making.route(send_board), by=send_board.lead) == []
 
 
-def test_members_with_an_account_hear_that_papers_are_out(send, sent):
+def test_members_with_an_account_hear_that_papers_are_out(send_board, sent):
     reads = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(person=reads, body=send.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
-    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+    appointments.seat_member(person=reads, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk)
+    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send_board.clerk)
 
-    (mail,) = sent(papers.publish_papers, meeting=meeting, by=send.clerk)
+    (mail,) = sent(papers.publish_papers, meeting=meeting, by=send_board.clerk)
 
     assert mail[0] == reads.user.email
     assert mail[1].startswith("Agenda published: ")
@@ -75,31 +75,31 @@ def test_members_with_an_account_hear_that_papers_are_out(send, sent):
     assert "Short breaks" not in mail[2]
 
     (mail,) = sent(
-        schedule.amend_meeting, meeting=meeting, starts_at=meeting.starts_at, place="Council House", by=send.clerk
+        schedule.amend_meeting, meeting=meeting, starts_at=meeting.starts_at, place="Council House", by=send_board.clerk
     )
     assert mail[1].startswith("Change of venue: ")
     assert "Council House" in mail[2]
 
 
-def test_the_chair_is_asked_to_confirm_and_then_the_lead_officer_hears(send, item, sent):
-    asked = sent(making.record, before=send, agenda_item=item)
+def test_the_chair_is_asked_to_confirm_and_then_the_lead_officer_hears(send_board, item, sent):
+    asked = sent(making.record, before=send_board, agenda_item=item)
     decision = item.decisions.get()
-    told = sent(confirm.confirm_decision, decision=decision, by=send.chair)
+    told = sent(confirm.confirm_decision, decision=decision, by=send_board.chair)
 
-    assert [mail[0] for mail in asked] == [send.chair.user.email]
-    assert [mail[0] for mail in told] == [send.lead.user.email]
+    assert [mail[0] for mail in asked] == [send_board.chair.user.email]
+    assert [mail[0] for mail in told] == [send_board.lead.user.email]
     assert not [mail for mail in asked + told if decision.title in mail[1] + mail[2]]
 
 
-def test_who_decided_between_meetings_is_asked_to_confirm_it(send, sent):
+def test_who_decided_between_meetings_is_asked_to_confirm_it(send_board, sent):
     officer = making.person("Director of Education", signs_in=True)
     appointments.appoint(
-        person=officer, body=send.body, post=Post.SCRUTINY_OFFICER, valid_from=making.LONG_AGO, by=making.BY
+        person=officer, body=send_board.body, post=Post.SCRUTINY_OFFICER, valid_from=making.LONG_AGO, by=making.BY
     )
 
     asked = sent(
         making.decide_between_meetings,
-        body=send.body,
+        body=send_board.body,
         basis=Basis.DELEGATED,
         decided_by=officer,
         clause="Part 3",
@@ -107,32 +107,32 @@ def test_who_decided_between_meetings_is_asked_to_confirm_it(send, sent):
         outcome=Outcome.APPROVED,
         wording="Renewed.",
         decided_on=timezone.localdate(),
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
-    assert {mail[0] for mail in asked} == {officer.user.email, send.chair.user.email}
+    assert {mail[0] for mail in asked} == {officer.user.email, send_board.chair.user.email}
 
 
 @pytest.mark.slow
-def test_what_happened_before_is_told_to_nobody(send, item, sent):
+def test_what_happened_before_is_told_to_nobody(send_board, item, sent):
     def entered():
         with mute_notifications():
-            making.record(send, item)
+            making.record(send_board, item)
 
     assert sent(entered) == []
 
 
-def test_the_decision_stands_when_no_mail_can_be_sent(send, item, sent, monkeypatch):
+def test_the_decision_stands_when_no_mail_can_be_sent(send_board, item, sent, monkeypatch):
     def fails(*args, **kwargs):
         raise ConnectionRefusedError
 
     monkeypatch.setattr("signpost.mail.send_mail", fails)
 
-    assert sent(making.record, before=send, agenda_item=item) == []
+    assert sent(making.record, before=send_board, agenda_item=item) == []
     assert item.decisions.exists()
 
 
-def test_an_overdue_action_is_chased_once_a_week(send, overdue, sent):
+def test_an_overdue_action_is_chased_once_a_week(send_board, overdue, sent):
     (mail,) = sent(call_command, command_name="remind", stdout=(said := StringIO()))
     again = sent(call_command, command_name="remind", stdout=StringIO())
 
@@ -168,10 +168,10 @@ def test_a_recommendation_that_nobody_answered_is_chased_from_who_answers_for_th
     assert asked.chased_on == timezone.localdate()
 
 
-def test_a_condition_that_falls_due_is_chased_once(send, submission, sent):
+def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent):
     owner = making.person("Olu Owner", signs_in=True)
     owed = making.condition(owner=owner, due_on=timezone.localdate() + timedelta(days=3))
-    making.decide(send, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+    making.decide(send_board, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
 
     first = sent(call_command, command_name="remind", stdout=StringIO())
     again = sent(call_command, command_name="remind", stdout=StringIO())
@@ -182,7 +182,7 @@ def test_a_condition_that_falls_due_is_chased_once(send, submission, sent):
 
 
 @pytest.mark.slow
-def test_what_is_recorded_while_others_are_reminded_stands(send, submission, monkeypatch):
+def test_what_is_recorded_while_others_are_reminded_stands(send_board, submission, monkeypatch):
     """Mail takes its time, and the clerk works on."""
     owner = making.person("Olu Owner", signs_in=True)
     due = {"owner": owner, "due_on": timezone.localdate(), "discharging": Condition.Discharging.CHAIR}
@@ -190,13 +190,13 @@ def test_what_is_recorded_while_others_are_reminded_stands(send, submission, mon
         making.condition(text=text, **due) for text in ("That the costs are agreed.", "That the schools are asked.")
     ]
     edition = submission.passage.edition
-    decision = making.decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=owed)
+    decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=owed)
     _, second = decision.conditions.order_by("number")
 
     def tell(people, subject, message):
         monkeypatch.undo()
-        found = making.record_met(send, second)
-        making.settle(send, found)
+        found = making.record_met(send_board, second)
+        making.settle(send_board, found)
 
     monkeypatch.setattr(emails, "notify", tell)
     assert reminders.send_reminders(by=making.BY).conditions == 1
@@ -205,9 +205,9 @@ def test_what_is_recorded_while_others_are_reminded_stands(send, submission, mon
     assert second.state == ConditionState.MET
 
 
-def test_who_has_no_account_is_counted_and_not_written_to(send, sent):
+def test_who_has_no_account_is_counted_and_not_written_to(send_board, sent):
     owner = making.person("Nia Nowhere")
-    action = action_items.assign_action(body=send.body, text="Ring the school", owner=owner, by=send.clerk)
+    action = action_items.assign_action(body=send_board.body, text="Ring the school", owner=owner, by=send_board.clerk)
     action.due_on = timezone.localdate() - timedelta(days=1)
     making.slip_in(action)
 
@@ -215,25 +215,25 @@ def test_who_has_no_account_is_counted_and_not_written_to(send, sent):
     assert "1 without an account" in said.getvalue()
 
 
-def test_the_chair_is_led_to_the_very_item(send, item, sent):
-    (mail,) = sent(making.record, before=send, agenda_item=item)
+def test_the_chair_is_led_to_the_very_item(send_board, item, sent):
+    (mail,) = sent(making.record, before=send_board, agenda_item=item)
 
     assert f"/meetings/{item.meeting_id}/?item={item.pk}#item-{item.pk}" in mail[2]
 
 
-def test_who_heard_of_the_papers_hears_that_the_meeting_is_off(send, sent):
+def test_who_heard_of_the_papers_hears_that_the_meeting_is_off(send_board, sent):
     reads = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(person=reads, body=send.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
+    appointments.seat_member(person=reads, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
     starts_at = timezone.now() + timedelta(days=14)
     quiet, told = [
-        schedule.schedule_meeting(body=send.body, starts_at=starts_at + timedelta(hours=hour), by=send.clerk)
+        schedule.schedule_meeting(body=send_board.body, starts_at=starts_at + timedelta(hours=hour), by=send_board.clerk)
         for hour in (0, 1)
     ]
-    agenda.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send.clerk)
-    papers.publish_papers(meeting=told, by=send.clerk)
+    agenda.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send_board.clerk)
+    papers.publish_papers(meeting=told, by=send_board.clerk)
 
-    assert sent(schedule.cancel_meeting, meeting=quiet, reason="Snow.", by=send.clerk) == []
-    (mail,) = sent(schedule.cancel_meeting, meeting=told, reason="Sam is ill.", by=send.clerk)
+    assert sent(schedule.cancel_meeting, meeting=quiet, reason="Snow.", by=send_board.clerk) == []
+    (mail,) = sent(schedule.cancel_meeting, meeting=told, reason="Sam is ill.", by=send_board.clerk)
 
     assert (mail[0], mail[1].startswith("Cancelled: ")) == (reads.user.email, True)
     assert "Sam" not in mail[1] + mail[2]

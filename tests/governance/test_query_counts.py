@@ -113,13 +113,13 @@ def test_a_register_asks_as_often_for_many_lines_as_for_few(counted, address):
     assert for_many <= for_few + 3, f"{for_few} for {FEW} items"
 
 
-def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send):
+def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send_board):
     """One in force, others superseded, the rest known from papers: what the public may read of each is asked together."""
     for slug in ("2020", "2021"):
-        making.adopted(send, slug=slug)
+        making.adopted(send_board, slug=slug)
     for_two = {address: asked(client, address) for address in ("/decisions.json", "/decisions.csv")}
     for slug in ("2022", "2023"):
-        making.adopted(send, slug=slug)
+        making.adopted(send_board, slug=slug)
     for year in range(2000, 2016):
         edition = historic.import_edition(
             document=Document.objects.get(),
@@ -130,7 +130,7 @@ def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send):
             by=making.BY,
         )
         historic.record_imported_decision(
-            edition=edition, body=send.body, outcome=Outcome.APPROVED, source="A paper", by=making.BY
+            edition=edition, body=send_board.body, outcome=Outcome.APPROVED, source="A paper", by=making.BY
         )
 
     for_twenty = {address: asked(client, address) for address in for_two}
@@ -139,24 +139,24 @@ def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send):
     assert all(for_twenty[address] <= for_two[address] + 2 for address in for_two), (for_two, for_twenty)
 
 
-def test_who_confirms_a_decision_asks_as_often_for_many_conditions_as_for_few(send):
-    chair, owner = officers.signed_in(send.chair, role="Chair"), making.person("Head of Finance")
-    owed = making.condition(owner=owner, discharging=Condition.Discharging.OFFICER, discharger=send.lead)
+def test_who_confirms_a_decision_asks_as_often_for_many_conditions_as_for_few(send_board):
+    chair, owner = officers.signed_in(send_board.chair, role="Chair"), making.person("Head of Finance")
+    owed = making.condition(owner=owner, discharging=Condition.Discharging.OFFICER, discharger=send_board.lead)
 
     def asked_with(count: int) -> int:
-        item = making.item(send)
-        making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed] * count)
+        item = making.item(send_board)
+        making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed] * count)
         return asked(chair, f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}")
 
     assert asked_with(MANY) <= asked_with(FEW)
 
 
-def test_the_desk_of_a_chair_asks_nothing_of_what_was_decided_elsewhere(send):
-    chair = officers.signed_in(send.chair, role="Chair")
+def test_the_desk_of_a_chair_asks_nothing_of_what_was_decided_elsewhere(send_board):
+    chair = officers.signed_in(send_board.chair, role="Chair")
     before = asked(chair, "/admin/governance/")
     for year in range(2000, 2000 + MANY):
         historic.record_imported_decision(
-            body=send.body, title=f"Budget {year}", outcome=Outcome.NOTED, source="A paper", by=making.BY
+            body=send_board.body, title=f"Budget {year}", outcome=Outcome.NOTED, source="A paper", by=making.BY
         )
 
     assert asked(chair, "/admin/governance/") <= before + 2

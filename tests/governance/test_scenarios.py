@@ -68,14 +68,14 @@ from tests.governance.support import approval_rounds
 from tests.governance.support.rejections import refused
 
 
-def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wellbeing):
-    edition = adopted(send, wellbeing)
+def test_scenario_01_a_typo_after_approval_is_never_published_silently(send_board, wellbeing):
+    edition = adopted(send_board, wellbeing)
     approved = approval_status.public_pin(edition)
     decision = Decision.objects.get(body=wellbeing.body)
 
-    write(edition, "Every child is heard!", author=send.lead)
+    write(edition, "Every child is heard!", author=send_board.lead)
     assert approval_status.public_pin(edition) == approved
-    corrected = amend.amend_under(decision=decision, by=send.lead)
+    corrected = amend.amend_under(decision=decision, by=send_board.lead)
     assert text_diff.between(approved, corrected).sentence == "1 paragraph changed."
     settle(
         wellbeing,
@@ -93,20 +93,20 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wel
     assert approval_status.public_pin(edition) == corrected
 
 
-def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send, item):
+def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
-        record(send, item)
-        assert "14:02: approved" in refused("already_recorded", record, before=send, agenda_item=item)
+        record(send_board, item)
+        assert "14:02: approved" in refused("already_recorded", record, before=send_board, agenda_item=item)
 
 
-def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send, edition, submission):
-    agenda_item = item(send, submission, held=False)
-    papers.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send.clerk)
-    schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send.clerk)
+def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send_board, edition, submission):
+    agenda_item = item(send_board, submission, held=False)
+    papers.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send_board.clerk)
+    schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
     agenda_item.refresh_from_db()
 
     assert waiting(edition) == submission
-    assert "meeting_called_off" in error_codes(why_not_recorded(agenda_item=agenda_item, by=send.clerk))
+    assert "meeting_called_off" in error_codes(why_not_recorded(agenda_item=agenda_item, by=send_board.clerk))
 
 
 def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication(db):
@@ -152,9 +152,9 @@ def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db
 
 
 @pytest.mark.slow
-def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send, wellbeing, edition, submission):
+def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send_board, wellbeing, edition, submission):
     subject_to = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
-    decision = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[subject_to])
+    decision = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[subject_to])
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
     assert [each.holds_up for each in decision_selectors.conditions()] == [True]
 
@@ -163,37 +163,37 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send, well
         wording="The finance officer agrees.",
         evidence="A letter of 3 March.",
         decided_on=timezone.localdate(),
-        decided_by=send.chair,
-        by=send.clerk,
+        decided_by=send_board.chair,
+        by=send_board.clerk,
     )
-    settle(send, met)
+    settle(send_board, met)
 
     assert waiting(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
 def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_seen_it(
-    send, wellbeing, edition, submission
+    send_board, wellbeing, edition, submission
 ):
-    decide(send, edition)
+    decide(send_board, edition)
     agenda_item = item(wellbeing, waiting(edition))
-    write(edition, "Every child is heard, and so is every parent.", author=send.lead)
-    amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+    write(edition, "Every child is heard, and so is every parent.", author=send_board.lead)
+    amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
     settle(wellbeing, record(wellbeing, agenda_item, amended=amended))
 
     asked = waiting(edition)
-    shown = text_diff.since_own_decision(send.body, asked.pin)
-    assert (asked.body, asked.pin, asked.passage.change) == (send.body, amended, Passage.Change.AGAIN)
+    shown = text_diff.since_own_decision(send_board.body, asked.pin)
+    assert (asked.body, asked.pin, asked.passage.change) == (send_board.body, amended, Passage.Change.AGAIN)
     assert (shown.before, shown.sentence) == (submission.pin, "1 paragraph changed.")
-    decide(send, edition)
+    decide(send_board, edition)
 
     assert approval_status.public_pin(edition) == amended
 
 
 @pytest.mark.slow
-def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its_address(send, wellbeing):
-    old = adopted(send, wellbeing, slug="2023")
-    new = adopted(send, wellbeing, slug="2026")
+def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its_address(send_board, wellbeing):
+    old = adopted(send_board, wellbeing, slug="2023")
+    new = adopted(send_board, wellbeing, slug="2026")
 
     old.refresh_from_db()
     assert (old.state, new.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
@@ -203,9 +203,9 @@ def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its
     assert Edition.objects.filter(document=old.document, state=EditionState.IN_FORCE).count() == 1
 
 
-def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send):
+def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send_board):
     edition = historic.import_edition(
-        document=draft(send).document,
+        document=draft(send_board).document,
         slug="2019",
         title="The strategy, 2019 to 2022",
         state=EditionState.IN_FORCE,
@@ -274,10 +274,10 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
 
 
 @pytest.mark.slow
-def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send, wellbeing):
-    edition = adopted(send, wellbeing)
+def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send_board, wellbeing):
+    edition = adopted(send_board, wellbeing)
     text = approval_status.public_pin(edition).content
-    page, author = edition.page, send.lead.user
+    page, author = edition.page, send_board.lead.user
 
     with pytest.raises(ProtectedError):
         page.delete()
@@ -285,29 +285,29 @@ def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send, wellb
         approval_status.public_pin(edition).revision.delete()
     author.delete()
     passage = edition.passages.get()
-    route_now = send.body.documents.get()
+    route_now = send_board.body.documents.get()
 
     assert approval_status.public_pin(edition).content == text
-    assert [stage["body"] for stage in passage.stages] == [send.body.pk, wellbeing.body.pk]
-    assert Person.objects.filter(pk=send.lead.pk).exists()
+    assert [stage["body"] for stage in passage.stages] == [send_board.body.pk, wellbeing.body.pk]
+    assert Person.objects.filter(pk=send_board.lead.pk).exists()
     assert route_now.editions.get() == edition
 
 
-def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send):
-    wrong = settle(send, record(send, item(send), Outcome.REJECTED))
+def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send_board):
+    wrong = settle(send_board, record(send_board, item(send_board), Outcome.REJECTED))
 
     refused(
         "decision_confirmed",
         record,
-        before=send,
+        before=send_board,
         agenda_item=wrong.agenda_item,
         replaces=wrong,
     )
     right = settle(
-        send,
+        send_board,
         record(
-            send,
-            item(send),
+            send_board,
+            item(send_board),
             kind=Decision.Kind.CORRECTION,
             concerns=wrong,
             reasons="The clerk misheard.",
@@ -335,21 +335,21 @@ def test_scenario_15_what_the_board_saw_is_shown_after_everything_changed(db):
     assert snapshots.validate_integrity(pin) == []
 
 
-def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(send):
+def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(send_board):
     action = decide_between_meetings(
-        body=send.body,
+        body=send_board.body,
         basis=Basis.CHAIRS_ACTION,
         outcome=Outcome.APPROVED,
         wording="Approved: the lease is renewed.",
         title="Lease of the centre",
         decided_on=timezone.localdate(),
-        decided_by=send.chair,
+        decided_by=send_board.chair,
         clause="Terms of reference, paragraph 9",
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
-    assert WorkItem.objects.get(body=send.body).title == "Decided between meetings: Lease of the centre"
-    assert confirm.confirm_decision(decision=action, by=send.chair)
+    assert WorkItem.objects.get(body=send_board.body).title == "Decided between meetings: Lease of the centre"
+    assert confirm.confirm_decision(decision=action, by=send_board.chair)
 
 
 def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
@@ -392,17 +392,17 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
     assert (closed.answer, closed.progress) == ("From May.", "Noted.")
 
 
-def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
+def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send_board):
     leaving, staying = person("Sam Leaver"), person("Jo Stayer")
     theirs = [
-        action_items.assign_action(body=send.body, text=text, owner=leaving, by=send.clerk) for text in ("One.", "Two.")
+        action_items.assign_action(body=send_board.body, text=text, owner=leaving, by=send_board.clerk) for text in ("One.", "Two.")
     ]
 
     with pytest.raises(UngovernedWriteError):
-        MeetingAction.objects.filter(body=send.body).update(owner=staying)
+        MeetingAction.objects.filter(body=send_board.body).update(owner=staying)
     with raises_code(ActionError, "reason_required"):
-        action_items.reassign_actions(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
-    action_items.reassign_actions(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
+        action_items.reassign_actions(body=send_board.body, owner=leaving, to=staying, reason=" ", by=send_board.clerk)
+    action_items.reassign_actions(body=send_board.body, owner=leaving, to=staying, reason="They left.", by=send_board.clerk)
 
     for action in theirs:
         told = timeline.of_record(action)[-1]
@@ -413,12 +413,12 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
         assert action.history.latest().owner == staying
 
 
-def test_scenario_20_an_imported_decision_says_when_it_was_entered(send):
-    edition = draft(send)
+def test_scenario_20_an_imported_decision_says_when_it_was_entered(send_board):
+    edition = draft(send_board)
 
     imported = historic.record_imported_decision(
         edition=edition,
-        body=send.body,
+        body=send_board.body,
         outcome=Outcome.APPROVED,
         decided_on=date(2019, 6, 3),
         source="https://example.org/ieListDocuments.aspx?CId=1&MId=2",

@@ -21,18 +21,18 @@ def heard():
     record_changed.disconnect(receiver)
 
 
-def test_a_decision_and_what_follows_are_announced(send, edition, submission, heard):
-    decision = decide(send, edition)
+def test_a_decision_and_what_follows_are_announced(send_board, edition, submission, heard):
+    decision = decide(send_board, edition)
 
     assert {(sender, pk) for sender, pk, _ in heard} == {(Decision, decision.pk), (Edition, edition.pk)}
     assert all(inside for *_, inside in heard)
 
 
-def test_what_is_refused_is_not_announced(send, item, heard):
-    record(send, item)
+def test_what_is_refused_is_not_announced(send_board, item, heard):
+    record(send_board, item)
     heard.clear()
 
     with pytest.raises(ActionError):
-        record(send, item)
+        record(send_board, item)
 
     assert heard == []

@@ -79,17 +79,17 @@ def steps(rows):
 
 
 @pytest.mark.slow
-def test_the_record_moves_only_along_the_tables(send, wellbeing):
-    along = making.route(send, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
-    edition = making.draft(send)
-    submission = making.submit(edition, along, send)
-    called_off = making.item(send, submission, held=False)
-    schedule.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send.clerk)
-    held = making.item(send, submission)
+def test_the_record_moves_only_along_the_tables(send_board, wellbeing):
+    along = making.route(send_board, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
+    edition = making.draft(send_board)
+    submission = making.submit(edition, along, send_board)
+    called_off = making.item(send_board, submission, held=False)
+    schedule.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send_board.clerk)
+    held = making.item(send_board, submission)
 
     for outcome in possible_at(held):
         with databases.standing():
-            confirm.confirm_decision(decision=making.record(send, held, outcome), by=send.chair)
+            confirm.confirm_decision(decision=making.record(send_board, held, outcome), by=send_board.chair)
 
             for model, table in ((Edition, states.EDITION_TRANSITIONS), (Submission, states.SUBMISSION_TRANSITIONS)):
                 allowed = {(state.value, each.value) for state, following in table.items() for each in following}

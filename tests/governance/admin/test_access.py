@@ -25,14 +25,14 @@ OWN_PAPERS = "governance_admin:own-papers"
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"addresses": _build_urls()}
 
 
 @pytest.fixture
-def admin_url_map(beginning) -> dict[str, str]:
+def admin_url_map(initial_data) -> dict[str, str]:
     """Every governance admin URL by name, with arguments that refer to existing rows."""
-    return beginning["addresses"]
+    return initial_data["addresses"]
 
 
 def _build_urls() -> dict[str, str]:

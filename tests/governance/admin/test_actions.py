@@ -48,8 +48,8 @@ WHY = {"reasons": "It is needed.", "alternatives": "None."}
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def signed_in(person, role):
@@ -58,13 +58,13 @@ def signed_in(person, role):
 
 
 @pytest.fixture
-def clerk(send):
-    return signed_in(send.clerk, "Governance officer")
+def clerk(send_board):
+    return signed_in(send_board.clerk, "Governance officer")
 
 
 @pytest.fixture
-def lead(send):
-    return signed_in(send.lead, "Lead officer")
+def lead(send_board):
+    return signed_in(send_board.lead, "Lead officer")
 
 
 def action_url(kind, about, name):
@@ -86,8 +86,8 @@ def today() -> str:
 
 
 @pytest.mark.slow
-def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitoring):
-    edition, route = making.draft(send, slug="2030"), making.route(send)
+def test_an_edition_is_submitted_in_private_and_opened_later(lead, send_board, monitoring):
+    edition, route = making.draft(send_board, slug="2030"), making.route(send_board)
     url = action_url("edition", edition, "submit-privately")
     data = {"route": route.pk, "access": "exempt", "public_title": "A contract", "closed_reason": "One child."}
 
@@ -104,15 +104,15 @@ def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitor
     assert submission.access == "open"
 
 
-def test_a_decision_is_published(send, clerk):
-    decision = making.record(send, making.item(send))
+def test_a_decision_is_published(send_board, clerk):
+    decision = making.record(send_board, making.item(send_board))
 
     submit_action(clerk, "decision", decision, "publish")
 
     assert DecisionNotice.objects.get().decision == decision
 
 
-def test_a_link_is_sent(clerk, send):
+def test_a_link_is_sent(clerk, send_board):
     linked = making.board("Link Board", confirming=Terms.Confirming.LINK)
     client = signed_in(linked.clerk, "Governance officer")
     decision = making.record(linked, making.item(linked))
@@ -120,7 +120,7 @@ def test_a_link_is_sent(clerk, send):
     submit_action(client, "decision", decision, "link", person=linked.chair.pk)
 
 
-def test_decision_is_confirmed_from_signed_sheet(send):
+def test_decision_is_confirmed_from_signed_sheet(send_board):
     board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
     decision = making.record(board, making.item(board))
 
@@ -135,9 +135,9 @@ def test_decision_is_confirmed_from_signed_sheet(send):
     assert Decision.objects.get(pk=decision.pk).confirmation.sheet.name == "signed.pdf"
 
 
-def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
+def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, clerk):
     decision = making.decide(
-        send,
+        send_board,
         edition,
         Outcome.APPROVED_WITH_CONDITIONS,
         conditions=[making.condition(discharging=Condition.Discharging.CHAIR)],
@@ -146,8 +146,8 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
     page = officers.text(clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])))
     assert action_url("condition", owed, "discharge") in page
     asked = officers.text(clerk.get(action_url("condition", owed, "discharge")))
-    assert f">{send.chair}</option>" in asked
-    assert f">{send.lead}</option>" not in asked
+    assert f">{send_board.chair}</option>" in asked
+    assert f">{send_board.lead}</option>" not in asked
 
     submit_action(
         clerk,
@@ -157,7 +157,7 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
         is_met=Outcome.APPROVED,
         wording="Met.",
         evidence="A letter.",
-        decided_by=send.chair.pk,
+        decided_by=send_board.chair.pk,
         decided_on=today(),
     )
     recorded = Decision.objects.get(kind=Decision.Kind.DISCHARGE)
@@ -170,20 +170,20 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
         is_met=Outcome.APPROVED,
         wording="Met, by the letter of 3 March.",
         evidence="The letter of 3 March.",
-        decided_by=send.chair.pk,
+        decided_by=send_board.chair.pk,
         decided_on=today(),
     )
-    making.settle(send, Decision.objects.get(replaces=recorded))
+    making.settle(send_board, Decision.objects.get(replaces=recorded))
 
     owed.refresh_from_db()
     assert (owed.state, owed.evidence) == (ConditionState.MET, "The letter of 3 March.")
 
 
 @pytest.mark.slow
-def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, submission, lead):
-    making.decide(send, edition)
+def test_a_minor_change_is_resubmitted_and_agreed(send_board, wellbeing, edition, submission, lead):
+    making.decide(send_board, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
-    making.write(edition, "Every child is heard, always.", author=send.lead)
+    making.write(edition, "Every child is heard, always.", author=send_board.lead)
 
     submit_action(lead, "edition", edition, "resubmit", reason="A slip.")
     passage = Passage.objects.get(change=Passage.Change.MINOR)
@@ -198,8 +198,8 @@ def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, subm
 
 
 @pytest.mark.slow
-def test_a_minor_change_is_found_material(send, wellbeing, edition, submission, lead):
-    making.decide(send, edition)
+def test_a_minor_change_is_found_material(send_board, wellbeing, edition, submission, lead):
+    making.decide(send_board, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
     submit_action(lead, "edition", edition, "resubmit", reason="A slip.")
 
@@ -212,13 +212,13 @@ def test_a_minor_change_is_found_material(send, wellbeing, edition, submission, 
 
 
 @pytest.mark.slow
-def test_amend_in_meeting_then_correct_clerical_error(send, wellbeing, edition, submission, lead):
-    agenda_item = making.item(send, submission)
+def test_amend_in_meeting_then_correct_clerical_error(send_board, wellbeing, edition, submission, lead):
+    agenda_item = making.item(send_board, submission)
     submit_action(lead, "item", agenda_item, "amend")
     amended = edition.pins.get(amends=submission.pin)
-    making.settle(send, making.record(send, agenda_item, amended=amended))
+    making.settle(send_board, making.record(send_board, agenda_item, amended=amended))
     last = making.decide(wellbeing, edition)
-    making.write(edition, "Every child is heard!", author=send.lead)
+    making.write(edition, "Every child is heard!", author=send_board.lead)
     submit_action(lead, "decision", last, "amend")
 
     submit_action(
@@ -237,25 +237,25 @@ def test_amend_in_meeting_then_correct_clerical_error(send, wellbeing, edition, 
 
 
 @pytest.mark.slow
-def test_deferred_amendment_is_not_preselected_at_next_meeting(send, edition, submission):
-    first = making.item(send, submission)
-    amended = amend.amend_in_meeting(agenda_item=first, by=send.lead)
+def test_deferred_amendment_is_not_preselected_at_next_meeting(send_board, edition, submission):
+    first = making.item(send_board, submission)
+    amended = amend.amend_in_meeting(agenda_item=first, by=send_board.lead)
     chosen = f'value="{amended.pk}" selected'
-    assert chosen in _get_item_form(first, send.clerk)
-    making.settle(send, making.record(send, first, Outcome.DEFERRED))
+    assert chosen in _get_item_form(first, send_board.clerk)
+    making.settle(send_board, making.record(send_board, first, Outcome.DEFERRED))
 
     with making.clock(timezone.now() + timedelta(days=20)):
-        again = _get_item_form(making.item(send, making.waiting(edition)), send.clerk)
+        again = _get_item_form(making.item(send_board, making.waiting(edition)), send_board.clerk)
 
     assert f'value="{amended.pk}"' in again
     assert chosen not in again
 
 
 @pytest.mark.slow
-def test_earlier_decisions_are_labelled_with_date_and_item(send):
-    decided = [making.settle(send, making.record(send, making.item(send, days_ago=days))) for days in (400, 30)]
+def test_earlier_decisions_are_labelled_with_date_and_item(send_board):
+    decided = [making.settle(send_board, making.record(send_board, making.item(send_board, days_ago=days))) for days in (400, 30)]
 
-    shown = _get_item_form(making.item(send), send.clerk)
+    shown = _get_item_form(making.item(send_board), send_board.clerk)
 
     assert all(f"{each.decided_on:%-d %B %Y}, item 1: approved, The strategy" in shown for each in decided)
 
@@ -301,13 +301,13 @@ def test_a_call_in_is_entered_judged_and_answered():
 
 
 @pytest.mark.slow
-def test_override_is_requested_and_approved_by_different_officers(send, clerk):
-    agenda_item = making.item(send)
+def test_override_is_requested_and_approved_by_different_officers(send_board, clerk):
+    agenda_item = making.item(send_board)
     other = making.person("Another officer", signs_in=True)
     appointments.appoint(
-        person=other, body=send.body, post="scrutiny_officer", valid_from=making.LONG_AGO, by=making.BY
+        person=other, body=send_board.body, post="scrutiny_officer", valid_from=making.LONG_AGO, by=making.BY
     )
-    data = {"person": send.lead.pk, "duty": Override.Duty.RECORD, "reason": "One officer."}
+    data = {"person": send_board.lead.pk, "duty": Override.Duty.RECORD, "reason": "One officer."}
 
     submit_action(clerk, "item", agenda_item, "override", **data)
     proposal = OverrideProposal.objects.get()
@@ -318,20 +318,20 @@ def test_override_is_requested_and_approved_by_different_officers(send, clerk):
     submit_action(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
 
     override = Override.objects.get()
-    assert (override.asked_by, override.agreed_by) == (send.clerk, other)
+    assert (override.asked_by, override.agreed_by) == (send_board.clerk, other)
 
 
-def test_a_decision_between_meetings_and_a_plan_with_its_notice(send, clerk):
+def test_a_decision_between_meetings_and_a_plan_with_its_notice(send_board, clerk):
     submit_action(
         clerk,
         "body",
-        send.body,
+        send_board.body,
         "decide",
         title="The lease",
         basis="chairs_action",
         outcome=Outcome.APPROVED,
         wording="Approved.",
-        decided_by=send.chair.pk,
+        decided_by=send_board.chair.pk,
         decided_on=today(),
         clause="Paragraph 9",
         access="open",
@@ -415,14 +415,14 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
 
 
 @pytest.mark.slow
-def test_submitted_edition_is_decided_between_meetings(send, clerk, submission):
-    offered = officers.text(clerk.get(action_url("body", send.body, "decide")))
+def test_submitted_edition_is_decided_between_meetings(send_board, clerk, submission):
+    offered = officers.text(clerk.get(action_url("body", send_board.body, "decide")))
     assert str(submission.passage.edition) in offered
 
     submit_action(
         clerk,
         "body",
-        send.body,
+        send_board.body,
         "decide",
         submission=submission.pk,
         basis="chairs_action",
@@ -430,7 +430,7 @@ def test_submitted_edition_is_decided_between_meetings(send, clerk, submission):
         wording="That the strategy be approved.",
         reasons="It cannot wait.",
         alternatives="None.",
-        decided_by=send.chair.pk,
+        decided_by=send_board.chair.pk,
         decided_on=today(),
         clause="Paragraph 9",
         access="open",
@@ -441,7 +441,7 @@ def test_submitted_edition_is_decided_between_meetings(send, clerk, submission):
     assert decision.title == str(submission.passage.edition.title)
 
 
-def test_remove_stage_from_route(send, wellbeing, route, clerk):
+def test_remove_stage_from_route(send_board, wellbeing, route, clerk):
     stage = route.stages.get(body=wellbeing.body)
     on_the_route = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
     assert action_url("route-stage", stage, "take-off") in on_the_route
@@ -477,7 +477,7 @@ def test_recommendation_is_made_and_answered_and_actions_reassigned():
 
 
 @pytest.mark.slow
-def test_edit_document_and_edition_details(send, wellbeing, submission, edition, lead):
+def test_edit_document_and_edition_details(send_board, wellbeing, submission, edition, lead):
     said = {"title": edition.title, "period": "2026 to 2029", "period_ends": "2029-12-31"}
     submit_action(lead, "edition", edition, "put-right", **said)
     renamed = lead.post(action_url("edition", edition, "put-right"), said | {"title": "Another name"})
@@ -493,8 +493,8 @@ def test_edit_document_and_edition_details(send, wellbeing, submission, edition,
 
 
 @pytest.mark.slow
-def test_public_name_is_editable_unless_withheld(send, clerk, monitoring):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Ada Lovelace")
+def test_public_name_is_editable_unless_withheld(send_board, clerk, monitoring):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Ada Lovelace")
     submit_action(clerk, "membership", seat, "put-right", public_form="name")
     seat.refresh_from_db()
     assert seat.public_name == "Ada Lovelace"
@@ -522,8 +522,8 @@ def test_public_name_is_editable_unless_withheld(send, clerk, monitoring):
     assert seat.public_name == "Ada Lovelace"
 
 
-def test_voting_rights_are_editable_until_used(send, clerk):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Ada Lovelace")
+def test_voting_rights_are_editable_until_used(send_board, clerk):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Ada Lovelace")
     submit_action(clerk, "membership", seat, "vote", substitute="on")
     seat.refresh_from_db()
     assert (seat.voting, seat.substitute) == (False, True)
@@ -531,29 +531,29 @@ def test_voting_rights_are_editable_until_used(send, clerk):
     seat.refresh_from_db()
     assert (seat.voting, seat.substitute) == (True, False)
 
-    making.settle(send, making.record(send, making.item(send)))
+    making.settle(send_board, making.record(send_board, making.item(send_board)))
     assert "End the membership and add a new one" in officers.text(
         clerk.post(action_url("membership", seat, "vote"), {})
     )
 
 
 @pytest.mark.slow
-def test_appointment_and_membership_can_be_reassigned(send, clerk):
+def test_appointment_and_membership_can_be_reassigned(send_board, clerk):
     """Ending them instead would leave the wrong person with access until the end of the day."""
     wrong, meant = making.person("Ada Lovelace"), making.person("Ada Lovelock")
     today = timezone.localdate()
-    post = appointments.appoint(person=wrong, body=send.body, post=Post.CLERK, valid_from=today, by=making.BY)
-    seat = appointments.seat_member(person=wrong, body=send.body, seat=Seat.NHS, valid_from=today, by=making.BY)
+    post = appointments.appoint(person=wrong, body=send_board.body, post=Post.CLERK, valid_from=today, by=making.BY)
+    seat = appointments.seat_member(person=wrong, body=send_board.body, seat=Seat.NHS, valid_from=today, by=making.BY)
     for kind, held in (("appointment", post), ("membership", seat)):
         submit_action(clerk, kind, held, "give", person=meant.pk)
         held.refresh_from_db()
         assert held.person == meant
-    assert not permissions.holds(wrong, post=Post.CLERK, body=send.body, on=today)
+    assert not permissions.holds(wrong, post=Post.CLERK, body=send_board.body, on=today)
 
     assert "You cannot appoint yourself" in officers.text(
-        clerk.post(action_url("appointment", post, "give"), {"person": send.clerk.pk})
+        clerk.post(action_url("appointment", post, "give"), {"person": send_board.clerk.pk})
     )
-    making.settle(send, making.record(send, making.item(send)))
+    making.settle(send_board, making.record(send_board, making.item(send_board)))
     assert "other records now refer to" in officers.text(
         clerk.post(action_url("appointment", post, "give"), {"person": wrong.pk})
     )
@@ -577,8 +577,8 @@ def test_terms_are_editable_until_used(db):
 
 
 @pytest.mark.slow
-def test_a_review_is_set_begun_and_ended(send, wellbeing, edition, lead):
-    making.decide(send, edition)
+def test_a_review_is_set_begun_and_ended(send_board, wellbeing, edition, lead):
+    making.decide(send_board, edition)
     making.decide(wellbeing, edition)
 
     submit_action(
@@ -597,8 +597,8 @@ def test_a_review_is_set_begun_and_ended(send, wellbeing, edition, lead):
 
 
 @pytest.mark.slow
-def test_blocking_errors_also_reject_a_direct_post(send, wellbeing, edition, clerk):
-    making.decide(send, edition)
+def test_blocking_errors_also_reject_a_direct_post(send_board, wellbeing, edition, clerk):
+    making.decide(send_board, edition)
     making.decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=1))
 
     with making.clock(timezone.now() + timedelta(days=2)):
@@ -609,8 +609,8 @@ def test_blocking_errors_also_reject_a_direct_post(send, wellbeing, edition, cle
     assert edition.state == EditionState.ADOPTED
 
 
-def test_blocking_errors_replace_the_form(send, wellbeing):
-    decision = making.record(send, making.item(send))
+def test_blocking_errors_replace_the_form(send_board, wellbeing):
+    decision = making.record(send_board, making.item(send_board))
     stranger = signed_in(wellbeing.clerk, "Governance officer")
 
     page = officers.text(stranger.get(action_url("decision", decision, "publish")))
@@ -618,15 +618,15 @@ def test_blocking_errors_replace_the_form(send, wellbeing):
     assert "Only the clerk of the SEND Board can do this" in page
 
 
-def test_input_is_preserved_on_error(send, clerk):
+def test_input_is_preserved_on_error(send_board, clerk):
     sent = clerk.post(
-        action_url("body", send.body, "decide"),
+        action_url("body", send_board.body, "decide"),
         {
             "title": "The lease",
             "basis": "chairs_action",
             "outcome": Outcome.APPROVED,
             "wording": "Approved as it was put.",
-            "decided_by": send.chair.pk,
+            "decided_by": send_board.chair.pk,
             "decided_on": today(),
             "access": "open",
         },
@@ -643,17 +643,17 @@ def test_action_subject_matches_function_signatures():
         assert each.subject in inspect.signature(each.asks).parameters
 
 
-def test_unknown_action_returns_404(clerk, send):
-    assert clerk.get(reverse("governance_admin:act", args=["body", send.body.pk, "delete"])).status_code == 404
+def test_unknown_action_returns_404(clerk, send_board):
+    assert clerk.get(reverse("governance_admin:act", args=["body", send_board.body.pk, "delete"])).status_code == 404
 
 
-def test_page_unlocks_between_meeting_and_decision(send, edition, submission, lead):
+def test_page_unlocks_between_meeting_and_decision(send_board, edition, submission, lead):
     def is_locked():
-        writer = get_user_model().objects.get(pk=send.lead.user.pk)
+        writer = get_user_model().objects.get(pk=send_board.lead.user.pk)
         return Edition.objects.get(pk=edition.pk).page.specific.get_lock().for_user(writer)
 
     assert is_locked()
-    agenda_item = making.item(send, submission)
+    agenda_item = making.item(send_board, submission)
     assert not is_locked()
-    making.record(send, agenda_item)
+    making.record(send_board, agenda_item)
     assert is_locked()

@@ -21,14 +21,14 @@ RECOMMENDATION = "That the strategy be approved and reviewed after a year."
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     return {"cast": cast, "edition": approval_rounds.draft(cast)}
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 @pytest.fixture

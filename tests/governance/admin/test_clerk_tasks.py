@@ -40,15 +40,15 @@ from tests.factories.governance import (
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
 @pytest.fixture
-def upcoming_meeting(send):
+def upcoming_meeting(send_board):
     """A meeting in two weeks with one item on its agenda."""
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
-    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk)
+    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send_board.clerk)
     return meeting
 
 
@@ -56,102 +56,102 @@ def task_summaries(person):
     return [(each.action, each.sentence.partition(":")[0]) for each in todo.get_tasks(person)]
 
 
-def test_publish_papers_task_allows_for_clear_days(send, upcoming_meeting):
-    due = todo.get_tasks(send.clerk)
-    assert task_summaries(send.clerk) == [("Publish", "Publish the papers")]
+def test_publish_papers_task_allows_for_clear_days(send_board, upcoming_meeting):
+    due = todo.get_tasks(send_board.clerk)
+    assert task_summaries(send_board.clerk) == [("Publish", "Publish the papers")]
     assert due[0].on < timezone.localdate(upcoming_meeting.starts_at) - timedelta(days=5)
 
-    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
 
-    assert task_summaries(send.clerk) == [("Prepare", "Upcoming meeting")]
-
-
-@pytest.mark.slow
-def test_supplementary_papers_task(send, upcoming_meeting):
-    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
-    file = file_actions.store_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
-    papers.attach_paper(agenda_item=upcoming_meeting.agenda.get(), file=file, title="Costs", by=send.clerk)
-    assert task_summaries(send.clerk) == [("Publish", "Publish the supplementary papers")]
-
-    papers.publish_papers(meeting=upcoming_meeting, by=send.clerk)
-
-    assert task_summaries(send.clerk) == [("Prepare", "Upcoming meeting")]
-
-
-def test_cancelled_meeting_task_lasts_until_items_are_moved(send, upcoming_meeting):
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send.clerk)
-    assert task_summaries(send.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
-
-    onto = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=60), by=send.clerk)
-    schedule.carry_forward(meeting=upcoming_meeting, onto=onto, by=send.clerk)
-
-    assert task_summaries(send.clerk) == []
-
-
-def test_past_meeting_not_marked_held_is_a_task(send):
-    meeting = item(send, held=False, days_ago=3).meeting
-
-    assert todo.get_tasks(send.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
-
-
-def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
-    minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
-    assert task_summaries(send.clerk) == [("Publish", "Publish the draft")]
-    minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
-    assert task_summaries(send.clerk) == []
-
-    later = item(send).meeting
-
-    assert task_summaries(send.clerk) == [("Confirm", "Record approval")]
-    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send.clerk)
-    assert task_summaries(send.clerk) == []
+    assert task_summaries(send_board.clerk) == [("Prepare", "Upcoming meeting")]
 
 
 @pytest.mark.slow
-def test_draft_minutes_task_remains_after_later_meeting(send):
+def test_supplementary_papers_task(send_board, upcoming_meeting):
+    papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
+    file = file_actions.store_file(name="costs.txt", data=b"Ten pounds.", by=send_board.clerk)
+    papers.attach_paper(agenda_item=upcoming_meeting.agenda.get(), file=file, title="Costs", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == [("Publish", "Publish the supplementary papers")]
+
+    papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
+
+    assert task_summaries(send_board.clerk) == [("Prepare", "Upcoming meeting")]
+
+
+def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
+
+    onto = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk)
+    schedule.carry_forward(meeting=upcoming_meeting, onto=onto, by=send_board.clerk)
+
+    assert task_summaries(send_board.clerk) == []
+
+
+def test_past_meeting_not_marked_held_is_a_task(send_board):
+    meeting = item(send_board, held=False, days_ago=3).meeting
+
+    assert todo.get_tasks(send_board.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
+
+
+def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send_board):
+    minutes = minutes_actions.write_minutes(meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == [("Publish", "Publish the draft")]
+    minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
+
+    later = item(send_board).meeting
+
+    assert task_summaries(send_board.clerk) == [("Confirm", "Record approval")]
+    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
+
+
+@pytest.mark.slow
+def test_draft_minutes_task_remains_after_later_meeting(send_board):
     """Otherwise a board that meets weekly would never be prompted to publish its draft minutes."""
-    minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
-    item(send)
+    minutes = minutes_actions.write_minutes(meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk)
+    item(send_board)
     to_confirm = ("Confirm", "Record approval")
-    assert task_summaries(send.clerk) == [("Publish", "Publish the draft"), to_confirm]
+    assert task_summaries(send_board.clerk) == [("Publish", "Publish the draft"), to_confirm]
 
-    minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
+    minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
 
-    assert task_summaries(send.clerk) == [to_confirm]
+    assert task_summaries(send_board.clerk) == [to_confirm]
 
 
-def test_write_minutes_task_appears_after_a_week(send):
-    in_time, late = item(send, days_ago=6).meeting, item(send, days_ago=8).meeting
-    assert [each.sentence for each in todo.get_tasks(send.clerk)] == [f"Write the minutes: {late}"]
+def test_write_minutes_task_appears_after_a_week(send_board):
+    in_time, late = item(send_board, days_ago=6).meeting, item(send_board, days_ago=8).meeting
+    assert [each.sentence for each in todo.get_tasks(send_board.clerk)] == [f"Write the minutes: {late}"]
 
-    minutes_actions.write_minutes(meeting=late, text="All came.", by=send.clerk)
+    minutes_actions.write_minutes(meeting=late, text="All came.", by=send_board.clerk)
 
-    assert "Write" not in [each.action for each in todo.get_tasks(send.clerk) if each.subject != in_time]
+    assert "Write" not in [each.action for each in todo.get_tasks(send_board.clerk) if each.subject != in_time]
 
 
 @pytest.mark.slow
-def test_update_minutes_task_after_decision_is_rerecorded(send, item):
+def test_update_minutes_task_after_decision_is_rerecorded(send_board, item):
     """Otherwise the published minutes would contradict the decision."""
-    first = record(send, item)
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="Nine voted for it.", by=send.clerk)
-    assert task_summaries(send.clerk) == []
+    first = record(send_board, item)
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="Nine voted for it.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
 
-    record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
+    record(send_board, item, replaces=first, wording="That it be approved, and sent to schools.")
 
-    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
+    assert [each.action for each in todo.get_tasks(send_board.clerk)] == ["Update"]
     assert "before the decision on item 1 was recorded" in minutes_actions.describe_stale_draft(minutes)
-    minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
-    assert task_summaries(send.clerk) == []
+    minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
 
 
 @pytest.mark.slow
-def test_correct_minutes_task_for_missing_resolution(send):
-    late, later = item(send, days_ago=14), item(send)
-    minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send.clerk)
-    minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send.clerk)
-    settle(send, record(send, late, wording="That it be approved, and sent to schools."))
+def test_correct_minutes_task_for_missing_resolution(send_board):
+    late, later = item(send_board, days_ago=14), item(send_board)
+    minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send_board.clerk)
+    minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send_board.clerk)
+    settle(send_board, record(send_board, late, wording="That it be approved, and sent to schools."))
 
-    found = [each.sentence for each in todo.get_tasks(send.clerk) if each.action == "Correct"]
+    found = [each.sentence for each in todo.get_tasks(send_board.clerk) if each.action == "Correct"]
     assert found == [f"Correct the minutes, which do not include the resolution on item 1: {late.meeting}"]
 
     minutes_actions.correct_minutes(
@@ -159,99 +159,99 @@ def test_correct_minutes_task_for_missing_resolution(send):
         text="All came.\n\n- That it be approved,\n- and sent to schools.",
         correction="The decision on item 1 was missing.",
         at_meeting=later.meeting,
-        by=send.clerk,
+        by=send_board.clerk,
     )
-    assert "Correct" not in [each.action for each in todo.get_tasks(send.clerk)]
+    assert "Correct" not in [each.action for each in todo.get_tasks(send_board.clerk)]
 
 
 @pytest.mark.slow
-def test_update_minutes_task_after_attendance_changes(send):
-    member = making.member(send.body, Seat.NHS, "Asha Nurse")
-    listed = item(send)
-    minutes = minutes_actions.write_minutes(meeting=listed.meeting, text="Nobody came from the NHS.", by=send.clerk)
-    assert task_summaries(send.clerk) == []
+def test_update_minutes_task_after_attendance_changes(send_board):
+    member = making.member(send_board.body, Seat.NHS, "Asha Nurse")
+    listed = item(send_board)
+    minutes = minutes_actions.write_minutes(meeting=listed.meeting, text="Nobody came from the NHS.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
 
-    making.attend(listed, send.clerk, member)
+    making.attend(listed, send_board.clerk, member)
 
-    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
+    assert [each.action for each in todo.get_tasks(send_board.clerk)] == ["Update"]
     assert minutes_actions.describe_stale_draft(minutes).endswith("written before attendance was last updated")
-    minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
-    assert task_summaries(send.clerk) == []
+    minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send_board.clerk)
+    assert task_summaries(send_board.clerk) == []
 
 
 @pytest.mark.slow
-def test_ended_terms_create_a_task_and_block_decisions(send):
-    listed, today = item(send), timezone.localdate()
-    appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
+def test_ended_terms_create_a_task_and_block_decisions(send_board):
+    listed, today = item(send_board), timezone.localdate()
+    appointments.end(dated=send_board.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
-    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Add terms"]
+    assert [each.action for each in todo.get_tasks(send_board.clerk)] == ["Add terms"]
     with raises_code(ActionError, "terms_ended"):
-        record(send, listed)
+        record(send_board, listed)
 
-    appointments.agree_terms(body=send.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
+    appointments.agree_terms(body=send_board.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
 
-    assert record(send, listed)
-    assert task_summaries(send.clerk) == []
-
-
-@pytest.mark.slow
-def test_withdrawing_edition_removes_condition_task(send, edition, submission):
-    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
-    assert [each.sentence.partition(",")[0] for each in todo.get_tasks(send.clerk)] == ["A condition falls due"]
-
-    submit_actions.withdraw_edition(edition=edition, reason="There is no money.", by=send.lead)
-
-    assert todo.get_tasks(send.clerk) == []
+    assert record(send_board, listed)
+    assert task_summaries(send_board.clerk) == []
 
 
 @pytest.mark.slow
-def test_resubmission_removes_condition_task(send, wellbeing, route, edition, submission):
-    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
+def test_withdrawing_edition_removes_condition_task(send_board, edition, submission):
+    decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
+    assert [each.sentence.partition(",")[0] for each in todo.get_tasks(send_board.clerk)] == ["A condition falls due"]
+
+    submit_actions.withdraw_edition(edition=edition, reason="There is no money.", by=send_board.lead)
+
+    assert todo.get_tasks(send_board.clerk) == []
+
+
+@pytest.mark.slow
+def test_resubmission_removes_condition_task(send_board, wellbeing, route, edition, submission):
+    decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     decide(wellbeing, edition, Outcome.REFERRED_BACK, reasons="Say more of schools.")
-    assert "A condition falls due" in todo.get_tasks(send.clerk)[0].sentence
+    assert "A condition falls due" in todo.get_tasks(send_board.clerk)[0].sentence
 
-    making.submit(edition, route, send)
+    making.submit(edition, route, send_board)
 
-    assert [each.sentence.partition(" ")[0] for each in todo.get_tasks(send.clerk)] == ["Put"]
+    assert [each.sentence.partition(" ")[0] for each in todo.get_tasks(send_board.clerk)] == ["Put"]
 
 
-def test_an_overdue_action_is_named_with_its_owner(send):
+def test_an_overdue_action_is_named_with_its_owner(send_board):
     action_items.assign_action(
         text="Send the figures.",
         owner_title="Head of SEND",
         due_on=timezone.localdate() - timedelta(days=2),
-        body=send.body,
-        by=send.clerk,
+        body=send_board.body,
+        by=send_board.clerk,
     )
 
-    assert [each.sentence for each in todo.get_tasks(send.clerk)] == [
+    assert [each.sentence for each in todo.get_tasks(send_board.clerk)] == [
         "Overdue action for Head of SEND: Send the figures. (SEND Board)"
     ]
 
 
 @pytest.mark.slow
-def test_condition_task_ends_when_recorded_as_met(send, item):
+def test_condition_task_ends_when_recorded_as_met(send_board, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
-    approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
+    approved = settle(send_board, record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
     asked = ("View", f"A condition falls due, owned by {approved.owner_title}")
-    assert asked in task_summaries(send.clerk)
+    assert asked in task_summaries(send_board.clerk)
 
-    making.record_met(send, approved)
+    making.record_met(send_board, approved)
 
     approved.refresh_from_db()
     assert approved.standing == "Open, awaiting sign-off"
-    assert asked not in task_summaries(send.clerk)
+    assert asked not in task_summaries(send_board.clerk)
 
 
-def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing, submission):
+def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wellbeing, submission):
     today = timezone.localdate()
     owed = condition(due_on=today + timedelta(days=8), suspensive=True)
     edition = submission.passage.edition
-    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
-    assert task_summaries(send.clerk) == []
+    decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+    assert task_summaries(send_board.clerk) == []
 
-    tomorrow = todo.get_tasks(send.clerk, on=today + timedelta(days=1))
-    late = todo.get_tasks(send.clerk, on=today + timedelta(days=9))
+    tomorrow = todo.get_tasks(send_board.clerk, on=today + timedelta(days=1))
+    late = todo.get_tasks(send_board.clerk, on=today + timedelta(days=9))
 
     assert [each.sentence.partition(",")[0] for each in tomorrow] == ["A condition falls due"]
     assert [each.sentence.partition(",")[0] for each in late] == ["A condition is overdue"]
@@ -259,9 +259,9 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing
 
 
 @pytest.mark.slow
-def test_unconfirmed_decision_creates_follow_up_task(send):
-    record(send, item(send))
-    in_time, late = (todo.get_tasks(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
+def test_unconfirmed_decision_creates_follow_up_task(send_board):
+    record(send_board, item(send_board))
+    in_time, late = (todo.get_tasks(send_board.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
 
     assert "Follow up" not in [each.action for each in in_time]
     assert "Follow up" in [each.action for each in late]
@@ -313,12 +313,12 @@ def test_forward_plan_tasks(db):
 
 
 @pytest.mark.slow
-def test_lead_officer_has_task_for_required_implications(send, submission):
-    assert "Write" not in [each.action for each in todo.get_tasks(send.lead)]
+def test_lead_officer_has_task_for_required_implications(send_board, submission):
+    assert "Write" not in [each.action for each in todo.get_tasks(send_board.lead)]
 
-    registers.save_record(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
+    registers.save_record(row=ImplicationType(body=send_board.body, code="equality", name="Equality"), by=making.BY)
 
-    (due,) = [each for each in todo.get_tasks(send.lead) if each.action == "Write"]
+    (due,) = [each for each in todo.get_tasks(send_board.lead) if each.action == "Write"]
     assert due.subject == submission.passage.edition
     assert due.sentence.endswith("requires for Strategy 2026: Equality")
 
@@ -348,34 +348,34 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
 
 
 @pytest.mark.slow
-def test_approval_tasks_exclude_the_requester(send, item, monitoring, protection):
+def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, protection):
     duty_overrides.propose_override(
-        agenda_item=item, person=send.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send.clerk
+        agenda_item=item, person=send_board.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send_board.clerk
     )
-    action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send.body, by=send.clerk)
+    action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send_board.body, by=send_board.clerk)
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
     erase.request_erasure(subject=action, basis="person", reason="He asked.", by=protection)
     overridden = ("Review", "Review a separation-of-duties override request")
     erased = ("Review", "Review an erasure request")
 
     assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.get_tasks(monitoring)]
-    assert overridden in task_summaries(send.lead)
+    assert overridden in task_summaries(send_board.lead)
     assert {overridden, erased} <= set(task_summaries(monitoring))
-    assert not {overridden, erased} & {*task_summaries(send.clerk), *task_summaries(protection)}
+    assert not {overridden, erased} & {*task_summaries(send_board.clerk), *task_summaries(protection)}
 
 
 @pytest.mark.slow
-def test_a_review_is_due_from_the_lead_officer_of_its_document(send):
-    edition = adopted(send)
+def test_a_review_is_due_from_the_lead_officer_of_its_document(send_board):
+    edition = adopted(send_board)
     edition.review_by = timezone.localdate() + timedelta(days=90)
     making.slip_in(edition)
 
-    assert [each.subject for each in todo.get_tasks(send.lead)] == [edition]
-    assert edition not in [each.subject for each in todo.get_tasks(send.clerk)]
+    assert [each.subject for each in todo.get_tasks(send_board.lead)] == [edition]
+    assert edition not in [each.subject for each in todo.get_tasks(send_board.clerk)]
 
 
-def test_missing_clerk_is_a_blocker(send, submission):
-    clerk = send.body.appointments.get(person=send.clerk, post=Post.CLERK)
+def test_missing_clerk_is_a_blocker(send_board, submission):
+    clerk = send_board.body.appointments.get(person=send_board.clerk, post=Post.CLERK)
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
 
@@ -383,13 +383,13 @@ def test_missing_clerk_is_a_blocker(send, submission):
 
 
 @pytest.mark.slow
-def test_blockers_follow_the_approval_route(send, wellbeing, submission):
+def test_blockers_follow_the_approval_route(send_board, wellbeing, submission):
     edition = submission.passage.edition
-    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send.body}."]
+    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send_board.body}."]
 
-    decision = record(send, item(send, waiting(edition)))
-    assert blockers.get_blockers(edition) == [f"The decision of the {send.body} is awaiting sign-off."]
+    decision = record(send_board, item(send_board, waiting(edition)))
+    assert blockers.get_blockers(edition) == [f"The decision of the {send_board.body} is awaiting sign-off."]
 
-    settle(send, decision)
+    settle(send_board, decision)
     edition.refresh_from_db()
     assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {wellbeing.body}."]

@@ -16,14 +16,14 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"cast": approval_rounds.boards()}
 
 
 @pytest.fixture
-def cast(beginning):
+def cast(initial_data):
     cache.clear()
-    return beginning["cast"]
+    return initial_data["cast"]
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ def action_url(kind, pk, name):
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A withheld decision and the two officers who can erase it."""
     send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
@@ -64,8 +64,8 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
 
 
 @pytest.mark.slow
-def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, monitoring):
-    edition = making.adopted(send, text=SECRET)
+def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send_board, monitoring):
+    edition = making.adopted(send_board, text=SECRET)
     withhold = action_url("pin", edition.pins.get().pk, "withhold")
 
     assert withhold in officers.text(client_for(monitoring).get(reverse("governance_admin:edition", args=[edition.pk])))
@@ -73,20 +73,20 @@ def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, m
 
 
 @pytest.mark.slow
-def test_approver_is_warned_that_edition_would_lose_title(send, protection, monitoring):
-    edition = making.draft(send)
+def test_approver_is_warned_that_edition_would_lose_title(send_board, protection, monitoring):
+    edition = making.draft(send_board)
     decided = making.decide_between_meetings(
-        body=send.body,
-        submission=making.submit(edition, making.route(send), send),
+        body=send_board.body,
+        submission=making.submit(edition, making.route(send_board), send_board),
         basis=Basis.CHAIRS_ACTION,
-        decided_by=send.chair,
+        decided_by=send_board.chair,
         clause="Constitution, part 3",
         outcome=Outcome.APPROVED,
         wording="Approved.",
         decided_on=timezone.localdate(),
-        by=send.clerk,
+        by=send_board.clerk,
     )
-    making.settle(send, decided)
+    making.settle(send_board, decided)
     for row in (edition, decided):
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
     request = erase.request_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
@@ -100,10 +100,10 @@ def test_approver_is_warned_that_edition_would_lose_title(send, protection, moni
 
 
 @pytest.mark.slow
-def test_officer_selects_records_when_name_is_shared(send, protection, monitoring):
+def test_officer_selects_records_when_name_is_shared(send_board, protection, monitoring):
     gone, chair = making.person("David Smith"), making.person("David Smith")
     means_gone, means_chair = (
-        minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
+        minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk)
         for _ in range(2)
     )
     form = officers.text(client_for(protection).get(action_url("person", gone.pk, "erase")))
@@ -120,9 +120,9 @@ def test_officer_selects_records_when_name_is_shared(send, protection, monitorin
 
 
 @pytest.mark.slow
-def test_approver_sees_other_affected_records(send, protection, monitoring, decision):
+def test_approver_sees_other_affected_records(send_board, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
-    minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send.clerk)
+    minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send_board.clerk)
     request = erase.request_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
 
     shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
@@ -146,12 +146,12 @@ def test_erasure_form_shows_legal_hold(protection, decision):
 
 
 @pytest.fixture
-def seat(send):
+def seat(send_board):
     dispose.create_default_rules(by=BY)
     return appointments.seat_member(
         person=making.person("Nia Nurse"),
         public_form="seat",
-        body=send.body,
+        body=send_board.body,
         seat=Seat.NHS,
         valid_from=LONG_AGO,
         valid_to=date(2020, 2, 1),

@@ -13,14 +13,14 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     return {"cast": cast, "edition": approval_rounds.draft(cast)}
 
 
 @pytest.fixture
-def edition(beginning) -> Edition:
-    return beginning["edition"]
+def edition(initial_data) -> Edition:
+    return initial_data["edition"]
 
 
 def page(edition: Edition) -> str:

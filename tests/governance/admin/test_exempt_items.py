@@ -51,14 +51,14 @@ MORE = "Only members and officers of the Health Board can read the full text."
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     committee = making.board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
     return {"committee": committee, "item": _exempt_item(committee)}
 
 
 @pytest.fixture
-def item(beginning) -> AgendaItem:
-    return beginning["item"]
+def item(initial_data) -> AgendaItem:
+    return initial_data["item"]
 
 
 def _exempt_item(committee) -> AgendaItem:
@@ -379,13 +379,13 @@ def test_postgresql_jit_is_off(db):
         assert cursor.fetchone() == ("off",)
 
 
-def test_rolled_back_exemption_is_not_cached(send):
+def test_rolled_back_exemption_is_not_cached(send_board):
     officer = officers.account("somebody")
-    item, before = making.item(send, held=False), OfficerRedactor(officer).rights.private
+    item, before = making.item(send_board, held=False), OfficerRedactor(officer).rights.private
 
     with transaction.atomic():
         ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A lease", "closed_reason": "It is not agreed."}
-        private_session.make_item_private(agenda_item=item, by=send.clerk, **ground)
+        private_session.make_item_private(agenda_item=item, by=send_board.clerk, **ground)
         assert f"agendaitem:{item.pk}" in OfficerRedactor(officer).rights.private
         transaction.set_rollback(True)
 

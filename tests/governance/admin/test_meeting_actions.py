@@ -49,13 +49,13 @@ def upload(words: bytes = b"as it was") -> SimpleUploadedFile:
 
 
 @pytest.fixture(scope="module")
-def standing(before_a_quorum):
-    return before_a_quorum
+def module_data(quorate_board_data):
+    return quorate_board_data
 
 
 @pytest.fixture
-def submission(beginning):
-    return beginning["submission"]
+def submission(initial_data):
+    return initial_data["submission"]
 
 
 @pytest.fixture
@@ -125,7 +125,7 @@ def test_unavailable_actions_show_their_reason(clerk, upcoming_meeting):
     shown = officers.text(clerk.get(page(upcoming_meeting)))
 
     assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
-    assert "<dt>Too few came</dt><dd>The meeting has not started yet" in shown
+    assert "<dt>Record as inquorate</dt><dd>The meeting has not started yet" in shown
     assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held first" in shown
 
 
@@ -564,8 +564,8 @@ def test_decision_import_preview_lists_rejected_rows(cast, clerk):
 
     tried = clerk.post(url, {"file": SimpleUploadedFile("past.csv", table.encode())})
     assert "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused" in officers.text(tried)
-    assert "refused line 3: body: there is no “Nobody”." in officers.text(tried)
-    assert "<li>SEND Board, day not stated: approved, The plan</li>" in officers.text(tried)
+    assert "refused line 3: body: “Nobody” was not found." in officers.text(tried)
+    assert "<li>SEND Board, date not stated: approved, The plan</li>" in officers.text(tried)
     assert not Decision.objects.exists()
 
     form = tried.context["form"]
@@ -581,7 +581,7 @@ def test_unreadable_csv_is_rejected_at_preview(cast, clerk):
     )
 
     assert tried.status_code == 422
-    assert "Line 2 holds a character that no text has" in officers.text(tried)
+    assert "Line 2 contains an invalid character" in officers.text(tried)
 
 
 def test_only_clerks_can_import(cast):

@@ -22,13 +22,13 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(before_a_quorum):
-    return before_a_quorum
+def module_data(quorate_board_data):
+    return quorate_board_data
 
 
 @pytest.fixture
-def submission(beginning):
-    return beginning["submission"]
+def submission(initial_data):
+    return initial_data["submission"]
 
 
 @pytest.fixture

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     approval_rounds.submit(cast, edition := approval_rounds.draft(cast))
     return {"cast": cast, "decision": approval_rounds.decide(cast, edition)}

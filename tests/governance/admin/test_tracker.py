@@ -22,14 +22,14 @@ from tests.governance.support import approval_rounds, officers, plans
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     return {"cast": cast, "edition": approval_rounds.draft(cast)}
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 def find_card(bodies=None):

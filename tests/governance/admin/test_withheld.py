@@ -28,7 +28,7 @@ SECRET = marked_text.SECRET
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """An agenda item and its related rows, all containing the marker text and all withheld."""
     send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     rows = [*marked_text.everything(send), *marked_text.to_come(send)]
@@ -41,8 +41,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def withheld(beginning) -> AgendaItem:
-    return beginning["withheld"]
+def withheld(initial_data) -> AgendaItem:
+    return initial_data["withheld"]
 
 
 @pytest.mark.slow
@@ -52,9 +52,9 @@ def test_withheld_text_is_hidden_from_other_boards(withheld):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "monitoring officer", "auditor"])
-def test_authorised_officers_can_read_withheld_text(send, withheld, monitoring, who):
+def test_authorised_officers_can_read_withheld_text(send_board, withheld, monitoring, who):
     client = {
-        "clerk": lambda: officers.signed_in(send.clerk, role="Governance officer"),
+        "clerk": lambda: officers.signed_in(send_board.clerk, role="Governance officer"),
         "monitoring officer": lambda: officers.signed_in(monitoring, role="Governance officer"),
         "auditor": lambda: officers.of_role("Auditor"),
     }[who]()
@@ -87,12 +87,12 @@ def test_withheld_title_is_hidden_in_page_listings(withheld, found):
 
 
 @pytest.mark.slow
-def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send, monitoring):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Bo Ray-Jones")
+def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send_board, monitoring):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Bo Ray-Jones")
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
     person = reverse("governance_admin:record", args=["person", seat.person_id])
 
-    theirs = officers.signed_in(send.clerk, role="Governance officer").get(person)
+    theirs = officers.signed_in(send_board.clerk, role="Governance officer").get(person)
     others = outsider_client("Governance officer")
 
     assert "Bo Ray-Jones" in officers.text(theirs)
@@ -100,8 +100,8 @@ def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send,
     assert "Bo Ray-Jones" not in answers.response_text(others.get("/admin/governance/people/?q=Bo+Ray"))
 
 
-def test_own_bodys_text_is_not_masked(send, wellbeing, monitoring):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Bo Ray-Jones")
+def test_own_bodys_text_is_not_masked(send_board, wellbeing, monitoring):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Bo Ray-Jones")
     meeting = making.item(wellbeing).meeting
     minutes_actions.write_minutes(meeting=meeting, text="Bo Ray-Jones spoke.", by=wellbeing.clerk)
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
@@ -112,8 +112,8 @@ def test_own_bodys_text_is_not_masked(send, wellbeing, monitoring):
         assert Minutes.objects.get(meeting=meeting).text == "A councillor spoke."
 
 
-def test_printed_minutes_are_redacted_for_the_clerk_too(send, withheld):
-    clerk = officers.signed_in(send.clerk, role="Governance officer")
+def test_printed_minutes_are_redacted_for_the_clerk_too(send_board, withheld):
+    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
 
     printed = clerk.get(reverse("governance_admin:printed", args=[withheld.meeting_id, "minutes"]))
 

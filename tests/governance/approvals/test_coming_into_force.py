@@ -31,12 +31,12 @@ from tests.factories.governance import (
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"send": board("SEND Board"), "wellbeing": board("Health and Wellbeing Board")}
 
 
-def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
-    edition = adopted(send, wellbeing, after_days=14)
+def test_it_waits_for_the_day_that_the_route_says(send_board, wellbeing):
+    edition = adopted(send_board, wellbeing, after_days=14)
 
     assert edition.state == EditionState.ADOPTED
     assert edition.effective_on == timezone.localdate() + timedelta(days=14)
@@ -44,11 +44,11 @@ def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
         adopt.bring_into_force(edition=edition, by=Command("tests"))
 
 
-def test_on_its_day_it_replaces_the_edition_before_it(send, wellbeing):
-    before = adopted(send, wellbeing, slug="2023", after_days=14)
+def test_on_its_day_it_replaces_the_edition_before_it(send_board, wellbeing):
+    before = adopted(send_board, wellbeing, slug="2023", after_days=14)
     with clock(timezone.now() + timedelta(days=14)):
         adopt.bring_due_into_force(by=Command("tests"))
-    after = adopted(send, wellbeing, slug="2026")
+    after = adopted(send_board, wellbeing, slug="2026")
 
     with clock(timezone.now() + timedelta(days=15)):
         assert adopt.bring_due_into_force(by=Command("tests")) == [after]
@@ -83,11 +83,11 @@ def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
 
 
 @pytest.mark.slow
-def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nobody_s_place(send, client):
-    newer = adopted(send, slug="2026")
-    older = draft(send, "Every child was heard.", slug="2025")
+def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nobody_s_place(send_board, client):
+    newer = adopted(send_board, slug="2026")
+    older = draft(send_board, "Every child was heard.", slug="2025")
 
-    decide_long_ago(send, submit(older, Route.objects.get(), send))
+    decide_long_ago(send_board, submit(older, Route.objects.get(), send_board))
 
     older.refresh_from_db()
     newer.refresh_from_db()
@@ -100,11 +100,11 @@ def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nob
 
 
 @pytest.mark.slow
-def test_nobody_brings_back_what_was_replaced(send):
-    before, after = adopted(send, slug="2025"), adopted(send)
+def test_nobody_brings_back_what_was_replaced(send_board):
+    before, after = adopted(send_board, slug="2025"), adopted(send_board)
     decided = Decision.objects.get(submission__passage__edition=after)
     rescinding = {"kind": Decision.Kind.RESCISSION, "concerns": decided, "reasons": "The figures were wrong."}
-    settle(send, record(send, item(send), **rescinding))
+    settle(send_board, record(send_board, item(send_board), **rescinding))
     after.refresh_from_db()
     assert after.state == EditionState.LAPSED
 
@@ -113,18 +113,18 @@ def test_nobody_brings_back_what_was_replaced(send):
 
 
 @pytest.mark.slow
-def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_newer(send, wellbeing):
+def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_newer(send_board, wellbeing):
     before = historic.import_edition(
-        document=draft(send, slug="2020").document,
+        document=draft(send_board, slug="2020").document,
         slug="2019",
         title="2019 to 2022",
         state=EditionState.IN_FORCE,
         source="Council papers",
         by=BY,
     )
-    after = adopted(send, wellbeing, after_days=14)
+    after = adopted(send_board, wellbeing, after_days=14)
     historic.record_imported_decision(
-        body=send.body,
+        body=send_board.body,
         edition=before,
         outcome=Outcome.APPROVED,
         source="Minutes of 2019",
@@ -144,13 +144,13 @@ def decide_long_ago(before, submission):
 @pytest.mark.slow
 @pytest.mark.parametrize("names_its_day", [False, True])
 def test_a_newer_edition_that_is_in_force_first_is_replaced_only_on_a_day_that_was_named(
-    send, wellbeing, names_its_day
+    send_board, wellbeing, names_its_day
 ):
-    older, newer = (draft(send, slug=slug) for slug in ("2026", "2027"))
-    submit(older, route(wellbeing, effective_after_days=30), send)
+    older, newer = (draft(send_board, slug=slug) for slug in ("2026", "2027"))
+    submit(older, route(wellbeing, effective_after_days=30), send_board)
     decide(wellbeing, older, effective_on=timezone.localdate() + timedelta(days=30) if names_its_day else None)
-    submit(newer, route(send), send)
-    decide(send, newer)
+    submit(newer, route(send_board), send_board)
+    decide(send_board, newer)
 
     with clock(timezone.now() + timedelta(days=31)):
         adopt.bring_due_into_force(by=Command("tests"))

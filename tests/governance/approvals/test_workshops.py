@@ -31,20 +31,20 @@ DETAILS = {"held_on": HELD_ON, "organisations": "NHS\n\n Parent carer forum \nNH
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     route = default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
     return {"cast": cast, "default": route, "draft": approval_rounds.draft(cast, "First draft.")}
 
 
 @pytest.fixture
-def draft(beginning):
-    return beginning["draft"]
+def draft(initial_data):
+    return initial_data["draft"]
 
 
 @pytest.fixture
-def default(beginning):
-    return beginning["default"]
+def default(initial_data):
+    return initial_data["default"]
 
 
 def complete(draft, cast, **changes):

@@ -29,11 +29,11 @@ STATES = {"edition": EditionState, "meeting": MeetingState}
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
+def module_data(submitted_edition_data):
     """The edition is in force."""
-    for board in (under_way["send"], under_way["wellbeing"]):
-        making.decide(board, under_way["edition"])
-    return under_way
+    for board in (submitted_edition_data["send"], submitted_edition_data["wellbeing"]):
+        making.decide(board, submitted_edition_data["edition"])
+    return submitted_edition_data
 
 
 def test_every_ledger_action_has_event_text():
@@ -98,11 +98,11 @@ def test_draft_edits_are_merged_in_time_order(edition):
     assert any("the draft" in line.sentence for line in lines if not line.seq)
 
 
-def test_attendance_change_shows_the_headcount_and_seat(send):
-    meeting = making.item(send, days_ago=1).meeting
-    nurse = making.member(send.body, Seat.NHS, "Asha Nurse")
-    head = making.member(send.body, Seat.SCHOOL, "Bola Head")
-    present = {"meeting": meeting, "state": Attendance.State.PRESENT, "by": send.clerk}
+def test_attendance_change_shows_the_headcount_and_seat(send_board):
+    meeting = making.item(send_board, days_ago=1).meeting
+    nurse = making.member(send_board.body, Seat.NHS, "Asha Nurse")
+    head = making.member(send_board.body, Seat.SCHOOL, "Bola Head")
+    present = {"meeting": meeting, "state": Attendance.State.PRESENT, "by": send_board.clerk}
     for membership in (nurse, head):
         attendance.record_attendance(membership=membership, **present)
     soon = (timezone.localtime(meeting.starts_at) + timedelta(minutes=1)).time()
@@ -114,9 +114,9 @@ def test_attendance_change_shows_the_headcount_and_seat(send):
     assert [each.sentence for each in line.changes] == [f"left: from “blank” to “{soon.isoformat()}”"]
 
 
-def test_meeting_timeline_includes_actions_and_rectification_notes(send, protection):
-    item = making.item(send)
-    action_items.assign_action(agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send.clerk)
+def test_meeting_timeline_includes_actions_and_rectification_notes(send_board, protection):
+    item = making.item(send_board)
+    action_items.assign_action(agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send_board.clerk)
     rectify.add_note(about=item.meeting, note="I was there.", asked_on=timezone.localdate(), by=protection)
 
     text = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))
@@ -125,12 +125,12 @@ def test_meeting_timeline_includes_actions_and_rectification_notes(send, protect
     assert "added a note" in text
 
 
-def test_long_text_change_shows_a_word_diff(send):
-    item = making.item(send, held=False)
+def test_long_text_change_shows_a_word_diff(send_board):
+    item = making.item(send_board, held=False)
     long = "That the Board agrees the plan for short breaks as it was put before it"
     for when in ("today", "in May"):
         item.recommendation = f"{long} {when}."
-        chain.save_with_entry(item, action="item.amended", by=send.clerk)
+        chain.save_with_entry(item, action="item.amended", by=send_board.clerk)
 
     changed = timeline.of_record(item)[-1].changes[0]
     assert [(each.text, each.change.value) for each in changed.words if each.change.value != "same"] == [
@@ -160,10 +160,10 @@ def test_entries_are_filtered_by_person_and_by_subject(edition):
     assert {entry.subject for entry in of_record} == {f"edition:{edition.pk}"}
 
 
-def test_snapshot_shows_changes_since_the_previous_one(send):
-    edition = making.draft(send, "Every child is heard.", slug="2030")
+def test_snapshot_shows_changes_since_the_previous_one(send_board):
+    edition = making.draft(send_board, "Every child is heard.", slug="2030")
     first = snapshots.pin_edition(edition=edition, by=making.BY)
-    making.write(edition, "Every child is heard and asked.", author=send.lead)
+    making.write(edition, "Every child is heard and asked.", author=send_board.lead)
     second = snapshots.pin_edition(edition=edition, by=making.BY)
 
     lines = {line.subject: line for line in timeline.of_edition(edition)}
@@ -186,8 +186,8 @@ def test_forward_plan_entry_is_shown_by_title():
 
 
 @pytest.mark.django_db
-def test_erasure_appears_in_the_history_of_the_erased_record(send, monitoring, protection):
-    file = file_actions.store_file(name="letter.txt", data=b"A letter.", by=send.clerk)
+def test_erasure_appears_in_the_history_of_the_erased_record(send_board, monitoring, protection):
+    file = file_actions.store_file(name="letter.txt", data=b"A letter.", by=send_board.clerk)
     redaction_actions.withhold(subject=file, ground="personal", by=monitoring)
     request = erase.request_erasure(subject=file, basis="person", reason="They asked.", by=protection)
 
@@ -196,14 +196,14 @@ def test_erasure_appears_in_the_history_of_the_erased_record(send, monitoring, p
     assert f"{monitoring} erased text from [erased]." in [line.sentence for line in timeline.of_record(file)]
 
 
-def test_consecutive_draft_saves_are_folded_into_one_line(send):
-    edition = making.draft(send, "Every child is heard.", slug="2030")
+def test_consecutive_draft_saves_are_folded_into_one_line(send_board):
+    edition = making.draft(send_board, "Every child is heard.", slug="2030")
     snapshots.pin_edition(edition=edition, by=making.BY)
     page = edition.page.specific
     for _ in range(3):
-        page.save_revision(user=send.lead.user, log_action=True)
+        page.save_revision(user=send_board.lead.user, log_action=True)
     snapshots.pin_edition(edition=edition, by=making.BY)
-    page.save_revision(user=send.lead.user, log_action=True)
+    page.save_revision(user=send_board.lead.user, log_action=True)
 
     *_, folded, locked, single = (line.sentence for line in timeline.of_edition(edition))
 

@@ -9,7 +9,7 @@ from tests.governance.support import approval_rounds
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     edition = approval_rounds.draft(cast, "Every child is heard.")
     today = timezone.localdate()
@@ -25,14 +25,14 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 @pytest.fixture
-def consultation(beginning):
+def consultation(initial_data):
     cache.clear()  # the rate limit
-    return beginning["consultation"]
+    return initial_data["consultation"]
 
 
 @pytest.fixture

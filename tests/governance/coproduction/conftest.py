@@ -7,15 +7,15 @@ from tests.governance.support import approval_rounds
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     actions.create_default_groups(by=approval_rounds.BY)
     return {"cast": cast, "edition": approval_rounds.draft(cast)}
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 @pytest.fixture

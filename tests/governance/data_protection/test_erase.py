@@ -54,7 +54,7 @@ ASKED = {"basis": Basis.PERSON, "reason": "The family asked in writing."}
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A board has decided on somebody, and there are the two officers who can erase that."""
     send = making.board("SEND Board")
     said = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
@@ -110,13 +110,13 @@ def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verif
 
 
 @pytest.mark.slow
-def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, protection, send):
-    item = making.item(send)
-    first = making.record(send, item, wording=f"That {OTHER} be placed.")
+def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, protection, send_board):
+    item = making.item(send_board)
+    first = making.record(send_board, item, wording=f"That {OTHER} be placed.")
     withheld(first, monitoring)
     with raises_code(ActionError, "decision_unconfirmed"):
         erase.request_erasure(subject=first, by=protection, **ASKED)
-    making.settle(send, making.record(send, item, wording="That a child be placed.", replaces=first))
+    making.settle(send_board, making.record(send_board, item, wording="That a child be placed.", replaces=first))
 
     erased(first, monitoring, protection)
 
@@ -204,8 +204,8 @@ class TestTheDatabaseGuards:
         with pytest.raises(DatabaseError, match="append-only"):
             self.tampered(f"UPDATE governance_decision SET {change}", subject=f"decision:{decision.pk}", words=SECRET)
 
-    def test_nor_another_row(self, monitoring, protection, decision, send):
-        other = making.record(send, making.item(send), wording=f"{SECRET} again")
+    def test_nor_another_row(self, monitoring, protection, decision, send_board):
+        other = making.record(send_board, making.item(send_board), wording=f"{SECRET} again")
         withheld(decision, monitoring, "reasons")
         erased(decision, monitoring, protection, part="reasons")
 
@@ -247,8 +247,8 @@ def test_an_erasure_that_nobody_entered_is_found(decision):
     assert any(f"decision:{decision.pk} does not match entry" in each for each in problems)
 
 
-def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_capture_on_commit_callbacks):
-    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send_board, django_capture_on_commit_callbacks):
+    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
     withheld(kept, monitoring)
 
     with django_capture_on_commit_callbacks(execute=True):
@@ -259,10 +259,10 @@ def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_ca
 
 
 @pytest.mark.slow
-def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, protection, send):
-    edition = making.draft(send, OTHER)
-    making.submit(edition, making.route(send), send)
-    submit.withdraw_edition(edition=edition, reason="A slip.", by=send.lead)
+def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, protection, send_board):
+    edition = making.draft(send_board, OTHER)
+    making.submit(edition, making.route(send_board), send_board)
+    submit.withdraw_edition(edition=edition, reason="A slip.", by=send_board.lead)
     edition.refresh_from_db()
     if edition.state == "drafting":
         edition.state = "withdrawn"
@@ -281,13 +281,13 @@ class TestRefusals:
         with raises_code(ActionError, "still_public"):
             erase.request_erasure(subject=decision, by=protection, **ASKED)
 
-    def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send):
+    def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send_board):
         minutes = minutes_actions.write_minutes(
-            meeting=making.item(send).meeting, text=f"{SECRET} came.", by=send.clerk
+            meeting=making.item(send_board).meeting, text=f"{SECRET} came.", by=send_board.clerk
         )
         assert erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection) == []
 
-        minutes = minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
+        minutes = minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
 
         assert "still_public" in error_codes(erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection))
 
@@ -330,10 +330,10 @@ class TestRefusals:
         with pytest.raises(ActionError, match="A claim came in"):
             erase.approve_erasure(request=request, by=monitoring)
 
-    def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send):
+    def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send_board):
         person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
         minutes = minutes_actions.write_minutes(
-            meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
+            meeting=making.item(send_board).meeting, text="Nia Nurse spoke.", by=send_board.clerk
         )
         placed = dispose.place_hold(subject=minutes, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
@@ -346,10 +346,10 @@ class TestRefusals:
         with pytest.raises(ActionError, match="A claim came in"):
             erase.approve_erasure(request=request, by=monitoring)
 
-    def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send):
-        file, same = (file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk) for _ in range(2))
+    def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send_board):
+        file, same = (file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk) for _ in range(2))
         paper, other = (
-            papers.attach_paper(agenda_item=making.item(send), title=title, file=each, by=send.clerk)
+            papers.attach_paper(agenda_item=making.item(send_board), title=title, file=each, by=send_board.clerk)
             for title, each in (("What the family wrote", file), ("Evidence", same))
         )
         withheld(paper, monitoring)
@@ -376,15 +376,15 @@ class TestRefusals:
         with pytest.raises(ActionError, match="An inquiry sits"):
             erase.request_erasure(subject=sheet, by=protection, **ASKED)
 
-    def test_a_text_in_force(self, monitoring, protection, send):
-        pin = making.adopted(send).pins.get()
+    def test_a_text_in_force(self, monitoring, protection, send_board):
+        pin = making.adopted(send_board).pins.get()
         withheld(pin, monitoring)
 
         with raises_code(ActionError, "text_needed"):
             erase.request_erasure(subject=pin, by=protection, **ASKED)
 
-    def test_somebody_who_still_sits(self, protection, send):
-        seat = making.member(send.body, Seat.NHS, "Nia Nurse")
+    def test_somebody_who_still_sits(self, protection, send_board):
+        seat = making.member(send_board.body, Seat.NHS, "Nia Nurse")
 
         with raises_code(ActionError, "holds_seat"):
             erase.request_erasure(subject=seat.person, by=protection, **ASKED)
@@ -397,9 +397,9 @@ class TestRefusals:
                 subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
             )
 
-    def test_the_clerk(self, send, decision):
+    def test_the_clerk(self, send_board, decision):
         with raises_code(ActionError, "not_data_protection_officer"):
-            erase.request_erasure(subject=decision, by=send.clerk, **ASKED)
+            erase.request_erasure(subject=decision, by=send_board.clerk, **ASKED)
 
     def test_twice(self, monitoring, protection, decision):
         withheld(decision, monitoring)
@@ -427,13 +427,13 @@ class TestRefusals:
 
 class TestDisposal:
     @pytest.fixture
-    def seat(self, send):
+    def seat(self, send_board):
         dispose.create_default_rules(by=BY)
         person = making.person("Nia Nurse")
         return appointments.seat_member(
             person=person,
             public_form="seat",
-            body=send.body,
+            body=send_board.body,
             seat=Seat.NHS,
             valid_from=LONG_AGO,
             valid_to=date(2020, 2, 1),
@@ -451,9 +451,9 @@ class TestDisposal:
         assert retention.due_for_disposal() == []
         assert integrity.verify().problems == ()
 
-    def test_minutes_keep_a_name_whose_time_is_over(self, monitoring, protection, send, seat):
+    def test_minutes_keep_a_name_whose_time_is_over(self, monitoring, protection, send_board, seat):
         minutes = minutes_actions.write_minutes(
-            meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
+            meeting=making.item(send_board).meeting, text="Nia Nurse spoke.", by=send_board.clerk
         )
 
         requests = dispose.request_disposal(rows=[seat.person], reason="Six years are over.", by=protection)
@@ -466,10 +466,10 @@ class TestDisposal:
 
     @pytest.mark.slow
     def test_who_the_public_reads_by_name_is_so_for_good_and_who_by_post_by_the_seat_in_the_end(
-        self, monitoring, protection, send
+        self, monitoring, protection, send_board
     ):
         dispose.create_default_rules(by=BY)
-        over = {"body": send.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
+        over = {"body": send_board.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
         by_name, by_post = (
             appointments.seat_member(
                 person=making.person(name), seat=Seat.NHS, post_title="Head of Nursing", public_form=form, **over
@@ -486,9 +486,9 @@ class TestDisposal:
         read = [Membership.objects.get(pk=each.pk).public_name for each in (by_name, by_post)]
         assert read == ["Nia Nurse", "an NHS representative"]
 
-    def test_attendance_leaves_only_its_receipt(self, monitoring, protection, send, seat):
-        item, member = making.item(send), making.member(send.body, Seat.SCHOOL, "Bola Head")
-        making.attend(item, send.clerk, member)
+    def test_attendance_leaves_only_its_receipt(self, monitoring, protection, send_board, seat):
+        item, member = making.item(send_board), making.member(send_board.body, Seat.SCHOOL, "Bola Head")
+        making.attend(item, send_board.clerk, member)
         meeting = item.meeting
         meeting.starts_at = timezone.now() - timedelta(days=3000)
         chain.save_with_entry(meeting, action="meeting.moved", by=BY)
@@ -502,15 +502,15 @@ class TestDisposal:
 
     @pytest.mark.slow
     def test_an_edition_that_was_given_up_goes_with_its_texts_page_and_files(
-        self, monitoring, protection, send, django_capture_on_commit_callbacks
+        self, monitoring, protection, send_board, django_capture_on_commit_callbacks
     ):
         dispose.create_default_rules(by=BY)
-        edition = making.draft(send, OTHER)
+        edition = making.draft(send_board, OTHER)
         page = edition.page.specific
         page.body = approval_rounds.body_of(OTHER, approval_rounds.document("plan.txt", OTHER.encode()))
-        page.save_revision(user=send.lead.user)
-        making.submit(edition, making.route(send), send)
-        edition = submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+        page.save_revision(user=send_board.lead.user)
+        making.submit(edition, making.route(send_board), send_board)
+        edition = submit.withdraw_edition(edition=edition, reason="It is over.", by=send_board.lead)
         file = Pin.objects.get().files.get()
 
         with making.clock(timezone.now() + timedelta(days=800)):
@@ -523,29 +523,29 @@ class TestDisposal:
         assert not storage.path(file.sha256).exists()
         assert integrity.verify().problems == ()
 
-    def test_a_draft_that_was_never_submitted_is_due_too(self, send):
+    def test_a_draft_that_was_never_submitted_is_due_too(self, send_board):
         dispose.create_default_rules(by=BY)
-        edition = making.draft(send)
-        submit.withdraw_edition(edition=edition, reason="Nobody wants it.", by=send.lead)
+        edition = making.draft(send_board)
+        submit.withdraw_edition(edition=edition, reason="Nobody wants it.", by=send_board.lead)
 
         assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=800))] == [edition]
 
     @pytest.mark.slow
-    def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send, wellbeing):
+    def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send_board, wellbeing):
         dispose.create_default_rules(by=BY)
-        edition = making.draft(send)
-        making.submit(edition, making.route(send, wellbeing), send)
-        making.decide(send, edition)
-        submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+        edition = making.draft(send_board)
+        making.submit(edition, making.route(send_board, wellbeing), send_board)
+        making.decide(send_board, edition)
+        submit.withdraw_edition(edition=edition, reason="It is over.", by=send_board.lead)
 
         assert retention.due_for_disposal(timezone.localdate() + timedelta(days=800)) == []
 
-    def test_background_papers_are_due_though_nothing_of_their_meeting_was_published(self, send):
+    def test_background_papers_are_due_though_nothing_of_their_meeting_was_published(self, send_board):
         dispose.create_default_rules(by=BY)
-        agenda_item = making.item(send)
-        file = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+        agenda_item = making.item(send_board)
+        file = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
         paper = papers.attach_paper(
-            agenda_item=agenda_item, title="A letter", file=file, is_background=True, by=send.clerk
+            agenda_item=agenda_item, title="A letter", file=file, is_background=True, by=send_board.clerk
         )
 
         assert paper.published_at is None
@@ -568,17 +568,17 @@ class TestDisposal:
 
 @pytest.mark.slow
 def test_the_upload_goes_with_the_text_that_was_pinned_from_it(
-    send, monitoring, protection, client, django_capture_on_commit_callbacks
+    send_board, monitoring, protection, client, django_capture_on_commit_callbacks
 ):
     upload = approval_rounds.document(f"{OTHER}.txt", f"{OTHER} is to be placed.".encode())
-    edition = making.draft(send)
+    edition = making.draft(send_board)
     page = edition.page.specific
     page.title, page.body = f"What {OTHER} needs", approval_rounds.body_of("What we will do.", upload)
-    page.save_revision(user=send.lead.user, log_action=True)
+    page.save_revision(user=send_board.lead.user, log_action=True)
     page.title = "What a child needs"
-    page.save_revision(user=send.lead.user, log_action=True)
-    making.submit(edition, making.route(send), send)
-    submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+    page.save_revision(user=send_board.lead.user, log_action=True)
+    making.submit(edition, making.route(send_board), send_board)
+    submit.withdraw_edition(edition=edition, reason="It is over.", by=send_board.lead)
     pin = Pin.objects.get()
     withheld(pin, monitoring)
     address, stored = upload.url, Path(upload.file.path)

@@ -8,6 +8,7 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
+from tests.errors import raises_code
 from governance.admin.forms import AppointmentForm
 from governance.approvals.actions import submit
 from governance.audit import integrity
@@ -38,12 +39,12 @@ from tests.governance.support.database_dump import where
 pytestmark = pytest.mark.django_db
 
 
-def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send, item):
+def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send_board, item):
     person = registers.save_record(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
     seat = appointments.seat_member(
         person=person,
         public_form="seat",
-        body=send.body,
+        body=send_board.body,
         seat=Seat.NHS,
         valid_from=LONG_AGO,
         valid_to=date(2021, 1, 1),
@@ -67,10 +68,10 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
     assert integrity.verify().problems == ()
 
 
-def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send):
+def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send_board):
     gone, chair = (registers.save_record(row=Person(name="David Smith"), by=BY) for _ in range(2))
     said_by_gone, said_by_chair = (
-        minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
+        minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk)
         for _ in range(2)
     )
 
@@ -85,15 +86,15 @@ def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring
 
 @pytest.mark.slow
 @pytest.mark.parametrize("since", ["a text", "a namesake"])
-def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send, since):
+def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send_board, since):
     """Also of one that was written after the erasure was asked for, or when nobody else had the name yet."""
-    gone, meeting = registers.save_record(row=Person(name="David Smith"), by=BY), making.item(send).meeting
+    gone, meeting = registers.save_record(row=Person(name="David Smith"), by=BY), making.item(send_board).meeting
 
     def enter_a_namesake():
         registers.save_record(row=Person(name="David Smith"), by=BY)
 
     def write():
-        minutes_actions.write_minutes(meeting=meeting, text="David Smith spoke.", by=send.clerk)
+        minutes_actions.write_minutes(meeting=meeting, text="David Smith spoke.", by=send_board.clerk)
 
     first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
     first()
@@ -123,7 +124,7 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
     assert decision_base.validate_submitted_text(submission) == []
     submit.return_to_draft(edition=edition, reason="A name was erased.", by=cast.lead)
     assert lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).status_code == 200
-    with pytest.raises(ActionError, match=r"Words were erased where “\[erased\]” stands"):
+    with raises_code(ActionError, "contains_erased_text"):
         approval_rounds.submit(cast, edition)
     page = approval_rounds.page_of(edition)
     page.body = approval_rounds.body_of("A nurse leads. Every child is heard.")
@@ -176,10 +177,10 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
     assert snapshots.validate_integrity(pin) == [f"The submitted version of {pin.title} no longer matches its hash."]
 
 
-def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send):
+def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send_board):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
-    seat = appointments.seat_member(person=person, body=send.body, seat=Seat.NHS, by=BY, **over)
+    seat = appointments.seat_member(person=person, body=send_board.body, seat=Seat.NHS, by=BY, **over)
 
-    with pytest.raises(ActionError, match=rf"{send.body} \(membership:{seat.pk}\)\. Withhold it first"):
+    with pytest.raises(ActionError, match=rf"{send_board.body} \(membership:{seat.pk}\)\. Withhold it first"):
         erase.request_erasure(subject=person, basis="person", reason="They asked.", by=protection)

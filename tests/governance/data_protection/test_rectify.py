@@ -19,7 +19,7 @@ NOTE = "Sam Jones was not there. It was Sam Johnson."
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A board has decided, and there is who adds notes to that."""
     send, protection = board("SEND Board"), council_officer(Post.DATA_PROTECTION_OFFICER)
     return {"send": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
@@ -59,17 +59,17 @@ def test_a_note_is_refused_with_what_to_do(protection, decision, told, because):
         add(decision, protection, **told)
 
 
-def test_only_the_two_officers_of_the_council_add_one(send, decision):
+def test_only_the_two_officers_of_the_council_add_one(send_board, decision):
     with raises_code(ActionError, "not_data_protection_officer"):
-        add(decision, send.clerk)
+        add(decision, send_board.clerk)
 
 
-def test_a_note_to_a_private_decision_is_in_no_export(send, protection, decision):
+def test_a_note_to_a_private_decision_is_in_no_export(send_board, protection, decision):
     note = add(decision, protection)
     item = decision.agenda_item
     item.access = Access.EXEMPT
     with chain.write_transaction():
-        chain.save_with_entry(item, action="item.closed", by=send.clerk)
+        chain.save_with_entry(item, action="item.closed", by=send_board.clerk)
 
     assert visibility.grounds()[f"rectification:{note.pk}"] == "Exempt (Schedule 12A)"
 

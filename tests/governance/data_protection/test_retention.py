@@ -42,12 +42,12 @@ def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protectio
     assert integrity.verify().is_whole
 
 
-def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts_change_a_rule(send, protection):
+def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts_change_a_rule(send_board, protection):
     dispose.create_default_rules(by=making.BY)
     minutes = RetentionRule.objects.get(record_class="minutes")
 
     assert (
-        "Only the data protection officer" in dispose.validate_rule_change(retention_rule=minutes, by=send.clerk)[0]
+        "Only the data protection officer" in dispose.validate_rule_change(retention_rule=minutes, by=send_board.clerk)[0]
     )
     with raises_code(ActionError, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
@@ -55,13 +55,13 @@ def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts
         dispose.change_rule(retention_rule=minutes, months=None, authority=" ", reason="Space", by=protection)
 
 
-def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
+def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send_board):
     dispose.create_default_rules(by=making.BY)
     person = registers.save_record(row=Person(name="Nia Nurse"), by=making.BY)
     seat = appointments.seat_member(
         person=person,
         public_form="seat",
-        body=send.body,
+        body=send_board.body,
         seat=Seat.NHS,
         valid_from=making.LONG_AGO,
         valid_to=date(2020, 8, 31),
@@ -74,15 +74,15 @@ def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
     assert {line.row for line in after} == {seat, person}
 
 
-def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protection, monitoring):
+def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send_board, protection, monitoring):
     dispose.create_default_rules(by=making.BY)
-    listed = making.item(send, days_ago=7 * 365)
-    member = making.member(send.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
-    making.attend(listed, send.clerk, member)
-    confirmed = making.item(send, days_ago=7 * 365 - 30).meeting
-    written = minutes_actions.write_minutes(meeting=confirmed, text="Asha Nurse came.", by=send.clerk)
-    making.attend(AgendaItem.objects.get(meeting=confirmed), send.clerk, member)
-    minutes_actions.confirm_minutes(minutes=written, at_meeting=making.item(send).meeting, by=send.clerk)
+    listed = making.item(send_board, days_ago=7 * 365)
+    member = making.member(send_board.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
+    making.attend(listed, send_board.clerk, member)
+    confirmed = making.item(send_board, days_ago=7 * 365 - 30).meeting
+    written = minutes_actions.write_minutes(meeting=confirmed, text="Asha Nurse came.", by=send_board.clerk)
+    making.attend(AgendaItem.objects.get(meeting=confirmed), send_board.clerk, member)
+    minutes_actions.confirm_minutes(minutes=written, at_meeting=making.item(send_board).meeting, by=send_board.clerk)
 
     requests = dispose.request_disposal(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
     dispose.dispose(requests=requests, by=monitoring)
@@ -95,9 +95,9 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protect
     assert integrity.verify().is_whole
 
 
-def test_what_is_kept_for_good_is_never_due(send):
+def test_what_is_kept_for_good_is_never_due(send_board):
     dispose.create_default_rules(by=making.BY)
-    making.item(send)
+    making.item(send_board)
 
     assert "minutes" not in {
         line.rule.record_class for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=40_000))

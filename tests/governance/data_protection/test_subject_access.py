@@ -17,26 +17,26 @@ from tests.governance.support import approval_rounds, officers
 pytestmark = pytest.mark.django_db
 
 
-def test_when_somebody_came_and_what_they_declared_is_held_about_them(send):
-    item = making.item(send)
-    seat = making.member(send.body, Seat.PARENT_CARER, "Sam Jones")
-    making.attend(item, send.clerk, seat)
-    attendance.declare_interest(agenda_item=item, membership=seat, nature="Works at the school.", by=send.clerk)
+def test_when_somebody_came_and_what_they_declared_is_held_about_them(send_board):
+    item = making.item(send_board)
+    seat = making.member(send_board.body, Seat.PARENT_CARER, "Sam Jones")
+    making.attend(item, send_board.clerk, seat)
+    attendance.declare_interest(agenda_item=item, membership=seat, nature="Works at the school.", by=send_board.clerk)
 
-    held = {each.subject.partition(":")[0]: each.says for each in subject_access.search_by_name("sam jones", body=send.body)}
+    held = {each.subject.partition(":")[0]: each.says for each in subject_access.search_by_name("sam jones", body=send_board.body)}
 
     assert {"membership", "attendance", "interest"} <= held.keys()
     assert "Sam Jones" in held["attendance"]
 
 
-def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send):
+def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send_board):
     """What erasing takes, whoever asks is told of."""
     person = making.person("Mary Khan")
     person.name = "Mary Jones"
     registers.save_record(row=person, by=making.BY)
-    meeting = making.item(send).meeting
-    minutes_actions.write_minutes(meeting=meeting, text="Mary Khan asked about a place.", by=send.clerk)
-    minutes_actions.write_minutes(meeting=meeting, text="A parent asked about a place.", by=send.clerk)
+    meeting = making.item(send_board).meeting
+    minutes_actions.write_minutes(meeting=meeting, text="Mary Khan asked about a place.", by=send_board.clerk)
+    minutes_actions.write_minutes(meeting=meeting, text="A parent asked about a place.", by=send_board.clerk)
 
     held = {each.kind: each.says for each in subject_access.search_by_name("Mary Jones")}
 
@@ -44,10 +44,10 @@ def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send):
     assert "Mary Khan" in held["person"]
 
 
-def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(send):
-    edition = making.draft(send)
-    submit.withdraw_edition(edition=edition, reason="Sam Jones asked for it.", by=send.lead)
-    entered = LedgerPayload.objects.filter(entry__subject=f"person:{send.clerk.pk}").first()
+def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(send_board):
+    edition = making.draft(send_board)
+    submit.withdraw_edition(edition=edition, reason="Sam Jones asked for it.", by=send_board.lead)
+    entered = LedgerPayload.objects.filter(entry__subject=f"person:{send_board.clerk.pk}").first()
     beside = json.loads(entered.canonical)
 
     held = {each.kind: each.says for each in subject_access.search_by_name("Sam Jones")}
@@ -57,18 +57,18 @@ def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(
         assert subject_access.search_by_name(number_or_code) == []
 
 
-def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbeing, protection):
-    edition = making.draft(send, "Sam Jones leads.")
+def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send_board, wellbeing, protection):
+    edition = making.draft(send_board, "Sam Jones leads.")
     page = edition.page.specific
     page.body = approval_rounds.body_of("Sam Jones leads.", approval_rounds.document("about-sam.txt", b"Sam Jones"))
-    page.save_revision(user=send.lead.user)
-    making.submit(edition, making.route(send), send)
+    page.save_revision(user=send_board.lead.user)
+    making.submit(edition, making.route(send_board), send_board)
     screen = reverse("governance_admin:disclosure")
     officer = officers.signed_in(protection, role="Data protection officer")
 
-    assert "submitted version" in {each.kind for each in subject_access.search_by_name("Sam Jones", body=send.body)}
+    assert "submitted version" in {each.kind for each in subject_access.search_by_name("Sam Jones", body=send_board.body)}
     assert subject_access.search_by_name("Sam Jones", body=wellbeing.body) == []
-    assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send.body.pk}))
+    assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send_board.body.pk}))
     assert "about-sam.txt" not in officers.text(officer.get(screen, {"name": "Nobody", "body": wellbeing.body.pk}))
 
 
@@ -82,9 +82,9 @@ def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbein
         '<a href="/x" title="Sam O\'Neil">he</a>',
     ],
 )
-def test_a_name_is_held_however_it_is_typed(send, typed):
+def test_a_name_is_held_however_it_is_typed(send_board, typed):
     """Who asks what is held about them is not told “nothing” for another apostrophe or a link."""
-    minutes_actions.write_minutes(meeting=making.item(send).meeting, text=f"Then {typed} spoke.", by=send.clerk)
+    minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text=f"Then {typed} spoke.", by=send_board.clerk)
 
     for asked in ("Sam O'Neil", "sam  o’neil"):
         assert [each.kind for each in subject_access.search_by_name(asked)] == ["minutes"]

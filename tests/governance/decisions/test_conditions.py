@@ -38,8 +38,8 @@ CONDITIONS = Outcome.APPROVED_WITH_CONDITIONS
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def approved_with(send, edition, **changed):
@@ -61,7 +61,7 @@ def meet(send, owed, **changed):
     return settle(send, conditions.discharge_condition(**usual | changed))
 
 
-def test_an_approval_with_conditions_names_them(send, item):
+def test_an_approval_with_conditions_names_them(send_board, item):
     refused(
         "conditions_required",
         record_decision,
@@ -69,18 +69,18 @@ def test_an_approval_with_conditions_names_them(send, item):
         outcome=CONDITIONS,
         wording="Resolved.",
         decided_on=timezone.localdate(item.meeting.starts_at),
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
 
-def test_conditions_hang_on_nothing_else(send, item):
+def test_conditions_hang_on_nothing_else(send_board, item):
     with_one = {"conditions": [condition()]}
 
     assert any(
         sentence.code == "conditions_not_allowed"
-        for sentence in why_not_recorded(agenda_item=item, by=send.clerk, outcome=Outcome.REJECTED, **with_one)
+        for sentence in why_not_recorded(agenda_item=item, by=send_board.clerk, outcome=Outcome.REJECTED, **with_one)
     )
-    assert why_not_recorded(agenda_item=item, by=send.clerk, outcome=CONDITIONS, **with_one) == []
+    assert why_not_recorded(agenda_item=item, by=send_board.clerk, outcome=CONDITIONS, **with_one) == []
 
 
 @pytest.mark.parametrize(
@@ -93,10 +93,10 @@ def test_conditions_hang_on_nothing_else(send, item):
         ({"discharging": Condition.Discharging.OFFICER}, "choose the officer"),
     ],
 )
-def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send, item, changed, because):
+def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send_board, item, changed, because):
     found = why_not_recorded(
         agenda_item=item,
-        by=send.clerk,
+        by=send_board.clerk,
         outcome=CONDITIONS,
         decided_on=timezone.localdate(item.meeting.starts_at),
         conditions=[condition(**changed)],
@@ -106,30 +106,30 @@ def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send, item, 
     assert because in found[0]
 
 
-def test_a_suspensive_condition_holds_the_edition_up_until_it_is_met(send, wellbeing, edition, submission):
-    owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+def test_a_suspensive_condition_holds_the_edition_up_until_it_is_met(send_board, wellbeing, edition, submission):
+    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
     assert approval_status.acceptances(submission.passage) == {}
 
-    decision = meet(send, owed)
+    decision = meet(send_board, owed)
 
     owed.refresh_from_db()
     assert (owed.state, owed.discharge, decision.kind) == (ConditionState.MET, decision, Decision.Kind.DISCHARGE)
     assert waiting(edition).body == wellbeing.body
 
 
-def test_any_other_condition_lets_it_go_on(send, wellbeing, edition, submission):
-    approved_with(send, edition, suspensive=False)
+def test_any_other_condition_lets_it_go_on(send_board, wellbeing, edition, submission):
+    approved_with(send_board, edition, suspensive=False)
 
     assert waiting(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
-def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_there(send, edition, submission):
-    owed = approved_with(send, edition, suspensive=True)
+def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_there(send_board, edition, submission):
+    owed = approved_with(send_board, edition, suspensive=True)
 
     page = reverse("governance_admin:edition", args=[edition.pk])
-    shown = officers.text(officers.signed_in(send.clerk, role="Governance officer").get(page))
+    shown = officers.text(officers.signed_in(send_board.clerk, role="Governance officer").get(page))
 
     now = shown.partition("Next step")[2].partition("</section>")[0]
     assert owed.text in now
@@ -139,20 +139,20 @@ def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_th
 
 
 @pytest.mark.slow
-def test_two_suspensive_conditions_must_both_be_met(send, wellbeing, edition, submission):
+def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, edition, submission):
     one = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
-    decision = decide(send, edition, CONDITIONS, conditions=[one, one])
+    decision = decide(send_board, edition, CONDITIONS, conditions=[one, one])
 
-    meet(send, decision.conditions.get(number=1))
+    meet(send_board, decision.conditions.get(number=1))
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
 
-    meet(send, decision.conditions.get(number=2))
+    meet(send_board, decision.conditions.get(number=2))
     assert waiting(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
-def test_at_the_last_stage_it_holds_up_the_adoption(send, wellbeing, edition, submission):
-    decide(send, edition)
+def test_at_the_last_stage_it_holds_up_the_adoption(send_board, wellbeing, edition, submission):
+    decide(send_board, edition)
     owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert edition.state == EditionState.IN_GOVERNANCE
     (error,) = adopt.validate_adoption(passage=submission.passage)
@@ -166,29 +166,29 @@ def test_at_the_last_stage_it_holds_up_the_adoption(send, wellbeing, edition, su
     assert approval_status.public_pin(edition) == submission.pin
 
 
-def test_its_owner_neither_says_nor_records_that_it_is_met(send, edition, submission):
-    owed = approved_with(send, edition, owner=send.chair, discharging=Condition.Discharging.CHAIR)
+def test_its_owner_neither_says_nor_records_that_it_is_met(send_board, edition, submission):
+    owed = approved_with(send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.CHAIR)
     recording = {
         "condition": owed,
         "wording": "Met.",
         "evidence": "A letter.",
         "decided_on": timezone.localdate(),
-        "decided_by": send.chair,
-        "by": send.clerk,
+        "decided_by": send_board.chair,
+        "by": send_board.clerk,
     }
 
     refused("owner_conflict", conditions.discharge_condition, **recording)
 
-    override(owed.decision.agenda_item, send.chair, Override.Duty.DISCHARGE, asked_by=send.lead, by=send.clerk)
+    override(owed.decision.agenda_item, send_board.chair, Override.Duty.DISCHARGE, asked_by=send_board.lead, by=send_board.clerk)
     assert conditions.discharge_condition(**recording)
 
 
 def test_its_owner_does_not_confirm_what_a_named_officer_said(
-    send, edition, submission, mailoutbox, django_capture_on_commit_callbacks
+    send_board, edition, submission, mailoutbox, django_capture_on_commit_callbacks
 ):
     """Else the text would go on at the word of the one person who had to see to it."""
     finance = person("Finance officer", signs_in=True)
-    owed = approved_with(send, edition, owner=send.chair, discharging=Condition.Discharging.OFFICER, discharger=finance)
+    owed = approved_with(send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.OFFICER, discharger=finance)
     with django_capture_on_commit_callbacks(execute=True):
         met = conditions.discharge_condition(
             condition=owed,
@@ -196,17 +196,17 @@ def test_its_owner_does_not_confirm_what_a_named_officer_said(
             evidence="A letter.",
             decided_on=timezone.localdate(),
             decided_by=finance,
-            by=send.clerk,
+            by=send_board.clerk,
         )
 
     assert [mail.to for mail in mailoutbox] == [[finance.user.email]]
-    refused("owner_conflict", confirm.confirm_decision, decision=met, by=send.chair)
+    refused("owner_conflict", confirm.confirm_decision, decision=met, by=send_board.chair)
     assert confirm.confirm_decision(decision=met, by=finance)
 
 
-def test_the_named_officer_says_it(send, edition, submission):
+def test_the_named_officer_says_it(send_board, edition, submission):
     finance = person("Finance officer")
-    owed = approved_with(send, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
 
     refused(
         "discharge_reserved_to_officer",
@@ -215,35 +215,35 @@ def test_the_named_officer_says_it(send, edition, submission):
         wording="Met.",
         evidence="A letter.",
         decided_on=timezone.localdate(),
-        decided_by=send.chair,
-        by=send.clerk,
+        decided_by=send_board.chair,
+        by=send_board.clerk,
     )
-    assert meet(send, owed, decided_by=finance).decided_by == finance
+    assert meet(send_board, owed, decided_by=finance).decided_by == finance
 
 
-def test_the_body_says_it_at_a_meeting(send, edition, submission):
-    owed = approved_with(send, edition, discharging=Condition.Discharging.BODY)
-    recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send.clerk}
+def test_the_body_says_it_at_a_meeting(send_board, edition, submission):
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.BODY)
+    recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send_board.clerk}
 
     refused(
         "discharge_reserved_to_body",
         conditions.discharge_condition,
         decided_on=timezone.localdate(),
-        decided_by=send.chair,
+        decided_by=send_board.chair,
         **recording,
     )
-    agenda_item = item(send)
+    agenda_item = item(send_board)
     day = timezone.localdate(agenda_item.meeting.starts_at)
-    settle(send, conditions.discharge_condition(agenda_item=agenda_item, decided_on=day, **recording))
+    settle(send_board, conditions.discharge_condition(agenda_item=agenda_item, decided_on=day, **recording))
 
     owed.refresh_from_db()
     assert owed.state == ConditionState.MET
 
 
-def test_the_body_says_it_itself_when_the_named_officer_has_left(send, edition, submission):
+def test_the_body_says_it_itself_when_the_named_officer_has_left(send_board, edition, submission):
     officer = person("Finance officer")
-    owed = approved_with(send, edition, discharging=Condition.Discharging.OFFICER, discharger=officer)
-    agenda_item = item(send)
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=officer)
+    agenda_item = item(send_board)
     address = reverse("governance_admin:act", args=["condition", owed.pk, "discharge"])
     typed = {
         "is_met": "approved",
@@ -254,16 +254,16 @@ def test_the_body_says_it_itself_when_the_named_officer_has_left(send, edition, 
         "shortfall_reason": "The papers were sent to members by email.",
     }
 
-    officers.signed_in(send.clerk, role="Governance officer").post(address, typed)
+    officers.signed_in(send_board.clerk, role="Governance officer").post(address, typed)
 
     owed.refresh_from_db()
-    settle(send, owed.discharge)
+    settle(send_board, owed.discharge)
     owed.refresh_from_db()
     assert (owed.state, owed.discharge.agenda_item) == (ConditionState.MET, agenda_item)
 
 
-def test_it_needs_evidence_words_or_a_file(send, edition, submission):
-    owed = approved_with(send, edition, discharging=Condition.Discharging.CHAIR)
+def test_it_needs_evidence_words_or_a_file(send_board, edition, submission):
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
     refused(
         "evidence_required",
@@ -271,55 +271,55 @@ def test_it_needs_evidence_words_or_a_file(send, edition, submission):
         condition=owed,
         wording="Met.",
         decided_on=timezone.localdate(),
-        decided_by=send.chair,
-        by=send.clerk,
+        decided_by=send_board.chair,
+        by=send_board.clerk,
     )
-    letter = file_actions.store_file(name="letter.txt", data=b"We agree to the costs.", by=send.clerk)
-    meet(send, owed, evidence="", evidence_file=letter, reasons="See the letter.")
+    letter = file_actions.store_file(name="letter.txt", data=b"We agree to the costs.", by=send_board.clerk)
+    meet(send_board, owed, evidence="", evidence_file=letter, reasons="See the letter.")
     owed.refresh_from_db()
     assert owed.evidence_file == letter
 
 
-def test_it_is_met_once_and_not_before_it_is_confirmed(send, edition, submission):
-    owed = approved_with(send, edition, discharging=Condition.Discharging.CHAIR)
+def test_it_is_met_once_and_not_before_it_is_confirmed(send_board, edition, submission):
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
     recording = {
         "condition": owed,
         "wording": "Met.",
         "evidence": "A letter.",
         "decided_on": timezone.localdate(),
-        "decided_by": send.chair,
-        "by": send.clerk,
+        "decided_by": send_board.chair,
+        "by": send_board.clerk,
     }
     first = conditions.discharge_condition(**recording)
     owed.refresh_from_db()
     assert owed.state == ConditionState.OPEN
 
     refused("discharge_pending", conditions.discharge_condition, **recording | {"condition": owed})
-    settle(send, first)
+    settle(send_board, first)
     owed.refresh_from_db()
     refused("condition_closed", conditions.discharge_condition, **recording | {"condition": owed})
 
 
 @pytest.mark.slow
-def test_evidence_that_does_not_do_leaves_it_open_for_another(send, edition, submission):
-    owed = approved_with(send, edition, discharging=Condition.Discharging.CHAIR)
+def test_evidence_that_does_not_do_leaves_it_open_for_another(send_board, edition, submission):
+    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
-    meet(send, owed, outcome=Outcome.REJECTED)
+    meet(send_board, owed, outcome=Outcome.REJECTED)
     owed.refresh_from_db()
     assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
 
-    meet(send, owed)
+    meet(send_board, owed)
     owed.refresh_from_db()
     assert owed.state == ConditionState.MET
 
 
 @pytest.mark.slow
-def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send, wellbeing, edition, submission):
-    owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
-    write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
-    amended = amend.amend_under(decision=owed.decision, by=send.lead)
+def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send_board, wellbeing, edition, submission):
+    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
+    amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
 
-    meet(send, owed, amended=amended)
+    meet(send_board, owed, amended=amended)
     asked = waiting(edition)
     decide(wellbeing, edition)
 
@@ -329,35 +329,35 @@ def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send, wellbei
 
 
 @pytest.mark.slow
-def test_once_another_body_has_the_text_it_no_longer_changes(send, wellbeing, edition, submission):
-    owed = approved_with(send, edition, suspensive=False)
-    write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
+def test_once_another_body_has_the_text_it_no_longer_changes(send_board, wellbeing, edition, submission):
+    owed = approved_with(send_board, edition, suspensive=False)
+    write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
 
-    refused("later_stage_reached", amend.amend_under, decision=owed.decision, by=send.lead)
+    refused("later_stage_reached", amend.amend_under, decision=owed.decision, by=send_board.lead)
 
 
-def test_the_register_says_what_is_due_and_what_is_late(send, edition, submission):
+def test_the_register_says_what_is_due_and_what_is_late(send_board, edition, submission):
     today = timezone.localdate()
-    owed = approved_with(send, edition, due_on=today + timedelta(days=5), discharging=Condition.Discharging.CHAIR)
+    owed = approved_with(send_board, edition, due_on=today + timedelta(days=5), discharging=Condition.Discharging.CHAIR)
 
     assert [each.condition for each in decision_selectors.conditions()] == [owed]
     assert decision_selectors.conditions_due() == []
     assert [each.is_overdue for each in decision_selectors.conditions_due(within=timedelta(days=5))] == [False]
     late = decision_selectors.conditions_due(on=today + timedelta(days=6))
     assert [(each.condition, each.is_overdue) for each in late] == [(owed, True)]
-    meet(send, owed)
+    meet(send_board, owed)
     assert decision_selectors.conditions() == []
 
 
 @pytest.mark.slow
-def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send, edition, submission):
+def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send_board, edition, submission):
     """Nor does who owned them stay in the record for their sake."""
     treasurer = person("The treasurer")
-    approved_with(send, edition, owner=treasurer)
+    approved_with(send_board, edition, owner=treasurer)
     assert decision_selectors.conditions()
     assert erasure_scope.still_needed_errors(treasurer)
 
-    submit_actions.withdraw_edition(edition=edition, reason="It is not wanted.", by=send.lead)
+    submit_actions.withdraw_edition(edition=edition, reason="It is not wanted.", by=send_board.lead)
 
     assert decision_selectors.conditions() == []
     assert erasure_scope.still_needed_errors(treasurer) == []
@@ -365,23 +365,23 @@ def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send, edition
 
 @pytest.mark.slow
 def test_conditions_of_a_text_that_set_out_anew_in_other_words_are_no_longer_owed(
-    send, wellbeing, route, edition, submission
+    send_board, wellbeing, route, edition, submission
 ):
-    approved_with(send, edition)
+    approved_with(send_board, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
     assert decision_selectors.conditions()
 
-    write(edition, "Every child and every parent is heard.", author=send.lead)
-    submit(edition, route, send)
+    write(edition, "Every child and every parent is heard.", author=send_board.lead)
+    submit(edition, route, send_board)
 
     assert decision_selectors.conditions() == []
 
 
 @pytest.mark.slow
-def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send, item):
-    first = record(send, item, CONDITIONS)
+def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send_board, item):
+    first = record(send_board, item, CONDITIONS)
 
-    settle(send, record(send, item, Outcome.APPROVED, replaces=first))
+    settle(send_board, record(send_board, item, Outcome.APPROVED, replaces=first))
 
     assert decision_selectors.conditions() == []
     assert first.conditions.get().state == ConditionState.LAPSED
@@ -389,12 +389,12 @@ def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send, item):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [Decision.Kind.RESCISSION, Decision.Kind.CORRECTION])
-def test_a_condition_that_was_not_met_after_all_is_owed_again(send, edition, submission, kind):
-    owed = approved_with(send, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
-    found_met = meet(send, owed)
+def test_a_condition_that_was_not_met_after_all_is_owed_again(send_board, edition, submission, kind):
+    owed = approved_with(send_board, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
+    found_met = meet(send_board, owed)
     outcome = Outcome.APPROVED if kind == Decision.Kind.RESCISSION else Outcome.REJECTED
 
-    settle(send, record(send, item(send), outcome, kind=kind, concerns=found_met, reasons="It was another letter."))
+    settle(send_board, record(send_board, item(send_board), outcome, kind=kind, concerns=found_met, reasons="It was another letter."))
 
     owed.refresh_from_db()
     assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
@@ -403,12 +403,12 @@ def test_a_condition_that_was_not_met_after_all_is_owed_again(send, edition, sub
 
 
 @pytest.mark.slow
-def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_right(send, wellbeing, submission):
+def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_right(send_board, wellbeing, submission):
     edition = submission.passage.edition
-    decide(send, edition)
+    decide(send_board, edition)
     owed = approved_with(wellbeing, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
-    write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
-    amended = amend.amend_under(decision=owed.decision, by=send.lead)
+    write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
+    amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
     found_met = meet(wellbeing, owed, amended=amended)
 
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": found_met, "reasons": "A slip in the date."}
@@ -418,24 +418,24 @@ def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_ri
 
 
 @pytest.mark.slow
-def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send, edition, submission):
-    owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
-    taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": meet(send, owed), "reasons": "It was another letter."}
+def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send_board, edition, submission):
+    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": meet(send_board, owed), "reasons": "It was another letter."}
 
-    refused("condition_cannot_reopen", record, before=send, agenda_item=item(send), **taking_back)
+    refused("condition_cannot_reopen", record, before=send_board, agenda_item=item(send_board), **taking_back)
 
 
 @pytest.mark.slow
-def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_erasure(send, route, edition, submission):
+def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_erasure(send_board, route, edition, submission):
     """Nobody can meet it any more."""
-    owed = approved_with(send, edition, suspensive=True)
+    owed = approved_with(send_board, edition, suspensive=True)
     assert owed.text in " ".join(blockers.get_blockers(edition))
     assert erasure_scope.still_needed_errors(owed.decision) == ["A condition of the decision is still open."]
 
-    submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send.lead)
+    submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send_board.lead)
     edition.refresh_from_db()
-    write(edition, "Every child and every parent is heard.", author=send.lead)
-    submit(edition, route, send)
+    write(edition, "Every child and every parent is heard.", author=send_board.lead)
+    submit(edition, route, send_board)
     edition.refresh_from_db()
 
     assert owed.text not in " ".join(blockers.get_blockers(edition))

@@ -266,23 +266,23 @@ class TestByLink:
         assert client.post(address, typed | CONFIRMS).status_code == 409
         assert not Confirmation.objects.filter(decision=decision).exists()
 
-    def test_only_the_clerk_sends_it_and_only_to_a_chair_with_an_account(self, by_link, send):
+    def test_only_the_clerk_sends_it_and_only_to_a_chair_with_an_account(self, by_link, send_board):
         decision = record(by_link, item(by_link))
         sending = {"decision": decision, "by": by_link.clerk}
 
-        refused("not_clerk", confirm.send_link, **sending | {"by": send.clerk, "person": by_link.chair})
-        refused("not_chair", confirm.send_link, person=send.chair, **sending)
+        refused("not_clerk", confirm.send_link, **sending | {"by": send_board.clerk, "person": by_link.chair})
+        refused("not_chair", confirm.send_link, person=send_board.chair, **sending)
         refused("no_email_address", confirm.send_link, person=person("A guest"), **sending)
 
-    def test_where_the_chair_signs_in_no_link_is_sent(self, send):
-        decision = record(send, item(send))
+    def test_where_the_chair_signs_in_no_link_is_sent(self, send_board):
+        decision = record(send_board, item(send_board))
 
         refused(
             "wrong_confirmation_method",
             confirm.send_link,
             decision=decision,
-            person=send.chair,
-            by=send.clerk,
+            person=send_board.chair,
+            by=send_board.clerk,
         )
 
 
@@ -322,22 +322,22 @@ class TestBySheet:
             by=by_sheet.lead,
         )
 
-    def test_not_an_officer_of_another_body(self, send, decision, sheet):
+    def test_not_an_officer_of_another_body(self, send_board, decision, sheet):
         refused(
             "not_an_officer",
             confirm.confirm_against_sheet,
             decision=decision,
             sheet=sheet,
-            by=send.clerk,
+            by=send_board.clerk,
         )
 
-    def test_not_where_the_chair_signs_in(self, send, sheet):
+    def test_not_where_the_chair_signs_in(self, send_board, sheet):
         refused(
             "wrong_confirmation_method",
             confirm.confirm_against_sheet,
-            decision=record(send, item(send)),
+            decision=record(send_board, item(send_board)),
             sheet=sheet,
-            by=send.lead,
+            by=send_board.lead,
         )
 
     def test_the_chair_does_not_sign_in_instead(self, by_sheet, decision):
@@ -466,26 +466,26 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
 
         assert self.says_all(officers.words(client.post(*last_mail())))
 
-    def test_signed_in_on_the_confirmation_page(self, send, recorded):
-        decision, chair = recorded(send), officers.signed_in(send.chair, role="Chair")
+    def test_signed_in_on_the_confirmation_page(self, send_board, recorded):
+        decision, chair = recorded(send_board), officers.signed_in(send_board.chair, role="Chair")
         of_its_own = reverse("governance_admin:act", args=["decision", decision.pk, "confirm"])
 
         assert self.says_all(officers.words(chair.get(of_its_own)))
 
 
-def test_what_nobody_confirmed_in_time_is_in_a_register(send):
-    decision = record(send, item(send))
+def test_what_nobody_confirmed_in_time_is_in_a_register(send_board):
+    decision = record(send_board, item(send_board))
     today = timezone.localdate()
 
     assert list(decision_selectors.confirmations_overdue(on=today + timedelta(days=14))) == []
     assert list(decision_selectors.confirmations_overdue(on=today + timedelta(days=15))) == [decision]
 
-    confirm.confirm_decision(decision=decision, by=send.chair)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
     assert list(decision_selectors.confirmations_overdue(on=today + timedelta(days=15))) == []
 
 
-def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send):
-    officer = send.lead
+def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send_board):
+    officer = send_board.lead
     appointments.appoint(person=officer, body=None, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO, by=BY)
     decision = record(by_sheet, item(by_sheet))
     sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=officer)
@@ -493,11 +493,11 @@ def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send):
     assert confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=officer)
 
 
-def test_the_public_reads_how_it_was_confirmed(send, by_sheet):
-    signed = record(send, item(send))
+def test_the_public_reads_how_it_was_confirmed(send_board, by_sheet):
+    signed = record(send_board, item(send_board))
     compared = record(by_sheet, item(by_sheet))
     sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
-    confirm.confirm_decision(decision=signed, by=send.chair)
+    confirm.confirm_decision(decision=signed, by=send_board.chair)
     confirm.confirm_against_sheet(decision=compared, sheet=sheet, by=by_sheet.lead)
 
     def said(decision):

@@ -54,8 +54,8 @@ CLAUSE = "Constitution, part 3, paragraph 12"
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def an_officer(before, name):
@@ -89,10 +89,10 @@ def decided(before, **changed):
     return decide_between_meetings(**deciding_for(before, **changed))
 
 
-def test_the_chairs_action_is_recorded_with_what_gives_the_power(send):
-    decision = decided(send)
+def test_the_chairs_action_is_recorded_with_what_gives_the_power(send_board):
+    decision = decided(send_board)
 
-    assert (decision.basis, decision.decided_by, decision.authority) == (Basis.CHAIRS_ACTION, send.chair, CLAUSE)
+    assert (decision.basis, decision.decided_by, decision.authority) == (Basis.CHAIRS_ACTION, send_board.chair, CLAUSE)
     assert decision.agenda_item is None
     assert decision.quorum["sentences"] == ["It was decided outside a meeting, so no quorum applies."]
 
@@ -128,177 +128,177 @@ def test_everyone_reads_who_decided_by_name_only_where_their_seat_is_read_so(cli
     assert before.lead.name not in page
 
 
-def test_it_is_put_before_the_next_meeting_to_be_noted(send):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=20), by=send.clerk)
+def test_it_is_put_before_the_next_meeting_to_be_noted(send_board):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=20), by=send_board.clerk)
 
-    decided(send)
+    decided(send_board)
 
-    work = WorkItem.objects.get(body=send.body)
+    work = WorkItem.objects.get(body=send_board.body)
     assert (work.meeting, work.purpose) == (meeting, AgendaItem.Purpose.NOTE)
     assert "Lease of the centre" in work.title
 
 
-def test_without_a_meeting_in_the_diary_it_waits_for_one(send):
-    decided(send)
+def test_without_a_meeting_in_the_diary_it_waits_for_one(send_board):
+    decided(send_board)
 
-    assert WorkItem.objects.get(body=send.body).meeting is None
+    assert WorkItem.objects.get(body=send_board.body).meeting is None
 
 
-def test_recorded_anew_it_is_listed_once(send):
-    decided(send, replaces=decided(send))
+def test_recorded_anew_it_is_listed_once(send_board):
+    decided(send_board, replaces=decided(send_board))
 
     assert WorkItem.objects.count() == 1
 
 
-def test_it_rests_on_a_clause_or_on_a_resolution_that_holds(send):
-    delegation = record(send, item(send), delegates=Basis.CHAIRS_ACTION)
+def test_it_rests_on_a_clause_or_on_a_resolution_that_holds(send_board):
+    delegation = record(send_board, item(send_board), delegates=Basis.CHAIRS_ACTION)
     resting = {"clause": "", "authorised_by": delegation}
 
-    refused("authority_required", decide_between_meetings, **deciding_for(send, clause=" "))
-    refused("delegation_not_in_effect", decide_between_meetings, **deciding_for(send, **resting))
-    settle(send, delegation)
-    refused("two_authorities", decide_between_meetings, **deciding_for(send, authorised_by=delegation))
-    assert decided(send, **resting).authorised_by == delegation
+    refused("authority_required", decide_between_meetings, **deciding_for(send_board, clause=" "))
+    refused("delegation_not_in_effect", decide_between_meetings, **deciding_for(send_board, **resting))
+    settle(send_board, delegation)
+    refused("two_authorities", decide_between_meetings, **deciding_for(send_board, authorised_by=delegation))
+    assert decided(send_board, **resting).authorised_by == delegation
 
 
 class TestTheResolutionThatGivesThePower:
     def resting_on(self, send, delegation, **changed):
         return deciding_for(send, clause="", authorised_by=delegation, **changed)
 
-    def test_it_is_one_of_the_same_body(self, send, wellbeing):
+    def test_it_is_one_of_the_same_body(self, send_board, wellbeing):
         delegation = settle(wellbeing, record(wellbeing, item(wellbeing), delegates=Basis.CHAIRS_ACTION))
 
         refused(
             "delegation_by_other_body",
             decide_between_meetings,
-            **self.resting_on(send, delegation),
+            **self.resting_on(send_board, delegation),
         )
 
     @pytest.mark.parametrize("outcome", [Outcome.REJECTED, Outcome.NOTED, Outcome.DEFERRED])
-    def test_it_was_carried(self, send, outcome):
-        delegation = settle(send, record(send, item(send), outcome))
+    def test_it_was_carried(self, send_board, outcome):
+        delegation = settle(send_board, record(send_board, item(send_board), outcome))
 
-        refused("delegation_not_approved", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("delegation_not_approved", decide_between_meetings, **self.resting_on(send_board, delegation))
 
     @pytest.mark.slow
-    def test_what_is_not_carried_gives_none_and_none_ends_before_it_began(self, client, send):
-        listed = item(send)
+    def test_what_is_not_carried_gives_none_and_none_ends_before_it_began(self, client, send_board):
+        listed = item(send_board)
         power = {"delegates": Basis.CHAIRS_ACTION}
         yesterday = timezone.localdate() - timedelta(days=1)
         until = timezone.localdate() + timedelta(days=40)
 
-        refused("outcome_cannot_delegate", lambda: record(send, listed, Outcome.REJECTED, **power))
-        refused("delegation_ends_too_early", lambda: record(send, listed, delegates_until=yesterday, **power))
-        refused("delegation_missing", lambda: record(send, listed, delegates_until=until))
-        decision = record(send, listed, delegates_until=until, **power)
+        refused("outcome_cannot_delegate", lambda: record(send_board, listed, Outcome.REJECTED, **power))
+        refused("delegation_ends_too_early", lambda: record(send_board, listed, delegates_until=yesterday, **power))
+        refused("delegation_missing", lambda: record(send_board, listed, delegates_until=until))
+        decision = record(send_board, listed, delegates_until=until, **power)
 
         page = client.get(decision.get_absolute_url()).content.decode()
         assert f"(chair’s action between meetings), until {until:%-d %B %Y}." in page
 
-    def test_it_delegates_something(self, send):
-        delegation = settle(send, record(send, item(send)))
+    def test_it_delegates_something(self, send_board):
+        delegation = settle(send_board, record(send_board, item(send_board)))
 
-        refused("no_delegation", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("no_delegation", decide_between_meetings, **self.resting_on(send_board, delegation))
 
-    def test_it_delegates_on_this_basis(self, send):
-        delegation = settle(send, record(send, item(send), delegates=Basis.DELEGATED))
+    def test_it_delegates_on_this_basis(self, send_board):
+        delegation = settle(send_board, record(send_board, item(send_board), delegates=Basis.DELEGATED))
 
         refused(
             "delegation_for_other_basis",
             decide_between_meetings,
-            **self.resting_on(send, delegation),
+            **self.resting_on(send_board, delegation),
         )
 
-    def test_nothing_is_decided_before_it(self, send):
-        delegation = settle(send, record(send, item(send), delegates=Basis.CHAIRS_ACTION))
+    def test_nothing_is_decided_before_it(self, send_board):
+        delegation = settle(send_board, record(send_board, item(send_board), delegates=Basis.CHAIRS_ACTION))
         the_day_before = delegation.decided_on - timedelta(days=1)
 
         refused(
             "delegation_not_started",
             decide_between_meetings,
-            **self.resting_on(send, delegation, decided_on=the_day_before),
+            **self.resting_on(send_board, delegation, decided_on=the_day_before),
         )
 
-    def test_nor_after_its_time(self, send):
+    def test_nor_after_its_time(self, send_board):
         until = timezone.localdate() - timedelta(days=2)
         delegation = settle(
-            send, record(send, item(send, days_ago=9), delegates=Basis.CHAIRS_ACTION, delegates_until=until)
+            send_board, record(send_board, item(send_board, days_ago=9), delegates=Basis.CHAIRS_ACTION, delegates_until=until)
         )
 
-        refused("delegation_expired", decide_between_meetings, **self.resting_on(send, delegation))
-        assert decided(send, clause="", authorised_by=delegation, decided_on=until)
+        refused("delegation_expired", decide_between_meetings, **self.resting_on(send_board, delegation))
+        assert decided(send_board, clause="", authorised_by=delegation, decided_on=until)
 
-    def test_nor_once_it_was_taken_back(self, send):
-        delegation = settle(send, record(send, item(send), delegates=Basis.CHAIRS_ACTION))
+    def test_nor_once_it_was_taken_back(self, send_board):
+        delegation = settle(send_board, record(send_board, item(send_board), delegates=Basis.CHAIRS_ACTION))
         rescission = {"kind": Decision.Kind.RESCISSION, "concerns": delegation, "reasons": "Not wanted."}
-        settle(send, record(send, item(send), **rescission))
+        settle(send_board, record(send_board, item(send_board), **rescission))
 
-        refused("delegation_not_in_effect", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("delegation_not_in_effect", decide_between_meetings, **self.resting_on(send_board, delegation))
 
-    def test_what_was_decided_before_it_was_taken_back_is_still_recorded(self, send):
-        delegation = settle(send, record(send, item(send, days_ago=9), delegates=Basis.CHAIRS_ACTION))
+    def test_what_was_decided_before_it_was_taken_back_is_still_recorded(self, send_board):
+        delegation = settle(send_board, record(send_board, item(send_board, days_ago=9), delegates=Basis.CHAIRS_ACTION))
         rescission = {"kind": Decision.Kind.RESCISSION, "concerns": delegation, "reasons": "Not wanted."}
-        settle(send, record(send, item(send), **rescission))
+        settle(send_board, record(send_board, item(send_board), **rescission))
         meanwhile = timezone.localdate() - timedelta(days=3)
 
-        offered = BetweenMeetingsForm(about=send.body).fields["authorised_by"].queryset
+        offered = BetweenMeetingsForm(about=send_board.body).fields["authorised_by"].queryset
 
         assert delegation in offered
-        assert decided(send, clause="", authorised_by=delegation, decided_on=meanwhile)
+        assert decided(send_board, clause="", authorised_by=delegation, decided_on=meanwhile)
 
 
-def test_who_decided_confirms_it_and_its_recorder_does_not(send):
-    officer = an_officer(send, "Director of Education")
-    decision = decided(send, basis=Basis.DELEGATED, decided_by=officer)
+def test_who_decided_confirms_it_and_its_recorder_does_not(send_board):
+    officer = an_officer(send_board, "Director of Education")
+    decision = decided(send_board, basis=Basis.DELEGATED, decided_by=officer)
 
-    refused("not_decision_maker_or_chair", confirm.confirm_decision, decision=decision, by=send.lead)
+    refused("not_decision_maker_or_chair", confirm.confirm_decision, decision=decision, by=send_board.lead)
     assert confirm.confirm_decision(decision=decision, by=officer)
 
 
-def test_its_recorder_did_not_decide_it(send):
+def test_its_recorder_did_not_decide_it(send_board):
     refused(
         "recorder_is_decision_maker",
         decide_between_meetings,
-        **deciding_for(send, basis=Basis.DELEGATED, decided_by=send.clerk),
+        **deciding_for(send_board, basis=Basis.DELEGATED, decided_by=send_board.clerk),
     )
 
 
-def test_only_an_officer_of_the_body_decides_under_delegated_powers(send, wellbeing):
-    for nobody in (person("A stranger"), wellbeing.lead, send.chair):
+def test_only_an_officer_of_the_body_decides_under_delegated_powers(send_board, wellbeing):
+    for nobody in (person("A stranger"), wellbeing.lead, send_board.chair):
         refused(
             "decision_maker_not_officer",
             decide_between_meetings,
-            **deciding_for(send, basis=Basis.DELEGATED, decided_by=nobody),
+            **deciding_for(send_board, basis=Basis.DELEGATED, decided_by=nobody),
         )
 
 
-def test_an_officer_whose_post_began_later_had_no_power_then(send):
+def test_an_officer_whose_post_began_later_had_no_power_then(send_board):
     officer = person("New officer")
     today = timezone.localdate()
-    appointments.appoint(person=officer, body=send.body, post=Post.SCRUTINY_OFFICER, valid_from=today, by=BY)
+    appointments.appoint(person=officer, body=send_board.body, post=Post.SCRUTINY_OFFICER, valid_from=today, by=BY)
     delegated = {"basis": Basis.DELEGATED, "decided_by": officer}
 
     refused(
         "decision_maker_not_officer",
         decide_between_meetings,
-        **deciding_for(send, **delegated, decided_on=today - timedelta(days=1)),
+        **deciding_for(send_board, **delegated, decided_on=today - timedelta(days=1)),
     )
-    assert decided(send, **delegated)
+    assert decided(send_board, **delegated)
 
 
-def test_nobody_decides_for_a_body_that_has_no_terms_yet(send):
+def test_nobody_decides_for_a_body_that_has_no_terms_yet(send_board):
     refused(
         "before_terms_of_reference",
         decide_between_meetings,
-        **deciding_for(send, decided_on=LONG_AGO - timedelta(days=1)),
+        **deciding_for(send_board, decided_on=LONG_AGO - timedelta(days=1)),
     )
 
 
-def test_in_a_written_procedure_nobody_decides_alone(send):
+def test_in_a_written_procedure_nobody_decides_alone(send_board):
     refused(
         "decision_maker_in_written_procedure",
         decide_between_meetings,
-        **deciding_for(send, basis=Basis.WRITTEN_PROCEDURE),
+        **deciding_for(send_board, basis=Basis.WRITTEN_PROCEDURE),
     )
 
 
@@ -403,8 +403,8 @@ class TestInPrivate:
         "privacy": Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="The landlord is still asked."),
     }
 
-    def test_everyone_reads_its_public_part_and_the_ground_and_nothing_else(self, client, send):
-        decision = settle(send, decided(send, **self.PRIVATELY))
+    def test_everyone_reads_its_public_part_and_the_ground_and_nothing_else(self, client, send_board):
+        decision = settle(send_board, decided(send_board, **self.PRIVATELY))
 
         page = client.get(decision.get_absolute_url()).content.decode()
         register = client.get("/decisions/").content.decode()
@@ -413,8 +413,8 @@ class TestInPrivate:
         assert "A lease" in register
         assert self.SECRET not in page + register
 
-    def test_it_is_in_no_list_file_or_export(self, client, send):
-        decision = settle(send, decided(send, **self.PRIVATELY))
+    def test_it_is_in_no_list_file_or_export(self, client, send_board):
+        decision = settle(send_board, decided(send_board, **self.PRIVATELY))
 
         assert client.get(f"/decisions/{decision.pk}/text/").status_code == 404
         assert client.get(f"/decisions/{decision.pk}.json").json()["wording"] == "A lease was agreed."
@@ -422,26 +422,26 @@ class TestInPrivate:
             f"/decisions/{decision.pk}.json",
             "/decisions.json",
             "/decisions.csv",
-            f"/bodies/{send.body.slug}/",
+            f"/bodies/{send_board.body.slug}/",
         ):
             assert self.SECRET not in client.get(address).content.decode()
         assert visibility.grounds()[f"decision:{decision.pk}"] == Access.NOT_FOR_PUBLICATION.label
 
-    def test_recorded_open_by_mistake_and_anew_in_private_its_first_entry_is_private_too(self, send):
+    def test_recorded_open_by_mistake_and_anew_in_private_its_first_entry_is_private_too(self, send_board):
         owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition()]}
-        first = decided(send, title=self.SECRET, **owed)
+        first = decided(send_board, title=self.SECRET, **owed)
 
-        decided(send, replaces=first, **self.PRIVATELY)
+        decided(send_board, replaces=first, **self.PRIVATELY)
 
-        work = WorkItem.objects.get(body=send.body)
+        work = WorkItem.objects.get(body=send_board.body)
         assert work.title == "Decided between meetings: A lease"
         kept_back = {f"decision:{first.pk}", f"condition:{first.conditions.get().pk}", f"workitem:{work.pk}"}
         assert kept_back <= visibility.grounds().keys()
 
-    def test_the_work_programme_names_it_by_its_public_title(self, send):
-        decided(send, **self.PRIVATELY)
+    def test_the_work_programme_names_it_by_its_public_title(self, send_board):
+        decided(send_board, **self.PRIVATELY)
 
-        assert WorkItem.objects.get(body=send.body).title == "Decided between meetings: A lease"
+        assert WorkItem.objects.get(body=send_board.body).title == "Decided between meetings: A lease"
 
     @pytest.mark.parametrize(
         ("changed", "because"),
@@ -452,8 +452,8 @@ class TestInPrivate:
             ({"privacy": Privacy(access=Access.EXEMPT, closed_reason="So.")}, "wrong_ground"),
         ],
     )
-    def test_its_lawful_public_part_is_needed(self, send, changed, because):
-        refused(because, decide_between_meetings, **deciding_for(send, **self.PRIVATELY | changed))
+    def test_its_lawful_public_part_is_needed(self, send_board, changed, because):
+        refused(because, decide_between_meetings, **deciding_for(send_board, **self.PRIVATELY | changed))
 
     def test_of_an_executive_it_is_exempt_by_a_paragraph_or_confidential(self, client, db):
         executive = cabinet()
@@ -483,12 +483,12 @@ class TestInPrivate:
         assert "(paragraph 3 of Schedule 12A). It is a bid." in shown
 
     @pytest.mark.slow
-    def test_it_is_opened_on_its_page_with_a_reason_and_stays_as_it_was_recorded(self, client, send, wellbeing):
-        decision = settle(send, decided(send, **self.PRIVATELY))
+    def test_it_is_opened_on_its_page_with_a_reason_and_stays_as_it_was_recorded(self, client, send_board, wellbeing):
+        decision = settle(send_board, decided(send_board, **self.PRIVATELY))
         before = Decision.objects.filter(pk=decision.pk).values().get()
         theirs = private_session.validate_make_decision_public(decision=decision, by=wellbeing.clerk)
         assert "not_clerk_or_monitoring_officer" in error_codes(theirs)
-        clerk = officers.signed_in(send.clerk, role="Governance officer")
+        clerk = officers.signed_in(send_board.clerk, role="Governance officer")
         address = reverse("governance_admin:act", args=["decision", decision.pk, "open"])
         inspected = clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk]))
         assert address in officers.text(inspected)
@@ -506,11 +506,11 @@ class TestInPrivate:
         assert Decision.objects.filter(pk=decision.pk).values().get() == before
         assert "The lease is signed." in LedgerEntry.objects.get(action="decision.opened").payload.canonical
         assert integrity.verify().is_whole
-        refused("not_private_decision", private_session.make_decision_public, decision=decision, reason="Again", by=send.clerk)
+        refused("not_private_decision", private_session.make_decision_public, decision=decision, reason="Again", by=send_board.clerk)
 
     @pytest.mark.slow
-    def test_one_on_a_private_text_is_opened_with_it(self, client, send, submission, monitoring):
-        decision = settle(send, decided(send, submission=submission, **self.PRIVATELY))
+    def test_one_on_a_private_text_is_opened_with_it(self, client, send_board, submission, monitoring):
+        decision = settle(send_board, decided(send_board, submission=submission, **self.PRIVATELY))
         assert self.SECRET not in client.get("/decisions.json").content.decode()
         opening = {"edition": submission.passage.edition, "reason": "The lease is signed.", "by": monitoring}
 
@@ -522,76 +522,76 @@ class TestInPrivate:
         assert not {each for each in visibility.grounds() if each.startswith(("decision:", "submission:"))}
 
 
-def test_each_basis_has_who_decides(send):
+def test_each_basis_has_who_decides(send_board):
     stranger = person("A stranger")
 
-    refused("decision_maker_not_chair", decide_between_meetings, **deciding_for(send, decided_by=stranger))
-    refused("decision_maker_required", decide_between_meetings, **deciding_for(send, decided_by=None))
-    refused("invalid_basis", decide_between_meetings, **deciding_for(send, basis=Basis.MEETING))
-    refused("invalid_basis", decide_between_meetings, **deciding_for(send, basis=Basis.IMPORTED))
-    assert decided(send, basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
+    refused("decision_maker_not_chair", decide_between_meetings, **deciding_for(send_board, decided_by=stranger))
+    refused("decision_maker_required", decide_between_meetings, **deciding_for(send_board, decided_by=None))
+    refused("invalid_basis", decide_between_meetings, **deciding_for(send_board, basis=Basis.MEETING))
+    refused("invalid_basis", decide_between_meetings, **deciding_for(send_board, basis=Basis.IMPORTED))
+    assert decided(send_board, basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
 
 
-def test_only_a_member_of_the_executive_decides_alone(send):
+def test_only_a_member_of_the_executive_decides_alone(send_board):
     portfolio = board("Cabinet Member for Children", kind=LegalKind.INDIVIDUAL_MEMBER)
     seat = member(portfolio.body, Seat.COUNCILLOR, "Councillor Ada")
     alone = {"basis": Basis.INDIVIDUAL_EXECUTIVE, "decided_by": seat.person, "alternatives": "None."}
 
-    refused("decision_maker_not_executive", decide_between_meetings, **deciding_for(send, **alone))
+    refused("decision_maker_not_executive", decide_between_meetings, **deciding_for(send_board, **alone))
     assert decided(portfolio, **alone).basis == Basis.INDIVIDUAL_EXECUTIVE
 
 
-def test_only_the_clerk_records_it_and_not_of_the_future(send, wellbeing):
+def test_only_the_clerk_records_it_and_not_of_the_future(send_board, wellbeing):
     tomorrow = timezone.localdate() + timedelta(days=1)
 
-    refused("not_clerk", decide_between_meetings, **deciding_for(send, by=wellbeing.clerk))
-    refused("date_in_future", decide_between_meetings, **deciding_for(send, decided_on=tomorrow))
-    refused("title_required", decide_between_meetings, **deciding_for(send, title=" "))
+    refused("not_clerk", decide_between_meetings, **deciding_for(send_board, by=wellbeing.clerk))
+    refused("date_in_future", decide_between_meetings, **deciding_for(send_board, decided_on=tomorrow))
+    refused("title_required", decide_between_meetings, **deciding_for(send_board, title=" "))
 
 
 class TestOnAnEdition:
-    def test_nobody_decided_on_a_text_before_it_was_pinned(self, send, submission):
+    def test_nobody_decided_on_a_text_before_it_was_pinned(self, send_board, submission):
         yesterday = timezone.localdate() - timedelta(days=1)
 
         refused(
             "decided_before_submission",
             decide_between_meetings,
-            **deciding_for(send, submission=submission, decided_on=yesterday),
+            **deciding_for(send_board, submission=submission, decided_on=yesterday),
         )
 
-    def test_it_goes_on_from_there(self, send, wellbeing, edition, submission):
-        settle(send, decided(send, submission=submission))
+    def test_it_goes_on_from_there(self, send_board, wellbeing, edition, submission):
+        settle(send_board, decided(send_board, submission=submission))
 
         submission.refresh_from_db()
         assert (submission.state, submission.basis) == (SubmissionState.DECIDED, Basis.CHAIRS_ACTION)
         assert waiting(edition).body == wellbeing.body
 
-    def test_what_is_on_an_agenda_is_decided_there(self, send, submission):
-        item(send, submission, held=False)
+    def test_what_is_on_an_agenda_is_decided_there(self, send_board, submission):
+        item(send_board, submission, held=False)
         submission.refresh_from_db()
 
         refused(
             "submission_on_agenda",
             decide_between_meetings,
-            **deciding_for(send, submission=submission),
+            **deciding_for(send_board, submission=submission),
         )
 
-    def test_its_chair_may_let_it_go_all_the_same_and_the_agenda_says_so(self, send, edition, submission):
-        listed = item(send, submission, held=False)
+    def test_its_chair_may_let_it_go_all_the_same_and_the_agenda_says_so(self, send_board, edition, submission):
+        listed = item(send_board, submission, held=False)
 
-        settle(send, decided(send, submission=submission, outcome=Outcome.WITHDRAWN, reasons="The lead officer asked."))
+        settle(send_board, decided(send_board, submission=submission, outcome=Outcome.WITHDRAWN, reasons="The lead officer asked."))
 
         edition.refresh_from_db()
         assert edition.state == EditionState.WITHDRAWN
         assert AgendaItem.objects.get(pk=listed.pk).is_withdrawn
 
-    def test_it_is_decided_once(self, send, submission):
-        decided(send, submission=submission)
+    def test_it_is_decided_once(self, send_board, submission):
+        decided(send_board, submission=submission)
 
         assert ": approved" in refused(
             "submission_closed",
             decide_between_meetings,
-            **deciding_for(send, submission=submission),
+            **deciding_for(send_board, submission=submission),
         )
 
     def test_of_another_body_it_is_not(self, wellbeing, submission):
@@ -601,16 +601,16 @@ class TestOnAnEdition:
             **deciding_for(wellbeing, submission=submission),
         )
 
-    def test_who_wrote_it_does_not_decide_on_it(self, send, submission):
+    def test_who_wrote_it_does_not_decide_on_it(self, send_board, submission):
         refused(
             "decision_maker_is_author",
             decide_between_meetings,
-            **deciding_for(send, submission=submission, basis=Basis.DELEGATED, decided_by=send.lead),
+            **deciding_for(send_board, submission=submission, basis=Basis.DELEGATED, decided_by=send_board.lead),
         )
 
 
-def test_a_body_lets_an_edition_go_at_its_meeting(send, edition, submission):
-    agenda_item = item(send, submission)
+def test_a_body_lets_an_edition_go_at_its_meeting(send_board, edition, submission):
+    agenda_item = item(send_board, submission)
 
     refused(
         "withdrawal_reason_required",
@@ -619,17 +619,17 @@ def test_a_body_lets_an_edition_go_at_its_meeting(send, edition, submission):
         outcome=Outcome.WITHDRAWN,
         wording="Resolved: that it be withdrawn.",
         decided_on=timezone.localdate(agenda_item.meeting.starts_at),
-        by=send.clerk,
+        by=send_board.clerk,
     )
-    settle(send, record(send, agenda_item, Outcome.WITHDRAWN))
+    settle(send_board, record(send_board, agenda_item, Outcome.WITHDRAWN))
     edition.refresh_from_db()
     assert edition.state == EditionState.WITHDRAWN
 
 
-def test_a_referral_says_why_and_what_must_change(send, submission):
-    agenda_item = item(send, submission)
+def test_a_referral_says_why_and_what_must_change(send_board, submission):
+    agenda_item = item(send_board, submission)
 
-    assert why_not_recorded(agenda_item=agenda_item, by=send.clerk, outcome=Outcome.REFERRED_BACK, reasons=" ") == [
+    assert why_not_recorded(agenda_item=agenda_item, by=send_board.clerk, outcome=Outcome.REFERRED_BACK, reasons=" ") == [
         "Enter why it is referred back and what must change."
     ]
 

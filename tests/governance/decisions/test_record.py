@@ -48,8 +48,8 @@ from tests.governance.support.rejections import refused
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def recording(send, item, **changed):
@@ -63,126 +63,126 @@ def recording(send, item, **changed):
     return usual | changed
 
 
-def test_the_clerk_records_what_was_resolved(send, item, submission):
-    decision = record_decision(**recording(send, item, submission=submission, reasons="It is good."))
+def test_the_clerk_records_what_was_resolved(send_board, item, submission):
+    decision = record_decision(**recording(send_board, item, submission=submission, reasons="It is good."))
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
-    assert (decision.pin, decision.recorded_by, decision.title) == (submission.pin, send.clerk, item.title)
+    assert (decision.pin, decision.recorded_by, decision.title) == (submission.pin, send_board.clerk, item.title)
     assert decision.quorum["sentences"][-1] == "The terms of reference set no quorum."
-    assert LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", actor=f"person:{send.clerk.pk}").count() == 1
+    assert LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", actor=f"person:{send_board.clerk.pk}").count() == 1
 
 
-def test_an_item_without_an_edition_is_decided_too(send):
-    agenda_item = on_the_agenda(send)
+def test_an_item_without_an_edition_is_decided_too(send_board):
+    agenda_item = on_the_agenda(send_board)
 
-    decision = record(send, agenda_item, Outcome.ENDORSED)
-    confirm.confirm_decision(decision=decision, by=send.chair)
+    decision = record(send_board, agenda_item, Outcome.ENDORSED)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     assert decision.pin is None
 
 
-def test_recorded_at_is_the_clock(send, item):
+def test_recorded_at_is_the_clock(send_board, item):
     before = timezone.now()
 
-    assert before <= record(send, item).recorded_at <= timezone.now()
+    assert before <= record(send_board, item).recorded_at <= timezone.now()
 
 
-def test_nothing_is_recorded_before_the_meeting_was_held(send, submission):
-    item = on_the_agenda(send, submission, held=False)
+def test_nothing_is_recorded_before_the_meeting_was_held(send_board, submission):
+    item = on_the_agenda(send_board, submission, held=False)
 
-    refused("meeting_not_held", record_decision, **recording(send, item))
+    refused("meeting_not_held", record_decision, **recording(send_board, item))
 
-    schedule.hold_meeting(meeting=item.meeting, by=send.clerk)
-    assert why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send.clerk) == []
+    schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
+    assert why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send_board.clerk) == []
 
 
-def test_a_cancelled_meeting_decided_nothing(send, submission):
-    item = on_the_agenda(send, submission, held=False)
-    schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send.clerk)
+def test_a_cancelled_meeting_decided_nothing(send_board, submission):
+    item = on_the_agenda(send_board, submission, held=False)
+    schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send_board.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
 
-    refused("meeting_called_off", record_decision, **recording(send, item))
+    refused("meeting_called_off", record_decision, **recording(send_board, item))
 
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
-def test_only_the_clerk_records(send, item, post):
-    refused("not_clerk", record_decision, **recording(send, item, by=getattr(send, post)))
+def test_only_the_clerk_records(send_board, item, post):
+    refused("not_clerk", record_decision, **recording(send_board, item, by=getattr(send_board, post)))
 
 
-def test_the_clerk_of_another_board_does_not_record(send, wellbeing, item):
-    refused("not_clerk", record_decision, **recording(send, item, by=wellbeing.clerk))
+def test_the_clerk_of_another_board_does_not_record(send_board, wellbeing, item):
+    refused("not_clerk", record_decision, **recording(send_board, item, by=wellbeing.clerk))
 
 
-def test_a_clerk_whose_appointment_has_ended_does_not_record(send, item):
+def test_a_clerk_whose_appointment_has_ended_does_not_record(send_board, item):
     yesterday = timezone.localdate() - timedelta(days=1)
-    appointments.end(dated=send.clerk.appointments.get(), on=yesterday, by=BY)
+    appointments.end(dated=send_board.clerk.appointments.get(), on=yesterday, by=BY)
 
-    refused("not_clerk", record_decision, **recording(send, item))
+    refused("not_clerk", record_decision, **recording(send_board, item))
 
 
-def test_who_wrote_some_of_the_text_does_not_record(send, route):
-    author = send.clerk
-    edition = draft(send, slug="2030", author=author)
-    item = on_the_agenda(send, submit(edition, route, send))
+def test_who_wrote_some_of_the_text_does_not_record(send_board, route):
+    author = send_board.clerk
+    edition = draft(send_board, slug="2030", author=author)
+    item = on_the_agenda(send_board, submit(edition, route, send_board))
 
-    refused("author_conflict", record_decision, **recording(send, item))
+    refused("author_conflict", record_decision, **recording(send_board, item))
 
     deputy = board("Another board").clerk
-    appointments.appoint(person=deputy, body=send.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
-    assert record(send, item, by=deputy).recorded_by == deputy
+    appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
+    assert record(send_board, item, by=deputy).recorded_by == deputy
 
 
-def test_who_declared_an_interest_does_not_record(send, item):
+def test_who_declared_an_interest_does_not_record(send_board, item):
     seat = appointments.seat_member(
-        person=send.clerk, body=send.body, seat=Seat.COUNCIL_OFFICER, valid_from=LONG_AGO, by=BY
+        person=send_board.clerk, body=send_board.body, seat=Seat.COUNCIL_OFFICER, valid_from=LONG_AGO, by=BY
     )
-    attendance.declare_interest(agenda_item=item, membership=seat, by=send.clerk)
+    attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
-    refused("interest_conflict", record_decision, **recording(send, item))
+    refused("interest_conflict", record_decision, **recording(send_board, item))
 
 
-def test_a_second_recorder_is_told_what_was_recorded(send, item):
+def test_a_second_recorder_is_told_what_was_recorded(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
-        record_decision(**recording(send, item))
+        record_decision(**recording(send_board, item))
         assert "14:02: approved" in refused(
             "already_recorded",
             record_decision,
-            **recording(send, item, outcome=Outcome.REJECTED),
+            **recording(send_board, item, outcome=Outcome.REJECTED),
         )
 
     assert Decision.objects.get().outcome == Outcome.APPROVED
 
 
 @pytest.mark.parametrize("days", [-1, 1])
-def test_a_meeting_decides_on_its_own_day(send, item, days):
+def test_a_meeting_decides_on_its_own_day(send_board, item, days):
     day = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
 
-    refused("not_meeting_date", record_decision, **recording(send, item, decided_on=day))
+    refused("not_meeting_date", record_decision, **recording(send_board, item, decided_on=day))
 
 
-def test_the_wording_is_needed(send, item):
-    refused("wording_required", record_decision, **recording(send, item, wording=" "))
+def test_the_wording_is_needed(send_board, item):
+    refused("wording_required", record_decision, **recording(send_board, item, wording=" "))
 
 
-def test_another_edition_is_not_what_the_item_is_about(send, route, item):
-    other = submit(draft(send, slug="other"), route, send)
+def test_another_edition_is_not_what_the_item_is_about(send_board, route, item):
+    other = submit(draft(send_board, slug="other"), route, send_board)
 
-    refused("edition_not_for_item", record_decision, **recording(send, item, submission=other))
+    refused("edition_not_for_item", record_decision, **recording(send_board, item, submission=other))
 
 
-def test_who_is_asked_to_endorse_cannot_approve(send):
-    asked = on_the_agenda(send, submit(draft(send, slug="2030"), along(send, accepts=[Outcome.ENDORSED]), send))
+def test_who_is_asked_to_endorse_cannot_approve(send_board):
+    asked = on_the_agenda(send_board, submit(draft(send_board, slug="2030"), along(send_board, accepts=[Outcome.ENDORSED]), send_board))
 
-    refused("cannot resolve “approved”", record_decision, **recording(send, asked, outcome=Outcome.APPROVED))
+    refused("cannot resolve “approved”", record_decision, **recording(send_board, asked, outcome=Outcome.APPROVED))
 
-    assert record(send, asked, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
+    assert record(send_board, asked, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
 
 
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REFERRED_BACK, Outcome.REJECTED])
-def test_a_board_short_of_its_quorum_cannot_decide(send, outcome):
+def test_a_board_short_of_its_quorum_cannot_decide(send_board, outcome):
     short = board("Forum", rule={"at_least": 2}, seats=[Seat.NHS, Seat.SCHOOL])
-    item = on_the_agenda(short, submit(draft(send, slug="2030"), along(short), send))
+    item = on_the_agenda(short, submit(draft(send_board, slug="2030"), along(short), send_board))
     attend(item, short.clerk, short.members[0])
 
     refused("inquorate", record_decision, **recording(short, item, outcome=outcome))
@@ -195,10 +195,10 @@ def test_a_board_short_of_its_quorum_cannot_decide(send, outcome):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.NOTED, Outcome.DEFERRED])
-def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send, outcome):
+def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send_board, outcome):
     short = board("Forum", rule={"at_least": 2}, seats=[Seat.NHS])
-    edition = draft(send, slug="2030")
-    item = on_the_agenda(short, submit(edition, along(short, accepts=[Outcome.NOTED, Outcome.APPROVED]), send))
+    edition = draft(send_board, slug="2030")
+    item = on_the_agenda(short, submit(edition, along(short, accepts=[Outcome.NOTED, Outcome.APPROVED]), send_board))
 
     decision = record(short, item, outcome)
     confirm.confirm_decision(decision=decision, by=short.chair)
@@ -232,8 +232,8 @@ def test_what_was_recommended_is_not_what_too_few_noted(client, db):
     assert "Agreed by the partnership" not in page
 
 
-def test_what_was_rejected_is_headed_as_what_was_proposed(client, send):
-    decision = record(send, on_the_agenda(send), Outcome.REJECTED, wording="That it be granted.")
+def test_what_was_rejected_is_headed_as_what_was_proposed(client, send_board):
+    decision = record(send_board, on_the_agenda(send_board), Outcome.REJECTED, wording="That it be granted.")
 
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "What was proposed" in page
@@ -243,7 +243,7 @@ def test_what_was_rejected_is_headed_as_what_was_proposed(client, send):
     assert "(rejected). What was proposed" in minutes
 
 
-def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submission):
+def test_a_replaced_attachment_in_the_store_stops_the_decision(send_board, item, submission):
     sha256 = storage.store(b"the plan")
     chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
@@ -253,119 +253,119 @@ def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submi
     storage.path(sha256).chmod(0o644)
     storage.path(sha256).write_bytes(b"another plan")
 
-    refused("snapshot_file_changed", record_decision, **recording(send, item))
+    refused("snapshot_file_changed", record_decision, **recording(send_board, item))
 
     storage.store(b"the plan")
-    assert record(send, item).pin == submission.pin
+    assert record(send_board, item).pin == submission.pin
 
 
-def test_until_it_is_confirmed_the_recorder_replaces_an_entry_and_both_stay(send, item):
-    first = record(send, item, Outcome.REJECTED)
+def test_until_it_is_confirmed_the_recorder_replaces_an_entry_and_both_stay(send_board, item):
+    first = record(send_board, item, Outcome.REJECTED)
 
-    second = record(send, item, Outcome.APPROVED, replaces=first)
+    second = record(send_board, item, Outcome.APPROVED, replaces=first)
 
     assert list(Decision.objects.standing()) == [second]
     assert Decision.objects.count() == 2
-    refused("decision_re_recorded", confirm.confirm_decision, decision=first, by=send.chair)
-    confirm.confirm_decision(decision=second, by=send.chair)
+    refused("decision_re_recorded", confirm.confirm_decision, decision=first, by=send_board.chair)
+    confirm.confirm_decision(decision=second, by=send_board.chair)
 
 
 @pytest.mark.slow
-def test_when_its_recorder_has_left_another_clerk_replaces_an_entry(send, item):
-    first = record(send, item, Outcome.REJECTED)
+def test_when_its_recorder_has_left_another_clerk_replaces_an_entry(send_board, item):
+    first = record(send_board, item, Outcome.REJECTED)
     successor = making_person("The next clerk")
-    appointments.appoint(person=successor, body=send.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
+    appointments.appoint(person=successor, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
     left_on = timezone.localdate() - timedelta(days=1)
-    appointments.end(dated=send.clerk.appointments.get(), on=left_on, by=BY)
+    appointments.end(dated=send_board.clerk.appointments.get(), on=left_on, by=BY)
 
-    second = record(send, item, Outcome.APPROVED, replaces=first, by=successor)
+    second = record(send_board, item, Outcome.APPROVED, replaces=first, by=successor)
 
-    assert confirm.confirm_decision(decision=second, by=send.chair)
+    assert confirm.confirm_decision(decision=second, by=send_board.chair)
 
 
-def test_only_its_recorder_replaces_an_entry_and_only_the_last(send, item):
-    first = record(send, item, Outcome.REJECTED)
+def test_only_its_recorder_replaces_an_entry_and_only_the_last(send_board, item):
+    first = record(send_board, item, Outcome.REJECTED)
     deputy = board("Another board").clerk
-    appointments.appoint(person=deputy, body=send.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
+    appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
 
-    refused("not_the_recorder", record_decision, **recording(send, item, by=deputy, replaces=first))
+    refused("not_the_recorder", record_decision, **recording(send_board, item, by=deputy, replaces=first))
 
-    record(send, item, Outcome.DEFERRED, replaces=first)
-    refused("decision_re_recorded", record_decision, **recording(send, item, replaces=first))
+    record(send_board, item, Outcome.DEFERRED, replaces=first)
+    refused("decision_re_recorded", record_decision, **recording(send_board, item, replaces=first))
 
 
-def test_what_is_confirmed_stands(send, item):
-    decision = record(send, item)
-    confirm.confirm_decision(decision=decision, by=send.chair)
+def test_what_is_confirmed_stands(send_board, item):
+    decision = record(send_board, item)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     refused(
         "decision_confirmed",
         record_decision,
-        **recording(send, item, replaces=decision, outcome=Outcome.REJECTED),
+        **recording(send_board, item, replaces=decision, outcome=Outcome.REJECTED),
     )
 
 
-def test_the_chair_confirms(send, item):
-    decision = record(send, item)
+def test_the_chair_confirms(send_board, item):
+    decision = record(send_board, item)
 
-    confirmation = confirm.confirm_decision(decision=decision, by=send.chair)
+    confirmation = confirm.confirm_decision(decision=decision, by=send_board.chair)
 
-    assert confirmation.confirmed_by == send.chair
+    assert confirmation.confirmed_by == send_board.chair
     assert Decision.objects.get().is_settled
 
 
-def test_the_vice_chair_confirms_in_the_chairs_place(send, item, wellbeing):
-    appointments.appoint(person=wellbeing.chair, body=send.body, post=Post.VICE_CHAIR, valid_from=LONG_AGO, by=BY)
+def test_the_vice_chair_confirms_in_the_chairs_place(send_board, item, wellbeing):
+    appointments.appoint(person=wellbeing.chair, body=send_board.body, post=Post.VICE_CHAIR, valid_from=LONG_AGO, by=BY)
 
-    confirm.confirm_decision(decision=record(send, item), by=wellbeing.chair)
+    confirm.confirm_decision(decision=record(send_board, item), by=wellbeing.chair)
 
 
 @pytest.mark.parametrize("post", ["lead", "clerk"])
-def test_nobody_else_confirms(send, item, post):
+def test_nobody_else_confirms(send_board, item, post):
     refused(
         "not_chair",
         confirm.confirm_decision,
-        decision=record(send, item),
-        by=getattr(send, post),
+        decision=record(send_board, item),
+        by=getattr(send_board, post),
     )
     assert not Confirmation.objects.exists()
 
 
-def test_the_chair_of_another_board_does_not_confirm(send, wellbeing, item):
-    refused("not_chair", confirm.confirm_decision, decision=record(send, item), by=wellbeing.chair)
+def test_the_chair_of_another_board_does_not_confirm(send_board, wellbeing, item):
+    refused("not_chair", confirm.confirm_decision, decision=record(send_board, item), by=wellbeing.chair)
 
 
-def test_the_recorder_does_not_confirm_even_as_chair(send, item):
-    appointments.appoint(person=send.clerk, body=send.body, post=Post.CHAIR, valid_from=LONG_AGO, by=BY)
+def test_the_recorder_does_not_confirm_even_as_chair(send_board, item):
+    appointments.appoint(person=send_board.clerk, body=send_board.body, post=Post.CHAIR, valid_from=LONG_AGO, by=BY)
 
-    refused("confirmer_is_recorder", confirm.confirm_decision, decision=record(send, item), by=send.clerk)
-
-
-def test_an_author_does_not_confirm_even_as_chair(send, route):
-    edition = draft(send, slug="2030", author=send.chair)
-    decision = record(send, on_the_agenda(send, submit(edition, route, send)))
-
-    refused("author_conflict", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("confirmer_is_recorder", confirm.confirm_decision, decision=record(send_board, item), by=send_board.clerk)
 
 
-def test_a_chair_with_an_interest_does_not_confirm(send, item):
-    seat = appointments.seat_member(person=send.chair, body=send.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY)
-    attendance.declare_interest(agenda_item=item, membership=seat, by=send.clerk)
+def test_an_author_does_not_confirm_even_as_chair(send_board, route):
+    edition = draft(send_board, slug="2030", author=send_board.chair)
+    decision = record(send_board, on_the_agenda(send_board, submit(edition, route, send_board)))
 
-    refused("interest_conflict", confirm.confirm_decision, decision=record(send, item), by=send.chair)
-
-
-def test_it_is_confirmed_once(send, item):
-    decision = record(send, item)
-    confirm.confirm_decision(decision=decision, by=send.chair)
-
-    refused("already_confirmed", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("author_conflict", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
 
-def test_who_sat_there_stands_once_the_chair_has_confirmed(send, item):
-    seat = member(send.body, Seat.NHS, "A late entry")
-    attend(item, send.clerk, seat)
-    confirm.confirm_decision(decision=record(send, item), by=send.chair)
+def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
+    seat = appointments.seat_member(person=send_board.chair, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY)
+    attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
+
+    refused("interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair)
+
+
+def test_it_is_confirmed_once(send_board, item):
+    decision = record(send_board, item)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
+
+    refused("already_confirmed", confirm.confirm_decision, decision=decision, by=send_board.chair)
+
+
+def test_who_sat_there_stands_once_the_chair_has_confirmed(send_board, item):
+    seat = member(send_board.body, Seat.NHS, "A late entry")
+    attend(item, send_board.clerk, seat)
+    confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
 
     refused(
         "attendance_affects_confirmed_decision",
@@ -373,50 +373,50 @@ def test_who_sat_there_stands_once_the_chair_has_confirmed(send, item):
         meeting=item.meeting,
         membership=seat,
         state="absent",
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
 
-def test_what_the_chair_confirms_is_what_was_counted(send, item):
-    seat = member(send.body, Seat.NHS, "A member")
-    attend(item, send.clerk, seat)
-    decision = record(send, item)
-    attendance.record_attendance(meeting=item.meeting, membership=seat, state="absent", by=send.clerk)
+def test_what_the_chair_confirms_is_what_was_counted(send_board, item):
+    seat = member(send_board.body, Seat.NHS, "A member")
+    attend(item, send_board.clerk, seat)
+    decision = record(send_board, item)
+    attendance.record_attendance(meeting=item.meeting, membership=seat, state="absent", by=send_board.clerk)
 
-    message = refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    message = refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
     assert "A member" in message
 
-    again = record(send, item, replaces=decision)
-    assert confirm.confirm_decision(decision=again, by=send.chair).decision.quorum["present"] == 0
+    again = record(send_board, item, replaces=decision)
+    assert confirm.confirm_decision(decision=again, by=send_board.chair).decision.quorum["present"] == 0
 
 
-def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(send, item, submission):
+def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(send_board, item, submission):
     sha256 = storage.store(b"the plan of the day")
     chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
         action="pin.file",
         by=BY,
     )
-    decision = record(send, item)
+    decision = record(send_board, item)
     storage.path(sha256).unlink()
 
-    refused("snapshot_file_changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("snapshot_file_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
     storage.store(b"the plan of the day")
-    assert confirm.confirm_decision(decision=decision, by=send.chair)
+    assert confirm.confirm_decision(decision=decision, by=send_board.chair)
 
 
-def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_item(send, edition, submission):
-    late = on_the_agenda(send, submission, days_ago=3)
-    other = on_the_agenda(send)
+def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_item(send_board, edition, submission):
+    late = on_the_agenda(send_board, submission, days_ago=3)
+    other = on_the_agenda(send_board)
 
     (sentence,) = record_actions.find_warnings(agenda_item=late)
     assert sentence.code == "snapshot_after_item"
     assert record_actions.find_warnings(agenda_item=other) == []
 
 
-def test_t02_a_workshop_on_a_draft_moves_nothing(send):
-    edition = draft(send, slug="2030")
+def test_t02_a_workshop_on_a_draft_moves_nothing(send_board):
+    edition = draft(send_board, slug="2030")
     workshop = board("Workshop", kind=LegalKind.WORKSHOP)
 
     record(workshop, on_the_agenda(workshop), Outcome.NOTED)
@@ -426,39 +426,39 @@ def test_t02_a_workshop_on_a_draft_moves_nothing(send):
     assert not edition.passages.exists()
 
 
-def test_t03_what_goes_on_is_the_draft_as_pinned(send):
-    edition = draft(send, slug="2030")
-    write(edition, "What families said is in it.", author=send.lead)
+def test_t03_what_goes_on_is_the_draft_as_pinned(send_board):
+    edition = draft(send_board, slug="2030")
+    write(edition, "What families said is in it.", author=send_board.lead)
 
-    submission = submit(edition, along(send), send)
-    write(edition, "Written afterwards.", author=send.lead)
+    submission = submit(edition, along(send_board), send_board)
+    write(edition, "Written afterwards.", author=send_board.lead)
 
     assert "What families said is in it." in submission.pin.html
     assert "Written afterwards." not in submission.pin.html
 
 
 @pytest.mark.slow
-def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submission):
+def test_who_leaves_after_a_confirmed_item_is_still_written_down(send_board, submission):
     """The chair confirms the first item while the meeting goes on; somebody leaves before the next."""
-    item = on_the_agenda(send, submission, days_ago=1)
-    nurse, head = member(send.body, Seat.NHS, "A nurse"), member(send.body, Seat.SCHOOL, "A head")
-    attend(item, send.clerk, nurse, head)
-    after = agenda.list_item(meeting=item.meeting, title="Next", urgent_reason="It came up.", by=send.clerk)
-    confirm.confirm_decision(decision=record(send, item), by=send.chair)
+    item = on_the_agenda(send_board, submission, days_ago=1)
+    nurse, head = member(send_board.body, Seat.NHS, "A nurse"), member(send_board.body, Seat.SCHOOL, "A head")
+    attend(item, send_board.clerk, nurse, head)
+    after = agenda.list_item(meeting=item.meeting, title="Next", urgent_reason="It came up.", by=send_board.clerk)
+    confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
 
     attendance.record_attendance(
-        meeting=item.meeting, membership=nurse, state="present", left_at=time(23, 50), by=send.clerk
+        meeting=item.meeting, membership=nurse, state="present", left_at=time(23, 50), by=send_board.clerk
     )
-    attendance.record_item_time(agenda_item=after, taken_at=time(23, 55), by=send.clerk)
+    attendance.record_item_time(agenda_item=after, taken_at=time(23, 55), by=send_board.clerk)
 
     assert [each.pk for each in attendance_rules.entitled_members(after)] == [head.pk]
 
 
 @pytest.mark.slow
-def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send, item):
-    nurse, head = member(send.body, Seat.NHS, "A nurse"), member(send.body, Seat.SCHOOL, "A head")
-    attend(item, send.clerk, nurse)
-    confirm.confirm_decision(decision=record(send, item), by=send.chair)
+def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send_board, item):
+    nurse, head = member(send_board.body, Seat.NHS, "A nurse"), member(send_board.body, Seat.SCHOOL, "A head")
+    attend(item, send_board.clerk, nurse)
+    confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
 
     refused(
         "attendance_affects_confirmed_decision",
@@ -466,12 +466,12 @@ def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send, item):
         meeting=item.meeting,
         membership=head,
         state="present",
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
 
 @pytest.mark.parametrize("days", [366 * 11, 366 * 8000])
-def test_a_slip_in_the_year_of_its_effect_is_refused(send, item, days):
+def test_a_slip_in_the_year_of_its_effect_is_refused(send_board, item, days):
     day = min(date(9999, 12, 31), timezone.localdate() + timedelta(days=min(days, 2_900_000)))
 
-    assert "Check the year" in " ".join(why_not_recorded(agenda_item=item, by=send.clerk, effective_on=day))
+    assert "Check the year" in " ".join(why_not_recorded(agenda_item=item, by=send_board.clerk, effective_on=day))

@@ -34,8 +34,8 @@ REQUIRED = ("shortfall_reason", "shortfall_reason_required")
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def days_before_meeting(days: int) -> datetime:
@@ -61,22 +61,22 @@ def decision_form(item, data=None):
     return ItemForms(item, outcomes=Outcome, members=Membership.objects.none(), data=data).decision
 
 
-def test_papers_published_in_time_need_no_reason(send, edition, submission, client):
-    kind = implications.add_implication_type(body=send.body, name="Finance", by=send.clerk)
+def test_papers_published_in_time_need_no_reason(send_board, edition, submission, client):
+    kind = implications.add_implication_type(body=send_board.body, name="Finance", by=send_board.clerk)
     with making.clock(days_before_meeting(9)):
-        set_out(send, edition, kind)
-    item = publish_agenda(send, submission, days_before=8)
-    schedule.hold_meeting(meeting=item.meeting, by=send.clerk)
+        set_out(send_board, edition, kind)
+    item = publish_agenda(send_board, submission, days_before=8)
+    schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     item.refresh_from_db()
 
     assert "shortfall_reason" not in decision_form(item).fields
-    decision = making.record(send, item)
+    decision = making.record(send_board, item)
     assert decision.shortfalls == []
     assert "usual procedure" not in officers.words(client.get(decision.get_absolute_url()))
 
 
-def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_given(send, submission):
-    form = decision_form(publish_agenda(send, submission, days_before=7, reason=REASON))
+def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_given(send_board, submission):
+    form = decision_form(publish_agenda(send_board, submission, days_before=7, reason=REASON))
 
     assert form.shortfalls == [
         "The agenda and papers were published 4 clear days before the meeting, instead of the 5 required."
@@ -84,11 +84,11 @@ def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_gi
     assert form["shortfall_reason"].value() == REASON
 
 
-def test_a_late_item_or_missing_paper_affects_only_its_own_item(send, submission):
-    in_time = publish_agenda(send, submission, days_before=14)
+def test_a_late_item_or_missing_paper_affects_only_its_own_item(send_board, submission):
+    in_time = publish_agenda(send_board, submission, days_before=14)
     with making.clock(days_before_meeting(2)):
-        urgent = agenda.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send.clerk)
-        papers.attach_paper(agenda_item=urgent, title="Report to follow", by=send.clerk)
+        urgent = agenda.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send_board.clerk)
+        papers.attach_paper(agenda_item=urgent, title="Report to follow", by=send_board.clerk)
 
     assert shortfalls.find_for_item(in_time) == []
     assert shortfalls.find_for_item(urgent) == [
@@ -97,10 +97,10 @@ def test_a_late_item_or_missing_paper_affects_only_its_own_item(send, submission
     ]
 
 
-def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(send, edition, item):
-    implications.add_implication_type(body=send.body, name="Equality", by=send.clerk)
-    implications.add_implication_type(body=send.body, name="Climate", required=False, by=send.clerk)
-    set_out(send, edition, implications.add_implication_type(body=send.body, name="Finance", by=send.clerk))
+def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(send_board, edition, item):
+    implications.add_implication_type(body=send_board.body, name="Equality", by=send_board.clerk)
+    implications.add_implication_type(body=send_board.body, name="Climate", required=False, by=send_board.clerk)
+    set_out(send_board, edition, implications.add_implication_type(body=send_board.body, name="Finance", by=send_board.clerk))
 
     assert shortfalls.find_for_item(item) == [
         NO_PAPERS,
@@ -108,9 +108,9 @@ def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(sen
     ]
 
 
-def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send, item, client):
-    clerk = officers.signed_in(send.clerk, role="Governance officer")
-    chair = officers.signed_in(send.chair, role="Chair")
+def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send_board, item, client):
+    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
+    chair = officers.signed_in(send_board.chair, role="Chair")
     meeting_url = reverse("governance_admin:meeting", args=[item.meeting_id]) + f"?item={item.pk}"
     item_url = reverse("governance_admin:item", args=[item.pk])
     data = {f"item-{item.pk}-outcome": "approved", f"item-{item.pk}-wording": "Approved.", "record": "yes"}
@@ -128,7 +128,7 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send, item,
         chair.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm"]))
     )
 
-    making.settle(send, decision)
+    making.settle(send_board, decision)
     assert statement in officers.words(client.get(decision.get_absolute_url()))
     assert statement in str(notice(item.meeting))
     assert statement in str(minutes(item.meeting))
@@ -161,29 +161,29 @@ def test_the_signed_sheet_form_shows_the_shortfall():
 
 
 @pytest.mark.slow
-def test_a_program_that_gives_no_reason_still_records_the_decision(send, item, client):
-    decision = making.settle(send, making.record(send, item))
+def test_a_program_that_gives_no_reason_still_records_the_decision(send_board, item, client):
+    decision = making.settle(send_board, making.record(send_board, item))
 
     assert f"{NO_PAPERS} {shortfalls.NO_REASON}" in officers.words(client.get(decision.get_absolute_url()))
 
 
-def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(send, submission):
-    assert "shortfall_reason" not in BetweenMeetingsForm(about=send.body).fields
-    implications.add_implication_type(body=send.body, name="Equality", by=send.clerk)
+def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(send_board, submission):
+    assert "shortfall_reason" not in BetweenMeetingsForm(about=send_board.body).fields
+    implications.add_implication_type(body=send_board.body, name="Equality", by=send_board.clerk)
 
-    assert BetweenMeetingsForm({"submission": submission.pk}, about=send.body).has_error(*REQUIRED)
-    assert not BetweenMeetingsForm({"title": "Another matter"}, about=send.body).has_error(*REQUIRED)
+    assert BetweenMeetingsForm({"submission": submission.pk}, about=send_board.body).has_error(*REQUIRED)
+    assert not BetweenMeetingsForm({"title": "Another matter"}, about=send_board.body).has_error(*REQUIRED)
     decision = making.decide_between_meetings(
-        body=send.body,
+        body=send_board.body,
         basis=Basis.CHAIRS_ACTION,
-        decided_by=send.chair,
+        decided_by=send_board.chair,
         clause="Part 3",
         submission=submission,
         outcome=Outcome.APPROVED,
         wording="Approved.",
         decided_on=timezone.localdate(),
         shortfall_reason=REASON,
-        by=send.clerk,
+        by=send_board.clerk,
     )
     assert shortfalls.describe(decision) == [
         "Required implications were not recorded before the decision: Equality.",
@@ -192,14 +192,14 @@ def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(se
 
 
 @pytest.mark.slow
-def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send, edition, submission):
-    condition = making.decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS).conditions.get()
-    data = {"agenda_item": making.item(send).pk, "is_met": "approved", "wording": "Met.", "evidence": "A letter."}
+def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send_board, edition, submission):
+    condition = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS).conditions.get()
+    data = {"agenda_item": making.item(send_board).pk, "is_met": "approved", "wording": "Met.", "evidence": "A letter."}
     data["decided_on"] = timezone.localdate()
     assert DischargeForm(data, about=condition).has_error(*REQUIRED)
 
     url = reverse("governance_admin:act", args=["condition", condition.pk, "discharge"])
-    officers.signed_in(send.clerk, role="Governance officer").post(url, data | {"shortfall_reason": REASON})
+    officers.signed_in(send_board.clerk, role="Governance officer").post(url, data | {"shortfall_reason": REASON})
 
     assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == REASON
 
@@ -230,8 +230,8 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
 
 
 @pytest.mark.slow
-def test_the_reason_can_be_withheld_and_erased(send, item, monitoring, protection, client):
-    decision = making.settle(send, making.record(send, item, shortfall_reason=REASON))
+def test_the_reason_can_be_withheld_and_erased(send_board, item, monitoring, protection, client):
+    decision = making.settle(send_board, making.record(send_board, item, shortfall_reason=REASON))
     target = {"subject": decision, "part": "shortfall_reason"}
 
     redaction_actions.withhold(**target, ground=Withholding.Ground.PERSONAL, by=monitoring)

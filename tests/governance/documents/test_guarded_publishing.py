@@ -31,7 +31,7 @@ pytestmark = pytest.mark.django_db
     params=[governed_page.on_its_route, governed_page.adopted_then_edited],
     ids=["on its route", "adopted, then edited"],
 )
-def standing(request, django_db_setup, django_db_blocker):
+def module_data(request, django_db_setup, django_db_blocker):
     with django_db_blocker.unblock(), databases.standing():
         yield {"governed": request.param(), "root": governed_page.superuser()}
 

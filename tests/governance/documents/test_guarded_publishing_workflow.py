@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"governed": governed_page.on_its_route(), "root": governed_page.superuser()}
 
 
@@ -201,7 +201,7 @@ def test_page_stays_locked_after_workflow_is_cancelled(governed):
 
     for each in (lock, still):
         assert each.for_user(governed.cast.lead.user)
-        assert "boards decide" in each.get_context_for_user(governed.cast.lead.user)["locked_by"]
+        assert "awaiting approval" in each.get_context_for_user(governed.cast.lead.user)["locked_by"]
 
 
 # Revisions

@@ -22,7 +22,7 @@ TODAY = timezone.localdate
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A draft whose board requires equality implications."""
     cast = approval_rounds.boards()
     edition = approval_rounds.draft(cast)
@@ -31,8 +31,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 @pytest.fixture

@@ -18,7 +18,7 @@ NIGHTLY = Command("bring_into_force")
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     send = board("SEND Board")
     editions.create_document(
         title="SEND Strategy",
@@ -32,8 +32,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def in_force(beginning):
-    return beginning["in_force"]
+def in_force(initial_data):
+    return initial_data["in_force"]
 
 
 def test_review_date_follows_review_cycle(in_force):
@@ -75,21 +75,21 @@ def test_due_review_starts_automatically_once(in_force):
     assert (in_force.state, in_force.under_review_since) == (EditionState.IN_FORCE, timezone.localdate())
 
 
-def test_lead_officer_can_start_review_early(in_force, send):
-    refused("not_lead_officer", reviews.begin_review, edition=in_force, by=send.clerk)
+def test_lead_officer_can_start_review_early(in_force, send_board):
+    refused("not_lead_officer", reviews.begin_review, edition=in_force, by=send_board.clerk)
 
-    begun = reviews.begin_review(edition=in_force, by=send.lead)
+    begun = reviews.begin_review(edition=in_force, by=send_board.lead)
 
-    refused("already_under_review", reviews.begin_review, edition=begun, by=send.lead)
+    refused("already_under_review", reviews.begin_review, edition=begun, by=send_board.lead)
 
 
-def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send):
-    ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send.lead}
+def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send_board):
+    ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send_board.lead}
     refused("not_under_review", reviews.end_review, edition=in_force, **ending)
-    begun = reviews.begin_review(edition=in_force, by=send.lead)
+    begun = reviews.begin_review(edition=in_force, by=send_board.lead)
     refused("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})
     with clock(timezone.now() + timedelta(days=400)):
-        assert any(each.action == "Close review" for each in todo.get_tasks(send.lead))
+        assert any(each.action == "Close review" for each in todo.get_tasks(send_board.lead))
 
     ended = reviews.end_review(edition=begun, **ending)
 
@@ -98,10 +98,10 @@ def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, sen
         assert reviews.begin_due_reviews(by=NIGHTLY) == [ended]
 
 
-def test_review_date_cannot_be_in_the_past(in_force, send):
+def test_review_date_cannot_be_in_the_past(in_force, send_board):
     yesterday = timezone.localdate() - timedelta(days=1)
 
-    refused("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send.lead)
+    refused("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send_board.lead)
 
 
 @pytest.mark.parametrize(

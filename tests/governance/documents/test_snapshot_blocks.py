@@ -15,6 +15,7 @@ from wagtail.images.models import Image
 from wagtail.models import Site
 
 from cms.models import SiteSettings, StrategyPage
+from tests.errors import raises_code
 from governance.audit import integrity
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
@@ -74,16 +75,16 @@ def public_view(edition):
 
 
 @pytest.fixture
-def draft(send):
-    return making.draft(send, "Every child is heard.", slug="2030")
+def draft(send_board):
+    return making.draft(send_board, "Every child is heard.", slug="2030")
 
 
-def test_replacing_or_deleting_an_image_changes_nothing_public(send, wellbeing, route, draft, image):
+def test_replacing_or_deleting_an_image_changes_nothing_public(send_board, wellbeing, route, draft, image):
     write(draft, image_block(image))
-    making.submit(draft, route, send)
+    making.submit(draft, route, send_board)
     image.file = picture("blue")
     image.save()
-    approve(draft, send, wellbeing)
+    approve(draft, send_board, wellbeing)
     text, (data,) = approved = public_view(draft)
 
     image.delete()
@@ -93,9 +94,9 @@ def test_replacing_or_deleting_an_image_changes_nothing_public(send, wellbeing, 
     assert public_view(draft) == approved
 
 
-def test_an_unapproved_image_is_not_served(client, send, route, draft, image):
+def test_an_unapproved_image_is_not_served(client, send_board, route, draft, image):
     write(draft, image_block(image))
-    pin = making.submit(draft, route, send).pin
+    pin = making.submit(draft, route, send_board).pin
 
     url = BeautifulSoup(snapshot_html.with_linked_images(pin), "html.parser").img["src"]
 
@@ -103,10 +104,10 @@ def test_an_unapproved_image_is_not_served(client, send, route, draft, image):
     assert not image.renditions.exists()
 
 
-def test_an_image_is_served_although_an_unpublished_version_also_holds_it(send, wellbeing, route, draft, image):
+def test_an_image_is_served_although_an_unpublished_version_also_holds_it(send_board, wellbeing, route, draft, image):
     snapshot(draft, image_block(image))
-    making.submit(draft, route, send)
-    approve(draft, send, wellbeing)
+    making.submit(draft, route, send_board)
+    approve(draft, send_board, wellbeing)
 
     assert len(public_view(draft)[1]) == 1
 
@@ -122,7 +123,7 @@ def test_a_redacted_image_is_left_out_of_printed_papers(draft, image, monitoring
 def test_a_draft_cannot_be_submitted_if_its_image_file_is_missing(draft, image):
     image.file.storage.delete(image.file.name)
 
-    with pytest.raises(ActionError, match="missing"):
+    with raises_code(ActionError, "file_missing"):
         snapshot(draft, image_block(image))
 
 
@@ -138,15 +139,15 @@ def test_the_stored_copy_of_a_photo_is_reduced_and_has_no_camera_metadata():
 
 
 @pytest.mark.slow
-def test_new_readings_neither_alter_a_submitted_draft_nor_change_the_approved_text(send, wellbeing, route, draft):
+def test_new_readings_neither_alter_a_submitted_draft_nor_change_the_approved_text(send_board, wellbeing, route, draft):
     SiteSettings.objects.update_or_create(site=Site.objects.get(), defaults={"council_area_code": "E08000026"})
     indicator, _ = load(row(2022, 111), row(2023, 222))
     write(draft, {"type": "indicator_chart", "value": {"indicator": str(indicator.pk)}})
-    making.submit(draft, route, send)
+    making.submit(draft, route, send_board)
 
     load(row(2024, 777))
     assert draft_diff.compare(draft).is_same
-    approve(draft, send, wellbeing)
+    approve(draft, send_board, wellbeing)
     text, charts = approved = public_view(draft)
     load(row(2025, 888))
 
@@ -209,10 +210,10 @@ def test_pdf_output_has_the_images_and_open_accordions(paper):
 
 
 @pytest.mark.parametrize(("headings", "listed"), [(["Aims", "Money"], 0), (["Aims", "Q & A", "Aims"], 3)])
-def test_a_long_document_has_a_contents_list(client, send, wellbeing, route, draft, headings, listed):
+def test_a_long_document_has_a_contents_list(client, send_board, wellbeing, route, draft, headings, listed):
     write(draft, *({"type": "heading", "value": text} for text in headings))
-    making.submit(draft, route, send)
-    approve(draft, send, wellbeing)
+    making.submit(draft, route, send_board)
+    approve(draft, send_board, wellbeing)
 
     page = BeautifulSoup(client.get(draft.get_absolute_url()).content, "html.parser")
 

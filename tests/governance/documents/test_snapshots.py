@@ -10,6 +10,7 @@ from wagtail.documents import get_document_model
 from wagtail.models import Page
 
 from cms.models import StandardPage
+from signpost.errors import error_codes
 from governance.bodies.actions import registers
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
@@ -33,18 +34,18 @@ def attach(edition, file, author):
     page.save_revision(user=author.user)
 
 
-def test_it_holds_the_declared_fields_and_the_readable_text(edition, send):
-    pin = snapshots.pin_edition(edition=edition, by=send.lead)
+def test_it_holds_the_declared_fields_and_the_readable_text(edition, send_board):
+    pin = snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     content = json.loads(pin.content)
     assert canonical(content).decode() == pin.content
     assert content["title"] == pin.title == "Strategy 2026"
     assert "Every child is heard." in pin.html
-    assert pin.pinned_by == send.lead
+    assert pin.pinned_by == send_board.lead
 
 
-def test_fingerprint_is_reproducible(edition, send):
-    pin = snapshots.pin_edition(edition=edition, by=send.lead)
+def test_fingerprint_is_reproducible(edition, send_board):
+    pin = snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     assert pin.fingerprint == digest(
         {
@@ -56,19 +57,19 @@ def test_fingerprint_is_reproducible(edition, send):
     )
 
 
-def test_fingerprint_depends_only_on_text(edition, send):
-    first = snapshots.pin_edition(edition=edition, by=send.lead)
-    same = snapshots.pin_edition(edition=edition, by=send.lead)
-    write(edition, "Every child is heard!", author=send.lead)
-    other = snapshots.pin_edition(edition=edition, by=send.lead)
+def test_fingerprint_depends_only_on_text(edition, send_board):
+    first = snapshots.pin_edition(edition=edition, by=send_board.lead)
+    same = snapshots.pin_edition(edition=edition, by=send_board.lead)
+    write(edition, "Every child is heard!", author=send_board.lead)
+    other = snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     assert first.fingerprint == same.fingerprint != other.fingerprint
 
 
-def test_snapshot_revision_has_no_user(edition, send):
+def test_snapshot_revision_has_no_user(edition, send_board):
     draft = edition.page.latest_revision
 
-    pin = snapshots.pin_edition(edition=edition, by=send.lead)
+    pin = snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     edition.page.refresh_from_db()
     assert pin.revision.user is None
@@ -76,19 +77,19 @@ def test_snapshot_revision_has_no_user(edition, send):
     assert edition.page.latest_revision == pin.revision
 
 
-def test_a_given_revision_is_pinned_and_not_the_latest(edition, send):
+def test_a_given_revision_is_pinned_and_not_the_latest(edition, send_board):
     earlier = edition.page.latest_revision
-    write(edition, "Later words.", author=send.lead)
+    write(edition, "Later words.", author=send_board.lead)
 
-    pin = snapshots.pin_edition(edition=edition, revision=earlier, by=send.lead)
+    pin = snapshots.pin_edition(edition=edition, revision=earlier, by=send_board.lead)
 
     assert "Later words." not in pin.html
 
 
-def test_files_are_copied_and_stay_whatever_becomes_of_the_originals(edition, send, plan):
-    attach(edition, plan, send.lead)
+def test_files_are_copied_and_stay_whatever_becomes_of_the_originals(edition, send_board, plan):
+    attach(edition, plan, send_board.lead)
 
-    pin = snapshots.pin_edition(edition=edition, by=send.lead)
+    pin = snapshots.pin_edition(edition=edition, by=send_board.lead)
     plan.file.delete()
     plan.delete()
 
@@ -100,55 +101,53 @@ def test_files_are_copied_and_stay_whatever_becomes_of_the_originals(edition, se
     assert snapshots.validate_integrity(pin) == []
 
 
-def test_a_text_whose_file_is_missing_is_not_pinned(edition, send, plan):
-    attach(edition, plan, send.lead)
+def test_a_text_whose_file_is_missing_is_not_pinned(edition, send_board, plan):
+    attach(edition, plan, send_board.lead)
     plan.file.storage.delete(plan.file.name)
 
     with raises_code(ActionError, "file_missing"):
-        snapshots.pin_edition(edition=edition, by=send.lead)
+        snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     assert not Pin.objects.exists()
 
 
-def test_everyone_who_wrote_any_of_it_is_an_author(edition, send, wellbeing):
+def test_everyone_who_wrote_any_of_it_is_an_author(edition, send_board, wellbeing):
     write(edition, "Every child and young person is heard.", author=wellbeing.lead)
 
-    pin = snapshots.pin_edition(edition=edition, by=send.lead)
+    pin = snapshots.pin_edition(edition=edition, by=send_board.lead)
 
-    assert set(pin.authors.all()) == {send.lead, wellbeing.lead}
+    assert set(pin.authors.all()) == {send_board.lead, wellbeing.lead}
 
 
-def test_authors_carry_over_when_revisions_are_purged(edition, send, wellbeing, route):
+def test_authors_carry_over_when_revisions_are_purged(edition, send_board, wellbeing, route):
     edition.page.revisions.all().update(user=wellbeing.lead.user)
-    submit(edition, route, send)
-    decide(send, edition, "referred_back")
+    submit(edition, route, send_board)
+    decide(send_board, edition, "referred_back")
     edition.page.revisions.filter(user__isnull=False).delete()
-    write(edition, "New words.", author=send.lead)
+    write(edition, "New words.", author=send_board.lead)
 
-    assert set(submit(edition, route, send).pin.authors.all()) == {send.lead, wellbeing.lead}
+    assert set(submit(edition, route, send_board).pin.authors.all()) == {send_board.lead, wellbeing.lead}
 
 
-def test_unknown_author_is_rejected(edition, send):
+def test_unknown_author_is_rejected(edition, send_board):
     stranger = person("Stranger", signs_in=True)
     write(edition, "Words of a stranger.", author=stranger)
     user, stranger.user = stranger.user, None
     registers.save_record(row=stranger, by=BY)
 
-    with pytest.raises(ActionError, match=r"stranger@example\.org wrote some of the text"):
-        snapshots.pin_edition(edition=edition, by=send.lead)
+    with raises_code(ActionError, "author_unknown"):
+        snapshots.pin_edition(edition=edition, by=send_board.lead)
 
     stranger.user = user
     registers.save_record(row=stranger, by=BY)
-    assert stranger in snapshots.pin_edition(edition=edition, by=send.lead).authors.all()
+    assert stranger in snapshots.pin_edition(edition=edition, by=send_board.lead).authors.all()
 
 
-def test_the_draft_of_another_page_is_refused(edition, send):
+def test_the_draft_of_another_page_is_refused(edition, send_board):
     other = Page(title="Other", slug="other")
     Page.get_first_root_node().add_child(instance=other)
 
-    assert snapshots.validate_snapshot(edition=edition, revision=other.save_revision()) == [
-        f"That draft does not belong to {edition}."
-    ]
+    assert error_codes(snapshots.validate_snapshot(edition=edition, revision=other.save_revision())) == ["wrong_draft"]
 
 
 class TestStore:
@@ -199,27 +198,27 @@ HEADING = ("heading", "What we will do")
         ("Strategy", [("paragraph", "<p> </p>")], "There is no text yet."),
     ],
 )
-def test_incomplete_draft_is_rejected_with_location(edition, send, title, blocks, reason):
+def test_incomplete_draft_is_rejected_with_location(edition, send_board, title, blocks, reason):
     page = Page.objects.get(pk=edition.page_id).specific
     page.title, page.summary, page.body = title, "", blocks
-    page.save_revision(user=send.lead.user, clean=False)
+    page.save_revision(user=send_board.lead.user, clean=False)
 
     errors = snapshots.validate_snapshot(edition=edition)
 
     assert len(errors) == 1
     assert errors[0].startswith(reason)
     with pytest.raises(ActionError):
-        snapshots.pin_edition(edition=edition, by=send.lead)
+        snapshots.pin_edition(edition=edition, by=send_board.lead)
     assert not Pin.objects.exists()
 
 
-def test_ungoverned_page_is_rejected(edition, send):
+def test_ungoverned_page_is_rejected(edition, send_board):
     page = StandardPage(title="News", slug="news")
     Page.get_first_root_node().add_child(instance=page)
-    page.save_revision(user=send.lead.user)
+    page.save_revision(user=send_board.lead.user)
     edition.page_id = page.pk
 
-    assert snapshots.validate_snapshot(edition=edition) == ["“News” is not a type of page that boards approve."]
+    assert error_codes(snapshots.validate_snapshot(edition=edition)) == ["not_governed"]
 
 
 def test_snapshot_name_uses_local_time():

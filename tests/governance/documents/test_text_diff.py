@@ -75,27 +75,27 @@ def test_both_texts_can_be_rebuilt_from_diff(before, after):
 
 
 @pytest.mark.parametrize("words", ["Every child is heard now.", "Something else altogether."])
-def test_a_body_is_shown_what_changed_since_its_own_last_decision(send, wellbeing, edition, submission, words):
+def test_a_body_is_shown_what_changed_since_its_own_last_decision(send_board, wellbeing, edition, submission, words):
 
-    decide(send, edition)
-    write(edition, words, author=send.lead)
+    decide(send_board, edition)
+    write(edition, words, author=send_board.lead)
     later = snapshots.pin_edition(edition=edition, by=BY)
 
-    own = text_diff.since_own_decision(send.body, later)
+    own = text_diff.since_own_decision(send_board.body, later)
 
-    assert (own.before, own.after, own.since.body) == (submission.pin, later, send.body)
+    assert (own.before, own.after, own.since.body) == (submission.pin, later, send_board.body)
     assert not own.is_none
     assert text_diff.since_own_decision(wellbeing.body, later) is None
 
 
-def test_deferral_is_not_the_diff_baseline(send, wellbeing, route, edition, submission):
-    decide(send, edition)
+def test_deferral_is_not_the_diff_baseline(send_board, wellbeing, route, edition, submission):
+    decide(send_board, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
-    write(edition, "Every child is heard now.", author=send.lead)
-    again = submit(edition, route, send)
-    decide(send, edition, Outcome.DEFERRED)
+    write(edition, "Every child is heard now.", author=send_board.lead)
+    again = submit(edition, route, send_board)
+    decide(send_board, edition, Outcome.DEFERRED)
 
-    own = text_diff.since_own_decision(send.body, again.pin)
+    own = text_diff.since_own_decision(send_board.body, again.pin)
 
     assert own.since.outcome == Outcome.APPROVED
     assert not own.is_none

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """An edition submitted to the first of two boards."""
     cast = boards()
     edition = draft(cast)
@@ -25,8 +25,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def edition(beginning):
-    return beginning["edition"]
+def edition(initial_data):
+    return initial_data["edition"]
 
 
 def _state(edition):

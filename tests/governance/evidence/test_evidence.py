@@ -3,6 +3,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from tests.errors import raises_code
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
@@ -28,7 +29,7 @@ def import_edition(document, slug, state=EditionState.IN_FORCE, **details):
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     send = making.board()
     needs = create_document(send, Document.Kind.JSNA)
     plan = import_edition(create_document(send, Document.Kind.ACTION_PLAN), "2024-25")
@@ -44,13 +45,13 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def jsna(beginning):
-    return beginning["jsna"]
+def jsna(initial_data):
+    return initial_data["jsna"]
 
 
 @pytest.fixture
-def priority(beginning):
-    return beginning["priority"]
+def priority(initial_data):
+    return initial_data["priority"]
 
 
 @pytest.fixture
@@ -61,21 +62,21 @@ def finding(jsna, priority):
 
 
 @pytest.fixture
-def lead(send):
-    return officers.signed_in(send.lead, role="Lead officer")
+def lead(send_board):
+    return officers.signed_in(send_board.lead, role="Lead officer")
 
 
-def test_default_criteria_do_not_overwrite_a_sites_list(beginning):
+def test_default_criteria_do_not_overwrite_a_sites_list(initial_data):
     before = list(InspectionCriterion.objects.all())
     actions.create_default_criteria(by=BY)
     assert list(InspectionCriterion.objects.all()) == before
 
 
-def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send, jsna, beginning):
-    with pytest.raises(ActionError, match="lead officer"):
-        actions.save_finding(edition=jsna, title="Demand is rising", by=send.clerk)
-    with pytest.raises(ActionError, match="JSNA"):
-        actions.save_finding(edition=beginning["sef"], title="Demand is rising", by=send.lead)
+def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send_board, jsna, initial_data):
+    with raises_code(ActionError, "not_lead_officer"):
+        actions.save_finding(edition=jsna, title="Demand is rising", by=send_board.clerk)
+    with raises_code(ActionError, "wrong_document_kind"):
+        actions.save_finding(edition=initial_data["sef"], title="Demand is rising", by=send_board.lead)
 
 
 @pytest.mark.slow
@@ -100,9 +101,9 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
 
 
 @pytest.mark.slow
-def test_a_second_judgement_replaces_the_first(lead, client, beginning):
-    sef = beginning["sef"]
-    url = reverse("evidence_admin:judgement", args=[sef.pk, beginning["criterion"].pk])
+def test_a_second_judgement_replaces_the_first(lead, client, initial_data):
+    sef = initial_data["sef"]
+    url = reverse("evidence_admin:judgement", args=[sef.pk, initial_data["criterion"].pk])
     lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
     assert lead.post(
         url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
@@ -116,9 +117,9 @@ def test_a_second_judgement_replaces_the_first(lead, client, beginning):
 
 @pytest.mark.slow
 def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
-    lead, client, beginning, priority, finding
+    lead, client, initial_data, priority, finding
 ):
-    old = actions.save_finding(edition=beginning["old_jsna"], title="Demand is flat", by=BY)
+    old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
     actions.set_citations(priority=priority, evidence=[old], by=BY)
     url = reverse("evidence_admin:citations", args=[priority.pk])
 
@@ -131,8 +132,8 @@ def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded
     assert selectors.get_priority_evidence(priority) == []
 
 
-def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(beginning, jsna, priority):
-    old = actions.save_finding(edition=beginning["old_jsna"], title="Demand is flat", by=BY)
+def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(initial_data, jsna, priority):
+    old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
     actions.set_citations(priority=priority, evidence=[old], by=BY)
 
     [before] = selectors.get_priority_evidence(priority, date(2024, 5, 31))
@@ -154,8 +155,8 @@ def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
     assert selectors.get_priority_evidence(priority)[0].replacement_title == "Plan"
 
 
-def test_evidence_from_a_draft_is_not_public(send, jsna, priority):
-    draft = editions.create_edition(document=jsna.document, slug="2026", title="Draft", by=send.lead)
+def test_evidence_from_a_draft_is_not_public(send_board, jsna, priority):
+    draft = editions.create_edition(document=jsna.document, slug="2026", title="Draft", by=send_board.lead)
     unpublished = actions.save_finding(edition=draft, title="Not agreed yet", by=BY)
     actions.set_citations(priority=priority, evidence=[unpublished], by=BY)
     assert selectors.get_priority_evidence(priority) == []
@@ -173,8 +174,8 @@ def test_removing_a_finding_removes_its_citations(lead, jsna, priority, finding)
     assert selectors.get_priority_evidence(priority) == []
 
 
-def test_a_new_year_keeps_the_evidence(send, priority, finding):
-    year = years.start_year(document=priority.year.edition.document, start_year=2025, by=send.lead)
+def test_a_new_year_keeps_the_evidence(send_board, priority, finding):
+    year = years.start_year(document=priority.year.edition.document, start_year=2025, by=send_board.lead)
     assert year.priorities.get().citations.get().finding == finding
 
 

@@ -45,14 +45,14 @@ EVERY_PART = Outline(
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 @pytest.fixture
-def decided(send, item):
-    making.attend(item, send.clerk, *send.members)
-    return making.record(send, item)
+def decided(send_board, item):
+    making.attend(item, send_board.clerk, *send_board.members)
+    return making.record(send_board, item)
 
 
 @pytest.fixture
@@ -173,11 +173,11 @@ def test_minutes_include_the_resolution_and_quorum(decided):
     assert decided.quorum["sentences"][0] in outline_text(outline)
 
 
-def test_generated_draft_minutes_preserve_headings_and_lists(send, decided):
+def test_generated_draft_minutes_preserve_headings_and_lists(send_board, decided):
     meeting = decided.agenda_item.meeting
     drafted = export_registry.KINDS["minutes"].outline(meeting)
     minutes_actions.write_minutes(
-        meeting=meeting, text=f"{generate_draft(meeting)}\n- All thanked the clerk.", by=send.clerk
+        meeting=meeting, text=f"{generate_draft(meeting)}\n- All thanked the clerk.", by=send_board.clerk
     )
 
     written = export_registry.KINDS["minutes"].outline(meeting)
@@ -194,16 +194,16 @@ def test_minutes_include_a_ledger_checkpoint(decided):
     )
 
 
-def test_members_appear_in_their_public_form(send, decided):
+def test_members_appear_in_their_public_form(send_board, decided):
     outline = outline_text(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
 
-    assert not [member.person.name for member in send.members if member.person.name in outline]
+    assert not [member.person.name for member in send_board.members if member.person.name in outline]
 
 
-def test_agenda_lists_papers_and_matters_arising(send, submission):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
-    agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
-    chain.save_with_entry(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
+def test_agenda_lists_papers_and_matters_arising(send_board, submission):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
+    agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send_board.clerk)
+    chain.save_with_entry(MeetingAction(body=send_board.body, text="Ask the schools"), action="action.added", by=BY)
 
     agenda = outline_text(export_registry.KINDS["agenda"].outline(meeting))
 
@@ -214,15 +214,15 @@ def test_agenda_lists_papers_and_matters_arising(send, submission):
     assert "Every child is heard." in outline_text(export_registry.KINDS["pack"].outline(meeting))
 
 
-def test_past_agenda_lists_actions_that_were_open_at_the_time(send, decided):
+def test_past_agenda_lists_actions_that_were_open_at_the_time(send_board, decided):
     meeting = decided.agenda_item.meeting
-    before = making.item(send, days_ago=30)
+    before = making.item(send_board, days_ago=30)
     closed = MeetingAction.State.DONE
     for action in (
-        MeetingAction(body=send.body, agenda_item=before, text="Ask the schools"),
-        MeetingAction(body=send.body, agenda_item=before, text="Count", state=closed, closed_at_meeting=meeting),
-        MeetingAction(body=send.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting),
-        MeetingAction(body=send.body, agenda_item=decided.agenda_item, text="Write to parents"),
+        MeetingAction(body=send_board.body, agenda_item=before, text="Ask the schools"),
+        MeetingAction(body=send_board.body, agenda_item=before, text="Count", state=closed, closed_at_meeting=meeting),
+        MeetingAction(body=send_board.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting),
+        MeetingAction(body=send_board.body, agenda_item=decided.agenda_item, text="Write to parents"),
     ):
         chain.save_with_entry(action, action="action.added", by=BY)
 
@@ -231,13 +231,13 @@ def test_past_agenda_lists_actions_that_were_open_at_the_time(send, decided):
     assert {row[0] for row in table.rows} == {"Ask the schools", "Count"}
 
 
-def test_pack_shows_changes_since_the_last_decision(client, send, route, edition, submission):
-    making.decide(send, edition, Outcome.REFERRED_BACK)
-    making.write(edition, "Every child is heard, and every parent.", author=send.lead)
-    again = making.submit(edition, route, send)
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
-    agenda_actions.list_item(meeting=meeting, submission=again, by=send.clerk)
-    papers.publish_papers(meeting=meeting, by=send.clerk)
+def test_pack_shows_changes_since_the_last_decision(client, send_board, route, edition, submission):
+    making.decide(send_board, edition, Outcome.REFERRED_BACK)
+    making.write(edition, "Every child is heard, and every parent.", author=send_board.lead)
+    again = making.submit(edition, route, send_board)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
+    agenda_actions.list_item(meeting=meeting, submission=again, by=send_board.clerk)
+    papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
     table = next(each for each in export_registry.KINDS["pack"].outline(meeting).parts if isinstance(each, Table))
     paper = client.get(f"/meetings/{meeting.pk}/papers/1/").content.decode()
@@ -247,9 +247,9 @@ def test_pack_shows_changes_since_the_last_decision(client, send, route, edition
     assert "<ins>heard, and every parent.</ins>" in paper
 
 
-def test_notice_has_decisions_and_action_sheet_has_actions(send, decided):
+def test_notice_has_decisions_and_action_sheet_has_actions(send_board, decided):
     chain.save_with_entry(
-        MeetingAction(body=send.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
+        MeetingAction(body=send_board.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
     )
     meeting = decided.agenda_item.meeting
 
@@ -257,18 +257,18 @@ def test_notice_has_decisions_and_action_sheet_has_actions(send, decided):
     assert "Head of SEND" in outline_text(export_registry.KINDS["actions"].outline(meeting))
 
 
-def test_action_sheet_excludes_actions_from_later_meetings(send):
-    earlier, later = (making.item(send, days_ago=days) for days in (30, 2))
+def test_action_sheet_excludes_actions_from_later_meetings(send_board):
+    earlier, later = (making.item(send_board, days_ago=days) for days in (30, 2))
     actions = [
         action_items.assign_action(
-            body=send.body, agenda_item=each, text=text, owner_title="Head of SEND", by=send.clerk
+            body=send_board.body, agenda_item=each, text=text, owner_title="Head of SEND", by=send_board.clerk
         )
         for each, text in ((earlier, "Ask the schools"), (later, "Write to parents"))
     ]
     action_items.close_action(
-        action=actions[0], at_meeting=later.meeting, state=MeetingAction.State.DONE, by=send.clerk
+        action=actions[0], at_meeting=later.meeting, state=MeetingAction.State.DONE, by=send_board.clerk
     )
-    last = making.item(send)
+    last = making.item(send_board)
 
     sheets = [outline_text(export_registry.KINDS["actions"].outline(each.meeting)) for each in (earlier, later, last)]
 
@@ -305,18 +305,18 @@ def test_condition_is_formatted_as_a_sentence():
     assert in_words(Condition(text="Finance agrees.")) == "Finance agrees."
 
 
-def test_the_notice_names_the_conditions_of_an_approval(send, item):
-    making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS)
+def test_the_notice_names_the_conditions_of_an_approval(send_board, item):
+    making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS)
 
     notice = outline_text(export_registry.KINDS["notice"].outline(item.meeting))
 
     assert "That the finance officer agrees to the costs. Owner: Director of Education. Due by " in notice
 
 
-def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send, submission):
-    meeting = making.item(send, submission, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
-    schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
+def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send_board, submission):
+    meeting = making.item(send_board, submission, held=False).meeting
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
 
     status = export_registry.KINDS["pack"].outline(meeting).standing
 
@@ -367,7 +367,7 @@ def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
         export_registry.FORMATS["docx"].is_possible()
 
 
-def test_private_decision_wording_is_not_printed(send, decided):
+def test_private_decision_wording_is_not_printed(send_board, decided):
     item = decided.agenda_item
     item.access = "not_for_publication"
     chain.save_with_entry(item, action="item.closed", by=BY)

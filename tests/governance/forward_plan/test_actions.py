@@ -32,13 +32,13 @@ URGENCY = Decision.Urgency
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"executive": cabinet()}
 
 
 @pytest.fixture
-def executive(beginning):
-    return beginning["executive"]
+def executive(initial_data):
+    return initial_data["executive"]
 
 
 def planned_by(executive, days_ago, *, ahead=29, is_key=True, **notice):
@@ -193,12 +193,12 @@ def test_everyone_reads_for_a_year_that_an_entry_was_withdrawn(client, executive
         assert entry.title not in officers.words(client.get("/forward-plan/"))
 
 
-def test_a_board_that_is_no_executive_takes_no_key_decision(send):
-    agenda_item = item(send)
+def test_a_board_that_is_no_executive_takes_no_key_decision(send_board):
+    agenda_item = item(send_board)
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
     assert why_not_recorded(
-        agenda_item=agenda_item, by=send.clerk, decided_on=day, formalities=Formalities(is_key=True)
+        agenda_item=agenda_item, by=send_board.clerk, decided_on=day, formalities=Formalities(is_key=True)
     ) == ["Only an executive body can take a key decision, and the SEND Board is not one."]
 
 
@@ -217,16 +217,16 @@ def test_the_record_of_an_executive_decision_holds_what_the_law_asks(executive, 
     assert missing in found[0]
 
 
-def test_bad_entries_are_refused(executive, send):
+def test_bad_entries_are_refused(executive, send_board):
     today = timezone.localdate()
     usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
 
-    refused("not_executive", forward_plan_actions.plan_decision, **usual | {"body": send.body, "by": send.clerk})
+    refused("not_executive", forward_plan_actions.plan_decision, **usual | {"body": send_board.body, "by": send_board.clerk})
     refused("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
     refused("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
     refused("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
     refused("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
-    refused("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send.clerk})
+    refused("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send_board.clerk})
 
 
 def test_notice_is_given_once_and_says_why_it_is_urgent(executive):

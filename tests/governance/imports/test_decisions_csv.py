@@ -7,6 +7,7 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
+from tests.errors import raises_code
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
@@ -26,7 +27,7 @@ SEND Board,Visit of the inspectors,noted,2019-09-17,22,,{MINUTES}
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
@@ -40,7 +41,7 @@ def table(tmp_path):
     return write_csv
 
 
-def test_import_stores_source_and_actual_recording_date(send, table):
+def test_import_stores_source_and_actual_recording_date(send_board, table):
     result = import_decisions(table=read_file(table(TABLE)), by=BY)
 
     budget = Decision.objects.get(title="Dedicated Schools Grant 2019/20")
@@ -59,7 +60,7 @@ def test_spreadsheet_separators_and_date_formats_are_accepted(table):
         assert (row["body"], decisions_csv.parse_date(row["decided_on"])) == ("SEND Board", date(2019, 6, 18))
 
 
-def test_import_is_idempotent(send, table):
+def test_import_is_idempotent(send_board, table):
     import_decisions(table=read_file(table(TABLE)), by=BY)
 
     again = import_decisions(table=read_file(table(TABLE)), by=BY)
@@ -68,7 +69,7 @@ def test_import_is_idempotent(send, table):
     assert Decision.objects.count() == 2
 
 
-def test_three_bad_rows_are_named_and_the_others_kept(send, table):
+def test_three_bad_rows_are_named_and_the_others_kept(send_board, table):
     bad = (
         "No Such Board,Budget,Approved,2019-06-18,1,,paper\n"
         "SEND Board,Budget,Maybe,2019-06-18,2,,paper\n"
@@ -86,15 +87,15 @@ def test_three_bad_rows_are_named_and_the_others_kept(send, table):
     ]
 
 
-def test_future_date_is_rejected(send, table):
+def test_future_date_is_rejected(send_board, table):
     messages: list[str] = []
     import_decisions(table=read_file(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=messages.append)
 
     assert messages == ["refused line 3: The date cannot be in the future."]
 
 
-def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
-    meeting = item(send, days_ago=30).meeting
+def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send_board, table):
+    meeting = item(send_board, days_ago=30).meeting
     meeting.modern_gov_id = 345
     with chain.write_transaction():
         chain.save_with_entry(meeting, action="meeting.imported", by=BY)
@@ -115,36 +116,36 @@ def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
     assert messages[1].startswith("refused line 3: The decision is dated 18 June 2019, before its meeting on")
 
 
-def test_existing_decision_is_not_overwritten(send, table):
+def test_existing_decision_is_not_overwritten(send_board, table):
     import_decisions(table=read_file(table(TABLE)), by=BY)
     messages: list[str] = []
 
     result = import_decisions(table=read_file(table(TABLE.replace("noted", "rejected"))), by=BY, say=messages.append)
 
     assert result == ImportResult(unchanged=1, refused=1)
-    assert "in the record otherwise already (noted" in messages[0]
+    assert "already imported with different details (noted" in messages[0]
 
 
-def test_body_is_found_by_former_name(send, table):
-    send.body.name = "Inclusion Board"
-    registers.save_record(row=send.body, by=BY)
+def test_body_is_found_by_former_name(send_board, table):
+    send_board.body.name = "Inclusion Board"
+    registers.save_record(row=send_board.body, by=BY)
 
     assert import_decisions(table=read_file(table(TABLE)), by=BY).added == 2
-    assert set(Decision.objects.values_list("body", flat=True)) == {send.body.pk}
+    assert set(Decision.objects.values_list("body", flat=True)) == {send_board.body.pk}
 
 
-def test_a_dry_run_leaves_nothing_behind(send, table):
+def test_a_dry_run_leaves_nothing_behind(send_board, table):
     result = import_decisions(table=read_file(table(TABLE)), by=BY, dry_run=True)
 
     assert result.added == 2
     assert not Decision.objects.exists()
 
 
-def test_edition_is_found_by_title_or_slug(send, edition):
+def test_edition_is_found_by_title_or_slug(send_board, edition):
     row = {"body": "send board", "outcome": "Approved", "source": "paper", "document": edition.document.title}
 
     assert parse_row(row | {"edition": edition.slug}).edition == edition
-    with pytest.raises(ActionError, match="edition: there is no “1999”"):
+    with raises_code(ActionError, "edition_unknown"):
         parse_row(row | {"edition": "1999"})
 
 
@@ -155,7 +156,7 @@ def test_edition_is_found_by_title_or_slug(send, edition):
         (b"", "missing: body, outcome, source"),
         ("body,outcome,source\nBoard,approved,café\n".encode("latin-1"), "not in UTF-8"),
         (b'body,outcome,source\n"Board,approved,paper\n', "in line 2 a quotation mark is missing"),
-        (b'body,outcome,source\nBoard,approved,"' + b"x" * 100_001 + b'"\n', "In line 2 a cell holds far too much"),
+        (b'body,outcome,source\nBoard,approved,"' + b"x" * 100_001 + b'"\n', "Line 2 has a cell with more than"),
     ],
 )
 def test_unreadable_file_is_rejected(tmp_path, text, because):
@@ -166,7 +167,7 @@ def test_unreadable_file_is_rejected(tmp_path, text, because):
         list(read_file(file))
 
 
-def test_command_prints_counts_and_exits_with_1(send, table, capsys):
+def test_command_prints_counts_and_exits_with_1(send_board, table, capsys):
     with pytest.raises(SystemExit) as stopped:
         call_command("import_decisions", str(table(TABLE + "Nobody,Budget,Approved,,,,paper\n")))
 
@@ -194,12 +195,12 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
         ),
         ("SEND Board,Budget,Approved,2019-06-18,123456789012345678901,,paper", "The minute number has 21 characters"),
         ("SEND Board,Budget,Approved,0001-01-01,3,,paper", "is before 1900. Use a 4-digit year"),
-        ("SEND Board,Budget,Approved,18/06/19,3,,paper", "is no day. Write it like"),
+        ("SEND Board,Budget,Approved,18/06/19,3,,paper", "is not a date. Use a 4-digit year"),
         ("SEND Board,Budget,Approved,9999-12-31,3,,paper", "The date cannot be in the future."),
         ("SEND Board,Budget,Approved,2019-06-18,3,,javascript:alert(1)", "a URL that starts with https://"),
     ],
 )
-def test_invalid_row_is_rejected_and_others_imported(send, table, row, because):
+def test_invalid_row_is_rejected_and_others_imported(send_board, table, row, because):
     messages: list[str] = []
 
     result = import_decisions(table=read_file(table(f"{TABLE}{row}\n")), by=BY, say=messages.append)
@@ -209,7 +210,7 @@ def test_invalid_row_is_rejected_and_others_imported(send, table, row, because):
     assert because in messages[0]
 
 
-def test_extra_cells_and_two_dates_are_rejected(send, table):
+def test_extra_cells_and_two_dates_are_rejected(send_board, table):
     messages: list[str] = []
     lines = (
         "Body,Outcome,Source,Title,Decided_on,Date_stated\n"
@@ -223,17 +224,17 @@ def test_extra_cells_and_two_dates_are_rejected(send, table):
 
     assert (result.added, result.refused) == (1, 2)
     assert messages[0].startswith(
-        "refused line 2: It has more cells than the first line has headings: “to save, and more”"
+        "refused line 2: The row has more cells than headings: “to save, and more”"
     )
     assert messages[1].startswith("refused line 4: decided_on and date_stated are both filled in")
 
 
 @pytest.mark.parametrize("broken", ["\x00", "\ud800"])
 @pytest.mark.parametrize("column", ["Wording", "A column of our own"])
-def test_invalid_character_rejects_the_file(send, broken, column):
+def test_invalid_character_rejects_the_file(send_board, broken, column):
     lines = f"Body,Outcome,Source,Title,{column}\nSEND Board,noted,paper,One,\nSEND Board,noted,paper,Two,a{broken}b\n"
 
-    with pytest.raises(UnreadableInputError, match="Line 3 holds a character that no text has"):
+    with pytest.raises(UnreadableInputError, match="Line 3 contains an invalid character"):
         import_decisions(table=read(io.StringIO(lines)), by=BY, dry_run=True)
 
     assert not Decision.objects.exists()
@@ -247,7 +248,7 @@ def make_rows(count):
     return list(read(io.StringIO("Body,Title,Outcome,Decided_on,Minute_number,Wording,Source\n" + "\n".join(lines))))
 
 
-def test_interrupted_import_can_be_resumed(send, monkeypatch):
+def test_interrupted_import_can_be_resumed(send_board, monkeypatch):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
     messages: list[str] = []
 
@@ -266,7 +267,7 @@ def test_interrupted_import_can_be_resumed(send, monkeypatch):
     assert not integrity.verify().problems
 
 
-def test_other_writes_can_happen_between_batches(send, monkeypatch):
+def test_other_writes_can_happen_between_batches(send_board, monkeypatch):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
     written = []
 
@@ -274,7 +275,7 @@ def test_other_writes_can_happen_between_batches(send, monkeypatch):
         for number, row in enumerate(table):
             if number and not number % 4:
                 written.append(LedgerEntry.objects.count())
-                item(send)  # an unrelated write
+                item(send_board)  # an unrelated write
             yield row
 
     result = import_decisions(table=make_rows(10), by=BY, progress=watched)
@@ -285,7 +286,7 @@ def test_other_writes_can_happen_between_batches(send, monkeypatch):
 
 
 @pytest.mark.parametrize("dry_run", [True, False])
-def test_duplicate_rows_are_handled_alike_in_dry_run(send, monkeypatch, dry_run):
+def test_duplicate_rows_are_handled_alike_in_dry_run(send_board, monkeypatch, dry_run):
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 1)
     table = make_rows(2)
     messages: list[str] = []
@@ -298,5 +299,5 @@ def test_duplicate_rows_are_handled_alike_in_dry_run(send, monkeypatch, dry_run)
     )
 
     assert (result.added, result.unchanged, result.refused) == (2, 1, 1)
-    assert messages == ["refused line 5: Line 3 says otherwise of the same decision. Keep the one that is right."]
+    assert messages == ["refused line 5: Line 3 has different details for the same decision. Keep the correct row."]
     assert Decision.objects.count() == (0 if dry_run else 2)

@@ -20,7 +20,7 @@ PAPER = "Scrutiny Board, 13 March 2025"
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
@@ -44,19 +44,19 @@ def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
     assert not found.text_is_held
 
 
-def test_correction_to_another_granting_outcome_keeps_edition_in_force(old, send):
-    read = historic.record_imported_decision(edition=old, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY)
+def test_correction_to_another_granting_outcome_keeps_edition_in_force(old, send_board):
+    read = historic.record_imported_decision(edition=old, body=send_board.body, outcome=Outcome.APPROVED, source=PAPER, by=BY)
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": read, "reasons": "The minutes said approved."}
 
-    settle(send, record(send, item(send), Outcome.ENDORSED, **correction))
+    settle(send_board, record(send_board, item(send_board), Outcome.ENDORSED, **correction))
 
     old.refresh_from_db()
     assert old.state == EditionState.IN_FORCE
 
 
-def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
+def test_a_decision_keeps_the_words_of_its_source(old, send_board, wellbeing):
     board = historic.record_imported_decision(
-        edition=old, body=send.body, outcome=Outcome.APPROVED, date_stated="June 2024", source=PAPER, by=BY
+        edition=old, body=send_board.body, outcome=Outcome.APPROVED, date_stated="June 2024", source=PAPER, by=BY
     )
     health = historic.record_imported_decision(
         edition=old, body=wellbeing.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
@@ -87,78 +87,78 @@ def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
     }
 
 
-def test_correction_replaces_decision_and_keeps_both(client, old, send):
+def test_correction_replaces_decision_and_keeps_both(client, old, send_board):
     told = {"source": PAPER, "date_stated": "June 2024"}
     wrong = historic.record_imported_decision(
-        edition=old, body=send.body, outcome=Outcome.APPROVED, by=send.clerk, **told
+        edition=old, body=send_board.body, outcome=Outcome.APPROVED, by=send_board.clerk, **told
     )
 
     right = historic.correct_imported_decision(
-        decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told
+        decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send_board.clerk, **told
     )
 
     assert Decision.objects.count() == 2
     assert [step.detail for step in public_selectors.get_route_steps(old)] == ["Noted"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
-    assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send.clerk)) == [
+    assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send_board.clerk)) == [
         "already_corrected"
     ]
-    assert historic.validate_correct_imported_decision(decision=right, by=send.lead)
+    assert historic.validate_correct_imported_decision(decision=right, by=send_board.lead)
     assert integrity.verify().is_whole
 
 
-def test_withheld_decision_cannot_be_corrected(send, monitoring):
+def test_withheld_decision_cannot_be_corrected(send_board, monitoring):
     decision = historic.record_imported_decision(
-        body=send.body, title="A lease", outcome=Outcome.APPROVED, source=PAPER, by=send.clerk
+        body=send_board.body, title="A lease", outcome=Outcome.APPROVED, source=PAPER, by=send_board.clerk
     )
 
     redaction_actions.withhold(subject=decision, ground="personal", by=monitoring)
 
-    assert "withheld or erased" in historic.validate_correct_imported_decision(decision=decision, by=send.clerk)[0]
+    assert error_codes(historic.validate_correct_imported_decision(decision=decision, by=send_board.clerk)) == ["partly_redacted"]
 
 
-def test_decision_page_links_to_source(client, send):
+def test_decision_page_links_to_source(client, send_board):
     decision = historic.record_imported_decision(
-        body=send.body, title="A lease", outcome=Outcome.APPROVED, source="https://example.org/minutes/7", by=BY
+        body=send_board.body, title="A lease", outcome=Outcome.APPROVED, source="https://example.org/minutes/7", by=BY
     )
 
     assert 'href="https://example.org/minutes/7"' in client.get(decision.get_absolute_url()).content.decode()
 
 
-def test_recorded_at_is_the_import_time(old, send):
+def test_recorded_at_is_the_import_time(old, send_board):
     decision = historic.record_imported_decision(
-        edition=old, body=send.body, outcome=Outcome.APPROVED, decided_on=date(2019, 7, 1), source=PAPER, by=BY
+        edition=old, body=send_board.body, outcome=Outcome.APPROVED, decided_on=date(2019, 7, 1), source=PAPER, by=BY
     )
 
     assert timezone.localdate(decision.recorded_at) == timezone.localdate()
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "code"),
     [
         ({"source": " "}, "source_required"),
-        ({"decided_on": date(2999, 1, 1)}, "cannot be in the future"),
+        ({"decided_on": date(2999, 1, 1)}, "date_in_future"),
     ],
 )
-def test_a_decision_is_refused(old, send, changed, because):
-    usual = {"edition": old, "body": send.body, "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
+def test_a_decision_is_refused(old, send_board, changed, code):
+    usual = {"edition": old, "body": send_board.body, "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
 
-    with raises_code(ActionError, because):
+    with raises_code(ActionError, code):
         historic.record_imported_decision(**usual | changed)
 
     assert not Decision.objects.exists()
 
 
-def test_edition_in_approval_rejects_imported_decision(submission, edition, send):
+def test_edition_in_approval_rejects_imported_decision(submission, edition, send_board):
     with raises_code(ActionError, "edition_in_approval"):
         historic.record_imported_decision(
-            edition=edition, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
+            edition=edition, body=send_board.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
         )
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "code"),
     [
         ({"source": ""}, "source_required"),
         ({"slug": "2026"}, "slug_taken"),
@@ -166,7 +166,7 @@ def test_edition_in_approval_rejects_imported_decision(submission, edition, send
         ({"state": EditionState.IN_FORCE}, "another_in_force"),
     ],
 )
-def test_an_edition_is_refused(old, edition, changed, because):
+def test_an_edition_is_refused(old, edition, changed, code):
     usual = {
         "document": edition.document,
         "slug": "2016",
@@ -176,7 +176,7 @@ def test_an_edition_is_refused(old, edition, changed, because):
         "by": BY,
     }
 
-    with raises_code(ActionError, because):
+    with raises_code(ActionError, code):
         historic.import_edition(**usual | changed)
 
     assert historic.import_edition(**usual).state == EditionState.SUPERSEDED

@@ -118,9 +118,9 @@ def test_second_import_is_rejected(elsewhere):
     assert Meeting.objects.count() == 1
 
 
-def test_a_body_whose_record_is_here_imports_no_meetings(send):
+def test_a_body_whose_record_is_here_imports_no_meetings(send_board):
     with raises_code(ActionError, "record_kept_here"):
-        run_import(send.body)
+        run_import(send_board.body)
 
 
 def test_another_committees_meeting_is_refused(elsewhere):
@@ -163,12 +163,12 @@ def test_outcome_is_parsed_only_when_unambiguous(resolution, outcome):
     ("text", "because"),
     [
         (b"not xml", "not Modern.gov"),
-        (b"<html><body>404</body></html>", "There is no meeting in it"),
-        (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "no day"),
-        (GET_MEETING.replace(b"2.00 pm", b"27.00"), "no time of day"),
-        (b'<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "not Modern.gov’s XML: it brings definitions of its own"),
+        (b"<html><body>404</body></html>", "contains no meeting"),
+        (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "not a date"),
+        (GET_MEETING.replace(b"2.00 pm", b"27.00"), "not a time"),
+        (b'<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "not Modern.gov’s XML: it contains a DTD"),
         (b"<a>\n<b></a>", "not Modern.gov’s XML: line 2 of it cannot be read"),
-        (b"\xff\xfe", "not Modern.gov’s XML: it is not written in UTF-8"),
+        (b"\xff\xfe", "not Modern.gov’s XML: it is not encoded as UTF-8"),
     ],
 )
 def test_invalid_xml_is_rejected(text, because):
@@ -204,14 +204,14 @@ def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere,
 
 @pytest.mark.parametrize("year", ["0001", "9999"])
 def test_implausible_year_is_rejected(year):
-    with pytest.raises(UnreadableInputError, match="put the year right in the file"):
+    with pytest.raises(UnreadableInputError, match="correct the year in the file"):
         moderngov.read(GET_MEETING.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
 def test_overlong_meeting_id_is_rejected():
     number = str(moderngov.read(GET_MEETING).id).encode()
 
-    with pytest.raises(UnreadableInputError, match="There is no meeting in it"):
+    with pytest.raises(UnreadableInputError, match="contains no meeting"):
         moderngov.read(GET_MEETING.replace(number, b"9" * 30))
 
 

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"cast": approval_rounds.boards()}
 
 

@@ -26,13 +26,13 @@ from tests.factories.governance import BY, decide, record
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 @pytest.fixture
-def in_force(send, wellbeing, edition):
-    decide(send, edition)
+def in_force(send_board, wellbeing, edition):
+    decide(send_board, edition)
     decide(wellbeing, edition)
     return edition
 
@@ -60,8 +60,8 @@ def exported(tmp_path):
     return file.read_bytes()
 
 
-def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send, item):
-    record(send, item)
+def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send_board, item):
+    record(send_board, item)
 
     entries = list(LedgerEntry.objects.order_by("seq"))
 
@@ -69,7 +69,7 @@ def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send, ite
     assert [entry.previous for entry in entries] == [GENESIS_HASH, *(entry.hash for entry in entries[:-1])]
 
 
-def test_a_hash_covers_the_eight_keys_and_the_payload_stands_beside_with_a_salt(send):
+def test_a_hash_covers_the_eight_keys_and_the_payload_stands_beside_with_a_salt(send_board):
     entry = LedgerEntry.objects.order_by("seq").last()
     payload = json.loads(entry.payload.canonical)
 
@@ -114,23 +114,23 @@ class TestActor:
             (System("ledger"), "system:ledger"),
         ],
     )
-    def test_commands_migrations_and_the_site_itself_are_actors_too(self, send, actor, named):
+    def test_commands_migrations_and_the_site_itself_are_actors_too(self, send_board, actor, named):
         with chain.write_transaction():
             chain.save_with_entry(Appointment.objects.first(), action="appointment.checked", by=actor)
 
         assert chain.head().actor == named
 
     @pytest.mark.parametrize("actor", ["", "somebody", "person:", "person:0", "person:x", "command:", "root:1"])
-    def test_what_names_nobody_is_refused(self, send, actor):
+    def test_what_names_nobody_is_refused(self, send_board, actor):
         with pytest.raises(ValueError, match="names nobody"), transaction.atomic():
             chain.append(actor=actor, action="test", subject="test:1", payload={})
 
     @pytest.mark.parametrize("actor", ["", "command:tests", "person:1"])
-    def test_the_database_refuses_an_entry_whose_actor_the_transaction_did_not_declare(self, send, actor):
+    def test_the_database_refuses_an_entry_whose_actor_the_transaction_did_not_declare(self, send_board, actor):
         with pytest.raises(DatabaseError, match="the actor that the transaction declared"), transaction.atomic():
             self.entry(actor=actor).save(force_insert=True)
 
-    def test_and_one_by_another_than_it_declared(self, send):
+    def test_and_one_by_another_than_it_declared(self, send_board):
         with (
             pytest.raises(DatabaseError, match="the actor that the transaction declared"),
             transaction.atomic(),
@@ -138,7 +138,7 @@ class TestActor:
         ):
             self.entry(actor="person:1").save(force_insert=True)
 
-    def test_an_entry_leaves_nobody_declared(self, send):
+    def test_an_entry_leaves_nobody_declared(self, send_board):
         with transaction.atomic():
             chain.append(actor="command:tests", action="test", subject="test:1", payload={})
             with pytest.raises(DatabaseError), transaction.atomic():
@@ -153,12 +153,12 @@ class TestHistories:
     def problems(self):
         return " ".join(integrity.verify().problems)
 
-    def test_a_history_that_ends_with_something_else_is_named(self, send, edition):
+    def test_a_history_that_ends_with_something_else_is_named(self, send_board, edition):
         past_the_guards("governance_historicaledition", "UPDATE governance_historicaledition SET title = 'Other'")
 
         assert self.problems() == (f"edition:{edition.pk}: its latest history entry does not match the ledger: title.")
 
-    def test_a_history_whose_last_line_was_taken_out_is_named(self, send, edition, submission):
+    def test_a_history_whose_last_line_was_taken_out_is_named(self, send_board, edition, submission):
         past_the_guards(
             "governance_historicaledition",
             "DELETE FROM governance_historicaledition WHERE history_id ="
@@ -167,7 +167,7 @@ class TestHistories:
 
         assert "its latest history entry does not match the ledger: state." in self.problems()
 
-    def test_a_lost_history_is_named(self, send, edition):
+    def test_a_lost_history_is_named(self, send_board, edition):
         past_the_guards("governance_historicaledition", "DELETE FROM governance_historicaledition")
 
         assert self.problems() == f"edition:{edition.pk} is missing its history."
@@ -219,8 +219,8 @@ PAST_THE_LEDGER = [
 
 
 @pytest.mark.slow
-def test_what_was_changed_past_the_ledger_is_named(send, edition):
-    decision = decide(send, edition)
+def test_what_was_changed_past_the_ledger_is_named(send_board, edition):
+    decision = decide(send_board, edition)
 
     for table, change, said in PAST_THE_LEDGER:
         with databases.standing():
@@ -230,7 +230,7 @@ def test_what_was_changed_past_the_ledger_is_named(send, edition):
 
 
 @pytest.mark.parametrize("table", ["governance_decision", "governance_person", "governance_ledgerentry"])
-def test_guards_that_were_taken_away_are_named(send, table):
+def test_guards_that_were_taken_away_are_named(send_board, table):
     names = making.drop_guards(table)
 
     (found,) = integrity.verify().problems
@@ -252,8 +252,8 @@ UNREADABLE = [
 
 @pytest.mark.slow
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
-def test_what_cannot_be_read_any_more_is_named_and_no_crash(send, edition, tmp_path):
-    decide(send, edition)
+def test_what_cannot_be_read_any_more_is_named_and_no_crash(send_board, edition, tmp_path):
+    decide(send_board, edition)
 
     for change in UNREADABLE:
         table = change.split()[1]
@@ -269,7 +269,7 @@ def test_what_cannot_be_read_any_more_is_named_and_no_crash(send, edition, tmp_p
 
 
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
-def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send, tmp_path):
+def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send_board, tmp_path):
     past_the_guards("governance_ledgerentry", "UPDATE governance_ledgerentry SET at = X'FFFE' WHERE seq = 3")
 
     assert any(sentence.startswith("Entry 3 (") for sentence in integrity.verify().problems)
@@ -278,8 +278,8 @@ def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send, tmp_path):
     assert not list(tmp_path.iterdir())
 
 
-def test_a_row_that_was_never_entered_is_named(send, item):
-    record(send, item)
+def test_a_row_that_was_never_entered_is_named(send_board, item):
+    record(send_board, item)
     columns = "decision_id, confirmed_at, confirmed_by_id"
     with connection.cursor() as cursor, declare_actor("command:tests"):
         cursor.execute(
@@ -290,8 +290,8 @@ def test_a_row_that_was_never_entered_is_named(send, item):
     assert any("is not in the ledger" in problem for problem in integrity.verify().problems)
 
 
-def test_an_entry_cut_from_the_end_leaves_rows_that_are_not_in_the_ledger(send, item):
-    record(send, item)
+def test_an_entry_cut_from_the_end_leaves_rows_that_are_not_in_the_ledger(send_board, item):
+    record(send_board, item)
     last = LedgerEntry.objects.order_by("seq").last()
 
     past_the_guards(
@@ -302,14 +302,14 @@ def test_an_entry_cut_from_the_end_leaves_rows_that_are_not_in_the_ledger(send, 
     assert not integrity.verify().is_whole
 
 
-def test_a_missing_entry_is_named(send):
+def test_a_missing_entry_is_named(send_board):
     past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
     past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = 2")
 
     assert "Entry 2 is missing from the ledger." in integrity.verify().problems
 
 
-def test_a_changed_pinned_file_is_named(send, submission):
+def test_a_changed_pinned_file_is_named(send_board, submission):
     sha256 = storage.store(b"the plan")
     file = PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256)
     chain.save_with_entry(file, action="pin.file", by=BY)
@@ -336,8 +336,8 @@ def test_a_page_that_says_something_else_is_a_difference_and_no_breakage(in_forc
     assert f"Page {page.pk} differs from the adopted version" in report.differences[0]
 
 
-def test_the_export_is_what_interchange_says(send, item, tmp_path):
-    record(send, item)
+def test_the_export_is_what_interchange_says(send_board, item, tmp_path):
+    record(send_board, item)
 
     *lines, last = exported(tmp_path).splitlines()
 
@@ -358,7 +358,7 @@ def test_the_independent_verifier_finds_the_export_whole(in_force, tmp_path):
 
 
 @pytest.mark.slow
-def test_every_byte_of_a_real_export_counts(send, tmp_path):
+def test_every_byte_of_a_real_export_counts(send_board, tmp_path):
     data = exported(tmp_path)
 
     @given(st.integers(0, len(data) - 1), st.integers(1, 255))
@@ -371,7 +371,7 @@ def test_every_byte_of_a_real_export_counts(send, tmp_path):
     flip()
 
 
-def test_an_entry_without_its_payload_is_exported_as_withheld(send, tmp_path):
+def test_an_entry_without_its_payload_is_exported_as_withheld(send_board, tmp_path):
     past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
 
     data = exported(tmp_path)
@@ -398,25 +398,25 @@ class TestCommand:
             status = error.returncode
         return status, capsys.readouterr().out.splitlines()
 
-    def test_a_whole_ledger(self, send, capsys):
+    def test_a_whole_ledger(self, send_board, capsys):
         assert self.run(capsys, "verify") == (
             0,
             [f"{LedgerEntry.objects.count()} entries, whole. Head {chain.head().hash}"],
         )
 
-    def test_a_nightly_check_says_nothing_when_all_is_whole(self, send, capsys):
+    def test_a_nightly_check_says_nothing_when_all_is_whole(self, send_board, capsys):
         assert self.run(capsys, "verify", "--quiet") == (0, [])
 
-        change_the_terms(send)
+        change_the_terms(send_board)
         status, lines = self.run(capsys, "verify", "--quiet")
         assert (status, len(lines)) == (1, 2)
 
-    def test_the_last_check_is_kept_for_the_desk(self, send, capsys, settings):
+    def test_the_last_check_is_kept_for_the_desk(self, send_board, capsys, settings):
         assert last_check.load() is None
 
         self.run(capsys, "verify", "--quiet")
         whole = last_check.load()
-        change_the_terms(send)
+        change_the_terms(send_board)
         self.run(capsys, "verify")
         broken = last_check.load()
 
@@ -428,14 +428,14 @@ class TestCommand:
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
     @pytest.mark.parametrize("damaged", ["", "{}", "[]", '{"at": "yesterday"}'])
-    def test_a_check_that_cannot_be_read_is_none(self, send, settings, damaged):
+    def test_a_check_that_cannot_be_read_is_none(self, send_board, settings, damaged):
         last_check.save(integrity.verify())
         (settings.DATA_DIR / "checkpoints" / "last-check.json").write_text(damaged)
 
         assert last_check.load() is None
 
-    def test_a_broken_ledger(self, send, capsys):
-        change_the_terms(send)
+    def test_a_broken_ledger(self, send_board, capsys):
+        change_the_terms(send_board)
 
         status, lines = self.run(capsys, "verify")
 
@@ -443,7 +443,7 @@ class TestCommand:
         assert lines[0].endswith(": clause.")
         assert "broken, 1 finding." in lines[-1]
 
-    def test_export(self, send, capsys, tmp_path):
+    def test_export(self, send_board, capsys, tmp_path):
         file = tmp_path / "out.ndjson"
 
         assert self.run(capsys, "export", str(file))[0] == 0
@@ -451,7 +451,7 @@ class TestCommand:
         assert verify.check(file.read_bytes()).findings == []
         assert [each.name for each in tmp_path.iterdir()] == ["out.ndjson"]
 
-    def test_an_export_that_cannot_be_written(self, send, capsys, tmp_path):
+    def test_an_export_that_cannot_be_written(self, send_board, capsys, tmp_path):
         assert self.run(capsys, "export", str(tmp_path / "missing" / "out.ndjson"))[0] == 2
         assert self.run(capsys, "export", str(tmp_path))[0] == 2
 

@@ -27,10 +27,10 @@ from tests.governance.ledger.test_chain import exported, past_the_guards
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
+def module_data(submitted_edition_data):
     """The board has decided on the edition."""
-    agenda_item = item(under_way["send"], under_way["submission"])
-    return under_way | {"item": agenda_item, "decision": record(under_way["send"], agenda_item)}
+    agenda_item = item(submitted_edition_data["send"], submitted_edition_data["submission"])
+    return submitted_edition_data | {"item": agenda_item, "decision": record(submitted_edition_data["send"], agenda_item)}
 
 
 def command(capsys, *arguments):
@@ -182,8 +182,8 @@ class TestOneDecision:
         assert b"".join(client.get(program).streaming_content) == Path(verify.__file__).read_bytes()
 
     @pytest.mark.slow
-    def test_every_decision_of_a_whole_route_does(self, client, send, wellbeing, edition, decision):
-        settle(send, decision)
+    def test_every_decision_of_a_whole_route_does(self, client, send_board, wellbeing, edition, decision):
+        settle(send_board, decision)
         decide(wellbeing, edition)
         checkpoints.issue()
 
@@ -226,7 +226,7 @@ class TestOneDecision:
 
         assert findings(downloaded(client, decision)) == ["Its text under “wording” differs from what was entered."]
 
-    def test_what_is_withheld_is_not_in_its_entry(self, client, send, decision):
+    def test_what_is_withheld_is_not_in_its_entry(self, client, send_board, decision):
         checkpoints.issue()
         with chain.write_transaction():
             withholding = Withholding(
@@ -234,7 +234,7 @@ class TestOneDecision:
                 part="reasons",
                 ground=Withholding.Ground.PERSONAL,
                 withheld_at=decision.recorded_at,
-                withheld_by=send.clerk,
+                withheld_by=send_board.clerk,
             )
             chain.save_with_entry(withholding, action="withholding.made", by=BY)
 
@@ -271,7 +271,7 @@ class TestOneDecision:
 
 
 def test_what_was_taken_in_private_or_withheld_leaves_its_payload_behind_and_the_export_is_whole(
-    send, item, decision, tmp_path
+    send_board, item, decision, tmp_path
 ):
     closed = AgendaItem.objects.get(pk=item.pk)
     closed.access = Access.EXEMPT

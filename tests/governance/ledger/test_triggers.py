@@ -19,14 +19,14 @@ from tests.governance.support import marked_text
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 @pytest.fixture
-def filled(send, wellbeing, edition):
+def filled(send_board, wellbeing, edition):
     """A row in every append-only table that a plain life of an edition fills."""
-    decide(send, edition)
+    decide(send_board, edition)
     decide(wellbeing, edition)
 
 
@@ -103,14 +103,14 @@ def test_nor_by_the_number_that_sqlite_gives_it(submission):
         )
 
 
-def test_a_decision_recorded_anew_is_let_through(send, item):
-    first = record(send, item)
+def test_a_decision_recorded_anew_is_let_through(send_board, item):
+    first = record(send_board, item)
 
-    assert record(send, item, replaces=first).replaces == first
+    assert record(send_board, item, replaces=first).replaces == first
 
 
-def test_a_second_first_decision_on_an_item_is_refused_by_the_database(send, item):
-    first = record(send, item)
+def test_a_second_first_decision_on_an_item_is_refused_by_the_database(send_board, item):
+    first = record(send_board, item)
 
     with pytest.raises(IntegrityError), transaction.atomic():
         making.slip_in(
@@ -150,8 +150,8 @@ class TestPinnedRevisions:
         Revision.objects.filter(pk=submission.pin.revision_id).update(approved_go_live_at=None)
         submission.pin.revision.save()
 
-    def test_other_revisions_are_free(self, send):
-        revision = making.draft(send, slug="2030").page.latest_revision
+    def test_other_revisions_are_free(self, send_board):
+        revision = making.draft(send_board, slug="2030").page.latest_revision
 
         Revision.objects.filter(pk=revision.pk).update(object_str="Another")
         revision.delete()
@@ -217,15 +217,15 @@ class TestDeclared:
             " SELECT person_id, body_id, 'clerk', valid_from FROM governance_appointment WHERE post = 'chair'",
         ],
     )
-    def test_nothing_of_it_changes_without_a_declared_actor(self, send, item, statement):
-        making.member(send.body, Seat.NHS, "Asha Nurse")
+    def test_nothing_of_it_changes_without_a_declared_actor(self, send_board, item, statement):
+        making.member(send_board.body, Seat.NHS, "Asha Nurse")
 
         with pytest.raises(DatabaseError, match="is part of the record"):
             sql(statement)
 
     @pytest.mark.slow
-    def test_nothing_of_it_is_deleted_whoever_acts(self, send):
-        marked_text.everything(send)
+    def test_nothing_of_it_is_deleted_whoever_acts(self, send_board):
+        marked_text.everything(send_board)
         filled = [model for model in ledger_registry.mutable_models() if model._base_manager.exists()]
 
         assert len(filled) > 15
@@ -235,8 +235,8 @@ class TestDeclared:
                 sql(f'DELETE FROM "{model._meta.db_table}"')
 
     @pytest.mark.slow
-    def test_nobody_adds_to_what_is_written_once(self, send):
-        decision = marked_text.everything(send)[0]
+    def test_nobody_adds_to_what_is_written_once(self, send_board):
+        decision = marked_text.everything(send_board)[0]
 
         for model in (each for each in ledger_registry.write_once_models() if each._base_manager.exists()):
             columns = [name for name in columns_of(model._meta.db_table) if name != model._meta.pk.column]
@@ -245,11 +245,11 @@ class TestDeclared:
                 sql(f'INSERT INTO "{model._meta.db_table}" ({listed}) SELECT {listed} FROM "{model._meta.db_table}"')
         assert Decision.objects.get() == decision
 
-    def test_a_person_is_saved_by_no_program_that_does_not_say_who_acts(self, send):
-        send.clerk.user = send.chair.user
+    def test_a_person_is_saved_by_no_program_that_does_not_say_who_acts(self, send_board):
+        send_board.clerk.user = send_board.chair.user
 
         with pytest.raises(IntegrityError), transaction.atomic():
-            send.clerk.save()
+            send_board.clerk.save()
 
 
 class TestInPython:
@@ -293,8 +293,8 @@ class TestInPython:
             lambda lines: lines.update(salt="0" * 32),
         ],
     )
-    def test_the_history_of_a_person_neither_goes_nor_changes_but_by_an_erasure(self, send, write):
-        lines = Person.history.filter(id=send.clerk.pk).order_by("history_id")
+    def test_the_history_of_a_person_neither_goes_nor_changes_but_by_an_erasure(self, send_board, write):
+        lines = Person.history.filter(id=send_board.clerk.pk).order_by("history_id")
         before = list(lines.values())
 
         with pytest.raises(DatabaseError, match="append-only"), transaction.atomic(), actors.declare_actor("person:1"):
@@ -303,9 +303,9 @@ class TestInPython:
         assert list(lines.values()) == before
         assert integrity.verify().is_whole
 
-    def test_an_account_can_be_deleted_and_the_history_still_says_whose_number_it_was(self, send, item):
-        record(send, item)
-        user = send.clerk.user
+    def test_an_account_can_be_deleted_and_the_history_still_says_whose_number_it_was(self, send_board, item):
+        record(send_board, item)
+        user = send_board.clerk.user
         number = user.pk
 
         user.delete()
@@ -318,11 +318,11 @@ class TestInPython:
         }
 
 
-def test_an_imported_decision_needs_no_agenda_item_and_no_other_does(send, edition):
+def test_an_imported_decision_needs_no_agenda_item_and_no_other_does(send_board, edition):
     bare = historic.import_edition(
         document=edition.document, slug="2019", title="2019", state=EditionState.IN_FORCE, source="A paper", by=BY
     )
-    historic.record_imported_decision(edition=bare, body=send.body, outcome="approved", source="A paper", by=BY)
+    historic.record_imported_decision(edition=bare, body=send_board.body, outcome="approved", source="A paper", by=BY)
 
     with pytest.raises(IntegrityError), transaction.atomic():
-        making.slip_in(Decision(body=send.body, title="x", wording="x", recorded_at=bare.passages.get().started_at))
+        making.slip_in(Decision(body=send_board.body, title="x", wording="x", recorded_at=bare.passages.get().started_at))

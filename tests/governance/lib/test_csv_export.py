@@ -17,8 +17,8 @@ def rows_of(text):
 
 
 @pytest.mark.django_db
-def test_the_register_of_decisions_is_a_table_too(client, send, item):
-    decision = making.record(send, item)
+def test_the_register_of_decisions_is_a_table_too(client, send_board, item):
+    decision = making.record(send_board, item)
 
     rows = rows_of(client.get("/decisions.csv").content.decode())
 
@@ -29,8 +29,8 @@ def test_the_register_of_decisions_is_a_table_too(client, send, item):
 
 
 @pytest.mark.django_db
-def test_the_table_is_filtered_as_the_page_is(client, send, item):
-    making.record(send, item)
+def test_the_table_is_filtered_as_the_page_is(client, send_board, item):
+    making.record(send_board, item)
 
     assert rows_of(client.get("/decisions.csv?body=send-board").content.decode())
     assert rows_of(client.get("/decisions.csv?body=nobody").content.decode()) == []

@@ -25,7 +25,7 @@ TAKEN_AT = time(14, 30)
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A partnership of three, whose members may send substitutes."""
     send = board(rule=RULE, seats=SEATS)
     _agree(send.body, substitutes=True)
@@ -33,9 +33,9 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def agenda_item(send):
+def agenda_item(send_board):
     """Of a meeting the day before: all its hours are over."""
-    return item(send, days_ago=1)
+    return item(send_board, days_ago=1)
 
 
 def _agree(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
@@ -71,43 +71,43 @@ def stand_in(agenda_item, clerk, membership, place, **told):
     )
 
 
-def test_attendance_is_recorded_once_the_meeting_has_begun(send):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(hours=1), by=send.clerk)
+def test_attendance_is_recorded_once_the_meeting_has_begun(send_board):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(hours=1), by=send_board.clerk)
 
     with raises_code(ActionError, "meeting_not_started"):
         attendance.record_attendance(
-            meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
+            meeting=meeting, membership=send_board.members[0], state=Attendance.State.PRESENT, by=send_board.clerk
         )
 
     assert not Attendance.objects.exists()
 
 
-def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send):
-    meeting = item(send, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
+def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send_board):
+    meeting = item(send_board, held=False).meeting
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "meeting_called_off"):
         attendance.record_attendance(
-            meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
+            meeting=meeting, membership=send_board.members[0], state=Attendance.State.PRESENT, by=send_board.clerk
         )
 
 
 @pytest.mark.parametrize(
     ("taken_at", "counts"), [(time(14, 10), True), (TAKEN_AT, False), (time(14, 55), True), (time(15, 5), False)]
 )
-def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, taken_at, counts):
-    nurse, head, _ = send.members
-    attend(agenda_item, send.clerk, head)
+def test_who_left_and_came_back_counts_while_they_were_there(send_board, agenda_item, taken_at, counts):
+    nurse, head, _ = send_board.members
+    attend(agenda_item, send_board.clerk, head)
     attendance.record_attendance(
         meeting=agenda_item.meeting,
         membership=nurse,
         state=Attendance.State.PRESENT,
         left_at=time(14, 20),
         came_back=[AttendancePeriod(time(14, 50), time(15))],
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
-    attendance.record_item_time(agenda_item=agenda_item, taken_at=taken_at, by=send.clerk)
+    attendance.record_item_time(agenda_item=agenda_item, taken_at=taken_at, by=send_board.clerk)
     agenda_item.refresh_from_db()
 
     found = quorum.for_item(agenda_item)
@@ -115,38 +115,38 @@ def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, 
     assert ("No NHS representative was present." in found.sentences) is not counts
 
 
-def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send):
-    strategy = item(send, days_ago=1)
+def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send_board):
+    strategy = item(send_board, days_ago=1)
     plan = agenda.list_item(
-        meeting=strategy.meeting, title="The plan", urgent_reason="Schools wait for it.", by=send.clerk
+        meeting=strategy.meeting, title="The plan", urgent_reason="Schools wait for it.", by=send_board.clerk
     )
-    attend(strategy, send.clerk, *send.members, left_at=None)
-    attendance.declare_interest(agenda_item=strategy, membership=send.members[0], by=send.clerk)
+    attend(strategy, send_board.clerk, *send_board.members, left_at=None)
+    attendance.declare_interest(agenda_item=strategy, membership=send_board.members[0], by=send_board.clerk)
 
     assert quorum.for_item(strategy).met is False
     assert "No NHS representative was present." in quorum.for_item(strategy).sentences
     assert quorum.for_item(plan).met is True
 
 
-def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(send, agenda_item):
-    attend(agenda_item, send.clerk, *send.members)
-    entered = attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
+def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(send_board, agenda_item):
+    attend(agenda_item, send_board.clerk, *send_board.members)
+    entered = attendance.declare_interest(agenda_item=agenda_item, membership=send_board.members[0], by=send_board.clerk)
     with raises_code(ActionError, "reason_required"):
-        attendance.withdraw_interest(interest=entered, reason=" ", by=send.clerk)
+        attendance.withdraw_interest(interest=entered, reason=" ", by=send_board.clerk)
     with raises_code(ActionError, "not_clerk"):
-        attendance.withdraw_interest(interest=entered, reason="Wrong member.", by=send.chair)
+        attendance.withdraw_interest(interest=entered, reason="Wrong member.", by=send_board.chair)
 
-    attendance.withdraw_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
+    attendance.withdraw_interest(interest=entered, reason="Entered for the wrong member.", by=send_board.clerk)
 
-    assert send.members[0] in attendance_rules.entitled_members(agenda_item)
+    assert send_board.members[0] in attendance_rules.entitled_members(agenda_item)
     assert not agenda_item.interests.standing().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
     with raises_code(ActionError, "interest_already_withdrawn"):
-        attendance.withdraw_interest(interest=entered, reason="Again.", by=send.clerk)
+        attendance.withdraw_interest(interest=entered, reason="Again.", by=send_board.clerk)
 
-    attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
-    assert send.members[0] not in attendance_rules.entitled_members(agenda_item)
+    attendance.declare_interest(agenda_item=agenda_item, membership=send_board.members[0], by=send_board.clerk)
+    assert send_board.members[0] not in attendance_rules.entitled_members(agenda_item)
 
 
 @pytest.mark.parametrize(
@@ -156,35 +156,35 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
         ([AttendancePeriod(time(14, 10), time(14))], "left_before_arrival"),
     ],
 )
-def test_stretches_are_in_order(send, agenda_item, stretches, said):
+def test_stretches_are_in_order(send_board, agenda_item, stretches, said):
     with raises_code(ActionError, said):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
-            membership=send.members[0],
+            membership=send_board.members[0],
             state=Attendance.State.PRESENT,
             came_back=stretches,
-            by=send.clerk,
+            by=send_board.clerk,
         )
 
 
-def test_who_comes_back_comes_after_they_left(send, agenda_item):
+def test_who_comes_back_comes_after_they_left(send_board, agenda_item):
     with raises_code(ActionError, "returned_before_leaving"):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
-            membership=send.members[0],
+            membership=send_board.members[0],
             state=Attendance.State.PRESENT,
             left_at=time(15),
             came_back=[AttendancePeriod(time(14, 30))],
-            by=send.clerk,
+            by=send_board.clerk,
         )
 
 
-def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_there(send, agenda_item):
-    nurse, head, _ = send.members
-    deputy = substitute(send.body, seat=Seat.OTHER)
-    attend(agenda_item, send.clerk, head)
+def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_there(send_board, agenda_item):
+    nurse, head, _ = send_board.members
+    deputy = substitute(send_board.body, seat=Seat.OTHER)
+    attend(agenda_item, send_board.clerk, head)
 
-    stand_in(agenda_item, send.clerk, deputy, nurse)
+    stand_in(agenda_item, send_board.clerk, deputy, nurse)
 
     found = quorum.for_item(agenda_item)
     assert (found.present, found.members, found.met) == (2, 3, True)
@@ -192,12 +192,12 @@ def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_th
     assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
-def test_a_substitute_beside_the_member_does_not_count(send, agenda_item):
-    nurse, head, _ = send.members
-    deputy = substitute(send.body)
-    attend(agenda_item, send.clerk, nurse, head)
+def test_a_substitute_beside_the_member_does_not_count(send_board, agenda_item):
+    nurse, head, _ = send_board.members
+    deputy = substitute(send_board.body)
+    attend(agenda_item, send_board.clerk, nurse, head)
 
-    stand_in(agenda_item, send.clerk, deputy, nurse)
+    stand_in(agenda_item, send_board.clerk, deputy, nurse)
 
     found = quorum.for_item(agenda_item)
     assert found.present == 2
@@ -205,37 +205,37 @@ def test_a_substitute_beside_the_member_does_not_count(send, agenda_item):
     assert deputy not in attendance_rules.entitled_members(agenda_item)
 
 
-def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
-    nurse, head, _ = send.members
-    deputy = substitute(send.body)
-    attend(agenda_item, send.clerk, head)
-    attend(agenda_item, send.clerk, nurse, left_at=time(14, 20))
-    stand_in(agenda_item, send.clerk, deputy, nurse, arrived_at=time(14, 20))
+def test_a_substitute_takes_over_from_a_member_who_leaves(send_board, agenda_item):
+    nurse, head, _ = send_board.members
+    deputy = substitute(send_board.body)
+    attend(agenda_item, send_board.clerk, head)
+    attend(agenda_item, send_board.clerk, nurse, left_at=time(14, 20))
+    stand_in(agenda_item, send_board.clerk, deputy, nurse, arrived_at=time(14, 20))
 
-    attendance.record_item_time(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send.clerk)
+    attendance.record_item_time(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send_board.clerk)
     agenda_item.refresh_from_db()
 
     assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
-def test_a_substitute_who_came_says_for_whom(send, agenda_item):
+def test_a_substitute_who_came_says_for_whom(send_board, agenda_item):
     with raises_code(ActionError, "substituted_member_required"):
-        stand_in(agenda_item, send.clerk, substitute(send.body), None)
+        stand_in(agenda_item, send_board.clerk, substitute(send_board.body), None)
 
 
-def test_each_member_has_one_substitute_at_most(send, agenda_item):
-    nurse = send.members[0]
-    stand_in(agenda_item, send.clerk, substitute(send.body), nurse)
+def test_each_member_has_one_substitute_at_most(send_board, agenda_item):
+    nurse = send_board.members[0]
+    stand_in(agenda_item, send_board.clerk, substitute(send_board.body), nurse)
 
     with raises_code(ActionError, "already_substituted"):
-        stand_in(agenda_item, send.clerk, substitute(send.body, name="Another"), nurse)
+        stand_in(agenda_item, send_board.clerk, substitute(send_board.body, name="Another"), nurse)
 
 
-def test_a_member_stands_in_for_nobody(send, agenda_item):
-    nurse, head, _ = send.members
+def test_a_member_stands_in_for_nobody(send_board, agenda_item):
+    nurse, head, _ = send_board.members
 
     with raises_code(ActionError, "not_a_substitute"):
-        stand_in(agenda_item, send.clerk, head, nurse)
+        stand_in(agenda_item, send_board.clerk, head, nurse)
 
 
 @pytest.mark.django_db
@@ -309,22 +309,22 @@ def test_a_dispensation_is_told_whole(told, said):
         declare(item(council), council.clerk, council.members[0], **told)
 
 
-def test_an_interest_is_of_a_member_of_the_day(send, agenda_item):
-    later = member(send.body, Seat.VOLUNTARY, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
+def test_an_interest_is_of_a_member_of_the_day(send_board, agenda_item):
+    later = member(send_board.body, Seat.VOLUNTARY, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
 
     with raises_code(ActionError, "not_a_member_on_date"):
-        attendance.declare_interest(agenda_item=agenda_item, membership=later, by=send.clerk)
+        attendance.declare_interest(agenda_item=agenda_item, membership=later, by=send_board.clerk)
 
 
-def test_the_roll_says_of_everybody_how_they_stand(send, agenda_item):
-    nurse, head, parent = send.members
-    observer = member(send.body, Seat.OTHER, "Watching", voting=False)
-    attend(agenda_item, send.clerk, nurse, head, observer)
+def test_the_roll_says_of_everybody_how_they_stand(send_board, agenda_item):
+    nurse, head, parent = send_board.members
+    observer = member(send_board.body, Seat.OTHER, "Watching", voting=False)
+    attend(agenda_item, send_board.clerk, nurse, head, observer)
     attendance.record_attendance(
-        meeting=agenda_item.meeting, membership=parent, state=Attendance.State.APOLOGIES, by=send.clerk
+        meeting=agenda_item.meeting, membership=parent, state=Attendance.State.APOLOGIES, by=send_board.clerk
     )
-    attendance.declare_interest(agenda_item=agenda_item, membership=head, by=send.clerk)
-    silent = substitute(send.body)
+    attendance.declare_interest(agenda_item=agenda_item, membership=head, by=send_board.clerk)
+    silent = substitute(send_board.body)
 
     said = {line.membership: line.sentence for line in attendance_rules.roll(agenda_item)}
 
@@ -337,49 +337,49 @@ def test_the_roll_says_of_everybody_how_they_stand(send, agenda_item):
     }
 
 
-def test_nothing_said_of_a_member_is_not_an_absence(send, agenda_item):
-    attend(agenda_item, send.clerk, send.members[0])
+def test_nothing_said_of_a_member_is_not_an_absence(send_board, agenda_item):
+    attend(agenda_item, send_board.clerk, send_board.members[0])
 
     assert "Attendance has not been recorded for 2 members." in quorum.of_meeting(agenda_item.meeting).sentences
 
 
-def test_before_a_meeting_its_quorum_is_only_the_rule(send):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=1), by=send.clerk)
-    listed = agenda.list_item(meeting=meeting, title="The strategy", by=send.clerk)
+def test_before_a_meeting_its_quorum_is_only_the_rule(send_board):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=1), by=send_board.clerk)
+    listed = agenda.list_item(meeting=meeting, title="The strategy", by=send_board.clerk)
 
     for found in (quorum.of_meeting(meeting), quorum.for_item(listed)):
         assert found.met is None
         assert found.sentences == ("The quorum is 2, including at least 1 NHS representative.",)
 
 
-def test_attendance_stands_once_the_minutes_are_confirmed(send, agenda_item):
+def test_attendance_stands_once_the_minutes_are_confirmed(send_board, agenda_item):
     meeting = agenda_item.meeting
-    minutes = minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send.clerk)
-    next_one = item(send).meeting
-    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=next_one, by=send.clerk)
+    minutes = minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send_board.clerk)
+    next_one = item(send_board).meeting
+    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=next_one, by=send_board.clerk)
 
     with raises_code(ActionError, "minutes_confirmed"):
-        attend(agenda_item, send.clerk, send.members[0])
+        attend(agenda_item, send_board.clerk, send_board.members[0])
 
 
-def test_a_membership_is_counted_by_its_person(send, agenda_item):
-    nurse = send.members[0]
+def test_a_membership_is_counted_by_its_person(send_board, agenda_item):
+    nurse = send_board.members[0]
     twice = appointments.seat_member(
-        person=nurse.person, body=send.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
+        person=nurse.person, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
     )
-    attend(agenda_item, send.clerk, nurse, twice)
+    attend(agenda_item, send_board.clerk, nurse, twice)
 
     assert len(attendance_rules.entitled_members(agenda_item)) == 1
 
 
-def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
-    listed = item(send, held=False)
-    schedule.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send.clerk)
+def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send_board):
+    listed = item(send_board, held=False)
+    schedule.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "meeting_called_off"):
-        attendance.declare_interest(agenda_item=listed, membership=send.members[0], by=send.clerk)
+        attendance.declare_interest(agenda_item=listed, membership=send_board.members[0], by=send_board.clerk)
     with raises_code(ActionError, "meeting_called_off"):
-        attendance.record_item_time(agenda_item=listed, taken_at=TAKEN_AT, by=send.clerk)
+        attendance.record_item_time(agenda_item=listed, taken_at=TAKEN_AT, by=send_board.clerk)
 
 
 @pytest.mark.parametrize(
@@ -389,9 +389,9 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
         (Membership.PublicForm.NAME, "Dispensation: For Sam of Elm Street."),
     ],
 )
-def test_the_words_of_a_dispensation_are_told_of_those_shown_by_name_only(send, agenda_item, form, says):
+def test_the_words_of_a_dispensation_are_told_of_those_shown_by_name_only(send_board, agenda_item, form, says):
     seat = appointments.seat_member(
-        person=person("Sam"), body=send.body, seat=Seat.OTHER, public_form=form, valid_from=LONG_AGO, by=BY
+        person=person("Sam"), body=send_board.body, seat=Seat.OTHER, public_form=form, valid_from=LONG_AGO, by=BY
     )
     told = Interest(
         agenda_item=agenda_item, membership=seat, left_room=False, dispensation="For Sam of Elm Street", nature="A shop"
@@ -418,32 +418,32 @@ def of_an_evening(send, *, begins=time(19)):
 @pytest.mark.parametrize(
     ("begins", "taken_at"), [(time(14), time(13, 45)), (time(19), time(6)), (time(9), time(0, 30)), (time(9), time(8))]
 )
-def test_an_item_is_not_taken_before_its_meeting_began(send, begins, taken_at):
-    item = of_an_evening(send, begins=begins)
+def test_an_item_is_not_taken_before_its_meeting_began(send_board, begins, taken_at):
+    item = of_an_evening(send_board, begins=begins)
 
     with raises_code(ActionError, "taken_before_start"):
-        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send.clerk)
+        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send_board.clerk)
 
-    attendance.record_item_time(agenda_item=item, taken_at=begins, by=send.clerk)
+    attendance.record_item_time(agenda_item=item, taken_at=begins, by=send_board.clerk)
 
 
-def test_a_meeting_goes_on_past_midnight(send):
+def test_a_meeting_goes_on_past_midnight(send_board):
     """Who left at 00:20 was there for what was taken at 23:50 and 00:10, not at 00:30; who came back then was."""
-    item = of_an_evening(send)
-    nurse, school, parent = send.members
-    attend(item, send.clerk, school, left_at=time(0, 20))
-    attend(item, send.clerk, parent, arrived_at=time(18, 50))
+    item = of_an_evening(send_board)
+    nurse, school, parent = send_board.members
+    attend(item, send_board.clerk, school, left_at=time(0, 20))
+    attend(item, send_board.clerk, parent, arrived_at=time(18, 50))
     attendance.record_attendance(
         meeting=item.meeting,
         membership=nurse,
         state=Attendance.State.PRESENT,
         left_at=time(23, 40),
         came_back=[AttendancePeriod(time(0, 25), time(1))],
-        by=send.clerk,
+        by=send_board.clerk,
     )
 
     def counted(taken_at):
-        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send.clerk)
+        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send_board.clerk)
         item.refresh_from_db()
         return {each.pk for each in attendance_rules.entitled_members(item)}
 
@@ -453,10 +453,10 @@ def test_a_meeting_goes_on_past_midnight(send):
 
 
 @pytest.mark.parametrize(("arrived", "left", "is_right"), [("23:10", "00:20", True), ("00:20", "23:10", False)])
-def test_the_form_reads_times_past_midnight_in_the_same_order(send, arrived, left, is_right):
-    member = send.members[0]
+def test_the_form_reads_times_past_midnight_in_the_same_order(send_board, arrived, left, is_right):
+    member = send_board.members[0]
     typed = {"state": "present", "mode": "in_room", "arrived_at": arrived, "left_at": left}
-    rows = attendance_forms(of_an_evening(send).meeting, {f"member-{member.pk}-{name}": typed[name] for name in typed})
+    rows = attendance_forms(of_an_evening(send_board).meeting, {f"member-{member.pk}-{name}": typed[name] for name in typed})
 
     assert next(row for row in rows if row.membership == member).is_valid() is is_right
 
@@ -469,15 +469,15 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send, arrived, lef
         ({"left_at": time(0, 30), "came_back": [AttendancePeriod(time(23))]}, "returned_before_leaving"),
     ],
 )
-def test_times_past_midnight_are_in_order(send, told, because):
-    item = of_an_evening(send)
+def test_times_past_midnight_are_in_order(send_board, told, because):
+    item = of_an_evening(send_board)
 
     with raises_code(ActionError, because):
         attendance.record_attendance(
             meeting=item.meeting,
-            membership=send.members[0],
+            membership=send_board.members[0],
             state=Attendance.State.PRESENT,
-            by=send.clerk,
+            by=send_board.clerk,
             **told,
         )
 
@@ -492,9 +492,9 @@ def test_a_clock_is_read_in_the_order_of_its_meeting(begins, passed):
         assert attendance_rules.since_start(at.time(), begins) == passed
 
 
-def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send):
-    item = of_an_evening(send)
-    attendance.record_item_time(agenda_item=item, taken_at=time(0, 30), by=send.clerk)
+def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send_board):
+    item = of_an_evening(send_board)
+    attendance.record_item_time(agenda_item=item, taken_at=time(0, 30), by=send_board.clerk)
     item.refresh_from_db()
     midnight = item.meeting.starts_at + timedelta(hours=5)
 
@@ -502,30 +502,30 @@ def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send
     assert attendance_rules.is_after_item(midnight + timedelta(minutes=31), item)
 
 
-def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
+def test_nothing_of_a_meeting_is_written_down_before_it_happened(send_board):
     """At 16:29 of the day an item was not taken at 23:58, and nobody arrived or left at 23:00."""
     afternoon = timezone.localtime().replace(hour=16, minute=29, second=30)
     with clock(afternoon - timedelta(days=1)):
         meeting = schedule.schedule_meeting(
-            body=send.body, starts_at=afternoon.replace(hour=14, minute=0, second=0), by=send.clerk
+            body=send_board.body, starts_at=afternoon.replace(hour=14, minute=0, second=0), by=send_board.clerk
         )
-        listed = agenda.list_item(meeting=meeting, title="The strategy", by=send.clerk)
+        listed = agenda.list_item(meeting=meeting, title="The strategy", by=send_board.clerk)
     with clock(afternoon):
-        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
         found = AgendaItem.objects.get(pk=listed.pk)
         for told in ({"arrived_at": time(23)}, {"left_at": time(23)}):
             with raises_code(ActionError, "time_in_future"):
-                attend(found, send.clerk, send.members[0], **told)
+                attend(found, send_board.clerk, send_board.members[0], **told)
         with raises_code(ActionError, "time_in_future"):
-            attendance.record_item_time(agenda_item=found, taken_at=time(23, 58), by=send.clerk)
-        attendance.record_item_time(agenda_item=found, taken_at=time(16, 29), by=send.clerk)
+            attendance.record_item_time(agenda_item=found, taken_at=time(23, 58), by=send_board.clerk)
+        attendance.record_item_time(agenda_item=found, taken_at=time(16, 29), by=send_board.clerk)
 
 
 @pytest.mark.parametrize(("arrived", "counts"), [(time(18, 50), True), (time(19), True), (time(19, 1), False)])
-def test_who_arrives_as_the_meeting_begins_is_there_from_the_start(send, arrived, counts):
+def test_who_arrives_as_the_meeting_begins_is_there_from_the_start(send_board, arrived, counts):
     """Also for an item of which nobody wrote down when it was taken."""
-    item = of_an_evening(send)
+    item = of_an_evening(send_board)
 
-    attend(item, send.clerk, send.members[0], arrived_at=arrived)
+    attend(item, send_board.clerk, send_board.members[0], arrived_at=arrived)
 
-    assert [each.pk for each in attendance_rules.entitled_members(item)] == [send.members[0].pk] * counts
+    assert [each.pk for each in attendance_rules.entitled_members(item)] == [send_board.members[0].pk] * counts

@@ -15,7 +15,7 @@ from tests.factories.governance import item
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
@@ -25,60 +25,60 @@ def store(settings, tmp_path):
 
 
 @pytest.fixture
-def meeting(send):
-    return item(send, days_ago=14).meeting
+def meeting(send_board):
+    return item(send_board, days_ago=14).meeting
 
 
 @pytest.fixture
-def next_one(send):
-    return item(send).meeting
+def next_one(send_board):
+    return item(send_board).meeting
 
 
 @pytest.fixture
-def draft(send, meeting):
-    return minutes_actions.write_minutes(meeting=meeting, text="The strategy was discussed.", by=send.clerk)
+def draft(send_board, meeting):
+    return minutes_actions.write_minutes(meeting=meeting, text="The strategy was discussed.", by=send_board.clerk)
 
 
-def test_a_draft_is_written_again_until_it_is_confirmed(send, meeting, draft):
-    again = minutes_actions.write_minutes(meeting=meeting, text="The strategy was approved.", by=send.clerk)
+def test_a_draft_is_written_again_until_it_is_confirmed(send_board, meeting, draft):
+    again = minutes_actions.write_minutes(meeting=meeting, text="The strategy was approved.", by=send_board.clerk)
 
     assert (again.pk, again.version, again.state) == (draft.pk, 1, Minutes.State.DRAFT)
     assert Minutes.history.count() == 2
 
 
-def test_nobody_outside_reads_a_draft_before_it_is_published(client, send, meeting, draft):
+def test_nobody_outside_reads_a_draft_before_it_is_published(client, send_board, meeting, draft):
     """Half-written notes may name a child: saved is not published."""
     page = f"/meetings/{meeting.pk}/"
     assert "minutes/" not in client.get(page).content.decode()
     assert client.get(f"{page}minutes/").status_code == 404
     written = LedgerEntry.objects.get(action="minutes.written")
 
-    minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
+    minutes_actions.publish_minutes(minutes=draft, by=send_board.clerk)
 
     assert "The strategy was discussed." in client.get(f"{page}minutes/").content.decode()
     assert visibility.PayloadFilter().ground_of(written) == "Not published"
     with raises_code(ActionError, "minutes_already_published"):
-        minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
+        minutes_actions.publish_minutes(minutes=draft, by=send_board.clerk)
 
 
 @pytest.mark.parametrize(("text", "said"), [(" ", "text_required"), ("All came.", "meeting_not_held")])
-def test_minutes_are_of_a_meeting_that_was_held_and_say_something(send, text, said):
-    meeting = item(send, held=said.startswith("say")).meeting
+def test_minutes_are_of_a_meeting_that_was_held_and_say_something(send_board, text, said):
+    meeting = item(send_board, held=said.startswith("say")).meeting
 
     with raises_code(ActionError, said):
-        minutes_actions.write_minutes(meeting=meeting, text=text, by=send.clerk)
+        minutes_actions.write_minutes(meeting=meeting, text=text, by=send_board.clerk)
 
 
-def test_only_the_clerk_writes_minutes(send, meeting):
+def test_only_the_clerk_writes_minutes(send_board, meeting):
     with raises_code(ActionError, "not_clerk"):
-        minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send.chair)
+        minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send_board.chair)
 
 
-def test_a_later_meeting_confirms_them(send, draft, next_one):
-    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send.clerk)
+def test_a_later_meeting_confirms_them(send_board, draft, next_one):
+    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send_board.clerk)
 
     confirmed = minutes_actions.confirm_minutes(
-        minutes=draft, at_meeting=next_one, correction="Item 2: “noted”, not “agreed”.", signed=signed, by=send.clerk
+        minutes=draft, at_meeting=next_one, correction="Item 2: “noted”, not “agreed”.", signed=signed, by=send_board.clerk
     )
 
     assert (confirmed.state, confirmed.confirmed_at_meeting, confirmed.signed) == (
@@ -87,25 +87,25 @@ def test_a_later_meeting_confirms_them(send, draft, next_one):
         signed,
     )
     with raises_code(ActionError, "minutes_confirmed"):
-        minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send.clerk)
-    assert "minutes_confirmed" in error_codes(schedule.validate_adjournment(meeting=draft.meeting, by=send.clerk))
+        minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send_board.clerk)
+    assert "minutes_confirmed" in error_codes(schedule.validate_adjournment(meeting=draft.meeting, by=send_board.clerk))
 
 
-def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send, wellbeing, draft):
+def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send_board, wellbeing, draft):
     with raises_code(ActionError, "not_a_later_meeting"):
-        minutes_actions.confirm_minutes(minutes=draft, at_meeting=draft.meeting, by=send.clerk)
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=draft.meeting, by=send_board.clerk)
     with raises_code(ActionError, "meeting_of_other_body"):
-        minutes_actions.confirm_minutes(minutes=draft, at_meeting=item(wellbeing).meeting, by=send.clerk)
-    to_come = item(send, held=False).meeting
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=item(wellbeing).meeting, by=send_board.clerk)
+    to_come = item(send_board, held=False).meeting
     with raises_code(ActionError, "not_a_later_meeting"):
-        minutes_actions.confirm_minutes(minutes=draft, at_meeting=to_come, by=send.clerk)
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=to_come, by=send_board.clerk)
 
 
-def test_a_correction_is_another_version_and_the_one_before_stays(send, draft, next_one):
-    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, by=send.clerk)
+def test_a_correction_is_another_version_and_the_one_before_stays(send_board, draft, next_one):
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, by=send_board.clerk)
 
     corrected = minutes_actions.correct_minutes(
-        minutes=draft, text="The strategy was noted.", correction="Noted.", at_meeting=next_one, by=send.clerk
+        minutes=draft, text="The strategy was noted.", correction="Noted.", at_meeting=next_one, by=send_board.clerk
     )
 
     draft.refresh_from_db()
@@ -113,11 +113,11 @@ def test_a_correction_is_another_version_and_the_one_before_stays(send, draft, n
     assert (corrected.version, corrected.state) == (2, Minutes.State.CONFIRMED)
     assert minutes_actions.latest(draft.meeting) == corrected
     with raises_code(ActionError, "minutes_superseded"):
-        minutes_actions.correct_minutes(minutes=draft, text="No.", correction="No.", at_meeting=next_one, by=send.clerk)
+        minutes_actions.correct_minutes(minutes=draft, text="No.", correction="No.", at_meeting=next_one, by=send_board.clerk)
 
 
-def test_a_correction_changes_something_confirmed_and_says_what(send, draft, next_one):
-    told = {"minutes": draft, "at_meeting": next_one, "by": send.clerk}
+def test_a_correction_changes_something_confirmed_and_says_what(send_board, draft, next_one):
+    told = {"minutes": draft, "at_meeting": next_one, "by": send_board.clerk}
     with raises_code(ActionError, "minutes_not_confirmed"):
         minutes_actions.correct_minutes(text="Other.", correction="A word.", **told)
     minutes_actions.confirm_minutes(**told)
@@ -128,30 +128,30 @@ def test_a_correction_changes_something_confirmed_and_says_what(send, draft, nex
         minutes_actions.correct_minutes(text="Other.", correction=" ", **told)
 
 
-def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_text(send, draft, next_one):
+def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_text(send_board, draft, next_one):
     wrong, right = (
-        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send.clerk) for words in ("another", "signed")
+        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send_board.clerk) for words in ("another", "signed")
     )
-    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send.clerk)
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send_board.clerk)
     told = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_one}
 
     with raises_code(ActionError, "minutes_unchanged"):
-        minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send.clerk, **told)
-    corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send.clerk, **told)
+        minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send_board.clerk, **told)
+    corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send_board.clerk, **told)
 
     assert (corrected.text, corrected.signed, corrected.version) == (draft.text, right, 2)
 
 
-def test_what_was_signed_is_handed_in_once(send, draft):
-    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send.clerk)
-    minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
+def test_what_was_signed_is_handed_in_once(send_board, draft):
+    signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send_board.clerk)
+    minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send_board.clerk)
 
     with raises_code(ActionError, "signed_minutes_exist"):
-        minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
+        minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send_board.clerk)
 
 
-def test_a_cancelled_meeting_has_no_minutes(send):
-    meeting = item(send, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
+def test_a_cancelled_meeting_has_no_minutes(send_board):
+    meeting = item(send_board, held=False).meeting
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
-    assert minutes_actions.validate_draft(meeting=meeting, by=send.clerk)
+    assert minutes_actions.validate_draft(meeting=meeting, by=send_board.clerk)

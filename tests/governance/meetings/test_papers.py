@@ -36,8 +36,8 @@ TOO_LATE = datetime(2030, 9, 4, 9, tzinfo=LONDON)
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 @pytest.fixture(autouse=True)
@@ -46,13 +46,13 @@ def store(settings, tmp_path):
 
 
 @pytest.fixture
-def meeting(send):
-    return schedule.schedule_meeting(body=send.body, starts_at=MEETS_AT, by=send.clerk)
+def meeting(send_board):
+    return schedule.schedule_meeting(body=send_board.body, starts_at=MEETS_AT, by=send_board.clerk)
 
 
 @pytest.fixture
-def listed(send, meeting) -> AgendaItem:
-    return agenda.list_item(meeting=meeting, title="Finance report", by=send.clerk)
+def listed(send_board, meeting) -> AgendaItem:
+    return agenda.list_item(meeting=meeting, title="Finance report", by=send_board.clerk)
 
 
 def report(clerk, text=b"All is well.") -> KeptFile:
@@ -64,19 +64,19 @@ def publish(meeting, clerk, at=IN_TIME, **told):
         return papers.publish_papers(meeting=meeting, by=clerk, **told)
 
 
-def test_the_text_that_a_body_decides_on_is_its_paper(send, meeting, submission):
-    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
+def test_the_text_that_a_body_decides_on_is_its_paper(send_board, meeting, submission):
+    agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
 
     paper = Paper.objects.get()
     assert (paper.number, paper.pin, paper.title) == (1, submission.pin, "Strategy 2026")
 
 
-def test_papers_are_public_from_their_publication_on(send, meeting, submission, listed):
-    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
-    papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
+def test_papers_are_public_from_their_publication_on(send_board, meeting, submission, listed):
+    agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
+    papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
     assert not meeting_papers.public(meeting).exists()
 
-    published = publish(meeting, send.clerk)
+    published = publish(meeting, send_board.clerk)
 
     submission.refresh_from_db()
     assert (published.state, published.papers_published_at) == (MeetingState.PUBLISHED, IN_TIME)
@@ -85,153 +85,153 @@ def test_papers_are_public_from_their_publication_on(send, meeting, submission, 
     assert meeting_papers.notice(published).sentence == "Published 5 clear days before the meeting; 5 are required."
 
 
-def test_papers_that_come_late_need_the_chairs_reason(send, meeting, listed):
+def test_papers_that_come_late_need_the_chairs_reason(send_board, meeting, listed):
     with raises_code(ActionError, "late_reason_required") as raised:
-        publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason=" ")
+        publish(meeting, send_board.clerk, at=TOO_LATE, short_notice_reason=" ")
     assert "were due on 3 September 2030, 5 clear days before the meeting" in str(raised.value)
 
-    late = publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason="The figures came on Tuesday.")
+    late = publish(meeting, send_board.clerk, at=TOO_LATE, short_notice_reason="The figures came on Tuesday.")
 
     assert late.short_notice_reason == "The figures came on Tuesday."
 
 
-def test_a_paper_to_follow_is_public_once_it_is_here(send, meeting, listed):
-    promised = papers.attach_paper(agenda_item=listed, title="Finance report", by=send.clerk)
-    publish(meeting, send.clerk)
+def test_a_paper_to_follow_is_public_once_it_is_here(send_board, meeting, listed):
+    promised = papers.attach_paper(agenda_item=listed, title="Finance report", by=send_board.clerk)
+    publish(meeting, send_board.clerk)
     assert meeting_papers.is_to_follow(promised)
     assert not meeting_papers.public(meeting).exists()
 
-    papers.supply_paper(paper=promised, file=report(send.clerk), by=send.clerk)
+    papers.supply_paper(paper=promised, file=report(send_board.clerk), by=send_board.clerk)
     assert not meeting_papers.public(meeting).exists()
-    publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason="The auditors were late.")
+    publish(meeting, send_board.clerk, at=TOO_LATE, short_notice_reason="The auditors were late.")
 
     supplied = meeting_papers.public(meeting).get()
     assert supplied.is_supplementary
     with raises_code(ActionError, "paper_already_supplied"):
-        papers.supply_paper(paper=supplied, file=report(send.clerk, b"More."), by=send.clerk)
+        papers.supply_paper(paper=supplied, file=report(send_board.clerk, b"More."), by=send_board.clerk)
 
 
-def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send, mailoutbox):
-    tabled_at = item(send)
+def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send_board, mailoutbox):
+    tabled_at = item(send_board)
     meeting = tabled_at.meeting
-    papers.publish_papers(meeting=meeting, by=send.clerk)
-    papers.attach_paper(agenda_item=tabled_at, file=report(send.clerk), by=send.clerk)
-    assert f"Publish the tabled papers: {meeting}" in [each.sentence for each in todo.get_tasks(send.clerk)]
+    papers.publish_papers(meeting=meeting, by=send_board.clerk)
+    papers.attach_paper(agenda_item=tabled_at, file=report(send_board.clerk), by=send_board.clerk)
+    assert f"Publish the tabled papers: {meeting}" in [each.sentence for each in todo.get_tasks(send_board.clerk)]
 
-    published = papers.publish_papers(meeting=meeting, by=send.clerk)
+    published = papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
     assert published.state == MeetingState.HELD
     assert [each.title for each in meeting_papers.public(meeting)] == ["report.txt"]
     assert not mailoutbox
     with raises_code(ActionError, "papers_already_published"):
-        papers.publish_papers(meeting=meeting, by=send.clerk)
+        papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
 
-def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send):
-    decided = item(send)
-    settle(send, record(send, decided))
+def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send_board):
+    decided = item(send_board)
+    settle(send_board, record(send_board, decided))
 
     with raises_code(ActionError, "decision_confirmed"):
-        papers.attach_paper(agenda_item=decided, file=report(send.clerk), by=send.clerk)
+        papers.attach_paper(agenda_item=decided, file=report(send_board.clerk), by=send_board.clerk)
 
 
-def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send, meeting, listed):
-    wrong = papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
-    publish(meeting, send.clerk)
+def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send_board, meeting, listed):
+    wrong = papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
+    publish(meeting, send_board.clerk)
 
     corrected = papers.correct_paper(
-        paper=wrong, file=report(send.clerk, b"Page 3 was wrong."), why="Page 3.", by=send.clerk
+        paper=wrong, file=report(send_board.clerk, b"Page 3 was wrong."), why="Page 3.", by=send_board.clerk
     )
-    publish(meeting, send.clerk)
+    publish(meeting, send_board.clerk)
 
     assert [paper.number for paper in meeting_papers.current_papers(meeting)] == [corrected.number]
     assert {paper.number for paper in meeting_papers.public(meeting)} == {wrong.number, corrected.number}
     assert storage.is_intact(wrong.file.sha256)
     with raises_code(ActionError, "paper_superseded"):
-        papers.correct_paper(paper=wrong, file=report(send.clerk, b"Again."), why="Page 4.", by=send.clerk)
+        papers.correct_paper(paper=wrong, file=report(send_board.clerk, b"Again."), why="Page 4.", by=send_board.clerk)
 
 
-def test_a_correction_says_why_and_is_another_file(send, meeting, listed):
-    wrong = papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
+def test_a_correction_says_why_and_is_another_file(send_board, meeting, listed):
+    wrong = papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
 
     with pytest.raises(ActionError) as refusal:
-        papers.correct_paper(paper=wrong, file=report(send.clerk), why=" ", by=send.clerk)
+        papers.correct_paper(paper=wrong, file=report(send_board.clerk), why=" ", by=send_board.clerk)
 
     assert refusal.value.codes == ["duplicate_file", "reason_required"]
 
 
-def test_the_pinned_text_is_not_corrected_as_a_paper(send, meeting, submission):
-    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
+def test_the_pinned_text_is_not_corrected_as_a_paper(send_board, meeting, submission):
+    agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
 
     with raises_code(ActionError, "paper_is_submitted_version"):
         papers.correct_paper(
-            paper=Paper.objects.get(), file=report(send.clerk), why="A word is missing.", by=send.clerk
+            paper=Paper.objects.get(), file=report(send_board.clerk), why="A word is missing.", by=send_board.clerk
         )
 
 
-def test_what_was_changed_on_disk_is_not_published(send, meeting, listed):
-    file = report(send.clerk)
-    papers.attach_paper(agenda_item=listed, file=file, by=send.clerk)
+def test_what_was_changed_on_disk_is_not_published(send_board, meeting, listed):
+    file = report(send_board.clerk)
+    papers.attach_paper(agenda_item=listed, file=file, by=send_board.clerk)
     kept = storage.path(file.sha256)
     kept.chmod(0o644)
     kept.write_bytes(b"Somebody else wrote this.")
 
     with raises_code(ActionError, "file_damaged"):
-        publish(meeting, send.clerk)
+        publish(meeting, send_board.clerk)
 
 
-def test_only_what_is_not_private_is_public(send, meeting, listed):
-    papers.attach_paper(agenda_item=listed, file=report(send.clerk), access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
-    publish(meeting, send.clerk)
+def test_only_what_is_not_private_is_public(send_board, meeting, listed):
+    papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
+    publish(meeting, send_board.clerk)
 
     assert not meeting_papers.public(meeting).exists()
 
 
-def test_a_private_item_is_published_with_its_lawful_public_part_only(send, meeting):
-    agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+def test_a_private_item_is_published_with_its_lawful_public_part_only(send_board, meeting):
+    agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
 
     with raises_code(ActionError, "public_title_required"):
-        publish(meeting, send.clerk)
+        publish(meeting, send_board.clerk)
 
 
-def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send, meeting):
+def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send_board, meeting):
     with raises_code(ActionError, "agenda_empty"):
-        publish(meeting, send.clerk)
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
+        publish(meeting, send_board.clerk)
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "papers_locked"):
-        publish(meeting, send.clerk)
+        publish(meeting, send_board.clerk)
 
 
-def test_only_the_clerk_circulates(send, meeting, listed):
+def test_only_the_clerk_circulates(send_board, meeting, listed):
     with raises_code(ActionError, "not_clerk"):
-        publish(meeting, send.chair)
+        publish(meeting, send_board.chair)
     with raises_code(ActionError, "not_clerk"):
-        papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.lead)
+        papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.lead)
 
 
-def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send, meeting, listed):
-    publish(meeting, send.clerk)
+def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send_board, meeting, listed):
+    publish(meeting, send_board.clerk)
     with clock(IN_TIME):
-        agenda.list_item(meeting=meeting, title="In time", by=send.clerk)
+        agenda.list_item(meeting=meeting, title="In time", by=send_board.clerk)
 
     with clock(TOO_LATE):
         with raises_code(ActionError, "urgent_reason_required"):
-            agenda.list_item(meeting=meeting, title="Too late", by=send.clerk)
+            agenda.list_item(meeting=meeting, title="Too late", by=send_board.clerk)
         urgent = agenda.list_item(
-            meeting=meeting, title="Too late", urgent_reason="A school closes on Friday.", by=send.clerk
+            meeting=meeting, title="Too late", urgent_reason="A school closes on Friday.", by=send_board.clerk
         )
 
     assert urgent.number == 3
 
 
-def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send, meeting, submission, listed):
-    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
-    papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
-    publish(meeting, send.clerk)
+def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send_board, meeting, submission, listed):
+    agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
+    papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
+    publish(meeting, send_board.clerk)
 
     later = schedule.postpone_meeting(
-        meeting=meeting, starts_at=MEETS_AT + timedelta(days=14), reason="The hall is flooded.", by=send.clerk
+        meeting=meeting, starts_at=MEETS_AT + timedelta(days=14), reason="The hall is flooded.", by=send_board.clerk
     )
 
     assert [(paper.title, paper.published_at) for paper in meeting_papers.current_papers(later)] == [
@@ -240,10 +240,10 @@ def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send, meeting
     ]
 
 
-def test_a_file_is_kept_as_it_was_handed_in(send):
-    kept = file_actions.store_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send.clerk)
+def test_a_file_is_kept_as_it_was_handed_in(send_board):
+    kept = file_actions.store_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send_board.clerk)
 
-    assert (kept.name, kept.media_type, kept.kept_by) == ("signed.pdf", "application/pdf", send.clerk)
+    assert (kept.name, kept.media_type, kept.kept_by) == ("signed.pdf", "application/pdf", send_board.clerk)
     assert storage.path(kept.sha256).read_bytes() == pdf("signed")
 
 
@@ -326,20 +326,20 @@ def test_a_file_that_is_too_large_is_not_kept(monkeypatch):
     assert "is larger than" in file_actions.validate_file(name="long.txt", data=b"text")[0]
 
 
-def test_a_day_is_counted_in_london(send, meeting):
+def test_a_day_is_counted_in_london(send_board, meeting):
     assert meeting_papers.notice(meeting).due_on == timezone.localdate(IN_TIME)
 
 
-def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send, meeting, route):
+def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send_board, meeting, route):
     stage = route.stages.get(number=1)
     stage.notice_days = 10
     registers.save_record(row=stage, by=BY)
     assert meeting_papers.notice(meeting).days == 5
 
-    agenda.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submit(draft(send_board, slug="2030"), route, send_board), by=send_board.clerk)
 
     assert meeting_papers.notice(meeting).days == 10
     with raises_code(ActionError, "late_reason_required") as raised:
-        publish(meeting, send.clerk)
+        publish(meeting, send_board.clerk)
     assert "10 clear days before the meeting" in str(raised.value)
-    assert publish(meeting, send.clerk, short_notice_reason="The figures came late.").short_notice_reason
+    assert publish(meeting, send_board.clerk, short_notice_reason="The figures came late.").short_notice_reason

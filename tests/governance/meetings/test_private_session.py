@@ -55,7 +55,7 @@ EXEMPT = {
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {"committee": making.board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)}
 
 
@@ -263,14 +263,14 @@ def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(
     assert exempt_information.privacy_fields(again) == EXEMPT
 
 
-def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_of_the_other_body(committee, send):
+def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_of_the_other_body(committee, send_board):
     item = making.item(committee)
     close(committee, item)
 
-    referred = work_programme.refer_item(agenda_item=item, to=send.body, by=committee.clerk)
+    referred = work_programme.refer_item(agenda_item=item, to=send_board.body, by=committee.clerk)
     soon = timezone.now() + timedelta(days=20)
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
-    listed = work_programme.add_to_agenda(work_item=referred, meeting=meeting, by=send.clerk)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=soon, by=send_board.clerk)
+    listed = work_programme.add_to_agenda(work_item=referred, meeting=meeting, by=send_board.clerk)
 
     assert (listed.access, listed.public_title) == (Access.NOT_FOR_PUBLICATION, "A contract")
 
@@ -302,12 +302,12 @@ def test_publishing_without_the_lawful_public_part_is_refused(committee, secret,
         close(committee, secret, **changed)
 
 
-def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send):
-    item = making.item(send)
+def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send_board):
+    item = making.item(send_board)
 
     with pytest.raises(ActionError, match="not for publication"):
-        close(send, item)
-    closed = close(send, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
+        close(send_board, item)
+    closed = close(send_board, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
 
     assert exempt_information.describe_ground(closed) == "Not for publication. One child."
 
@@ -535,9 +535,9 @@ def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_i
         close(committee, first.agenda.get())
 
 
-def test_only_the_clerk_closes_an_item(send, committee, secret):
+def test_only_the_clerk_closes_an_item(send_board, committee, secret):
     with raises_code(ActionError, "not_clerk"):
-        private_session.make_item_private(agenda_item=secret, by=send.clerk, **EXEMPT)
+        private_session.make_item_private(agenda_item=secret, by=send_board.clerk, **EXEMPT)
 
 
 def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
@@ -668,11 +668,11 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
 
 
 @pytest.mark.slow
-def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send):
+def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send_board):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
     with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
-        private_session.make_text_public(edition=edition, reason="The contract is signed.", by=send.lead)
+        private_session.make_text_public(edition=edition, reason="The contract is signed.", by=send_board.lead)
     with raises_code(ActionError, "reason_required"):
         private_session.make_text_public(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.demo.dates import as_of
+from tests.errors import raises_code
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.plan import selectors
@@ -20,7 +21,7 @@ from tests.governance.support import approval_rounds, officers, plans
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     plan = plans.draft_plan(cast)
     second = content.add_action(priority=plan.priority, title="Travel training", due_on=plan.year.ends_on, by=cast.lead)
@@ -30,13 +31,13 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def plan(beginning):
-    return beginning["plan"]
+def plan(initial_data):
+    return initial_data["plan"]
 
 
 @pytest.fixture
-def second(beginning):
-    return beginning["second"]
+def second(initial_data):
+    return initial_data["second"]
 
 
 def report(action, status, by, **more):
@@ -52,11 +53,11 @@ def next_year(cast, plan):
 
 
 def test_approved_content_cannot_be_changed(cast, plan):
-    with pytest.raises(ActionError, match="approved"):
+    with raises_code(ActionError, "plan_approved"):
         content.add_priority(year=plan.year, title="Transport", by=cast.lead)
-    with pytest.raises(ActionError, match="approved"):
+    with raises_code(ActionError, "plan_approved"):
         content.edit_item(item=plan.milestone, changes={"title": "Other"}, by=approval_rounds.BY)
-    with pytest.raises(ActionError, match="approved"):
+    with raises_code(ActionError, "plan_approved"):
         content.remove_item(item=plan.action, by=cast.lead)
 
 
@@ -69,9 +70,9 @@ def test_progress_and_a_new_owner_leave_the_approved_version_unchanged(cast, pla
 
 
 def test_an_update_needs_the_owner_or_an_officer_and_a_past_date(cast, plan, second):
-    with pytest.raises(ActionError, match="owner"):
+    with raises_code(ActionError, "cannot_update_progress"):
         report(second, "green", plan.owner)
-    with pytest.raises(ActionError, match="today or in the past"):
+    with raises_code(ActionError, "date_in_future"):
         report(second, "green", cast.clerk, dated=timezone.localdate() + timedelta(1))
 
 

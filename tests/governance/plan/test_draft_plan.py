@@ -7,6 +7,8 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from tests.errors import raises_code
+from signpost.errors import error_codes
 from governance.admin.plan import forms
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
@@ -25,14 +27,14 @@ from tests.governance.support import approval_rounds, officers, plans
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = approval_rounds.boards()
     return {"cast": cast, "plan": plans.draft_plan(cast)}
 
 
 @pytest.fixture
-def plan(beginning):
-    return beginning["plan"]
+def plan(initial_data):
+    return initial_data["plan"]
 
 
 @pytest.fixture
@@ -42,20 +44,20 @@ def rate(db):
 
 
 def test_only_the_lead_officer_can_change_a_draft(cast, plan):
-    with pytest.raises(ActionError, match="lead officer"):
+    with raises_code(ActionError, "not_lead_officer"):
         content.add_priority(year=plan.year, title="Transport", by=cast.clerk)
 
 
 def test_invalid_values_are_refused(cast, plan, rate):
-    with pytest.raises(ActionError, match="due date must be between"):
+    with raises_code(ActionError, "due_date_outside_year"):
         content.add_milestone(action=plan.action, title="Late", due_on=plan.year.ends_on + timedelta(1), by=cast.lead)
-    with pytest.raises(ActionError, match="between 0 and 100"):
+    with raises_code(ActionError, "invalid_percentage"):
         content.add_measure(priority=plan.priority, indicator=rate, baseline=50, target=140, by=cast.lead)
-    with pytest.raises(ActionError, match="already has a priority 1"):
+    with raises_code(ActionError, "number_taken"):
         content.add_priority(year=plan.year, number=1, title="Transport", by=cast.lead)
-    with pytest.raises(ActionError, match="Title"):
+    with raises_code(ActionError, "invalid_field"):
         content.add_action(priority=plan.priority, title="x" * 256, due_on=plan.year.ends_on, by=cast.lead)
-    with pytest.raises(ActionError, match="already a plan"):
+    with raises_code(ActionError, "year_taken"):
         years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year, by=cast.lead)
 
 
@@ -63,12 +65,12 @@ def test_removing_a_priority_removes_its_actions_and_frees_its_number(cast, plan
     content.remove_item(item=plan.priority, by=cast.lead)
 
     assert not selectors.actions().exists()
-    assert "no priorities" in snapshots.validate_snapshot(edition=plan.year.edition)[0]
+    assert error_codes(snapshots.validate_snapshot(edition=plan.year.edition)) == ["no_priorities"]
     assert content.add_priority(year=plan.year, title="Transport", by=cast.lead).number == 1
 
 
 def test_progress_cannot_be_recorded_before_approval(plan):
-    with pytest.raises(ActionError, match="once the plan has been approved"):
+    with raises_code(ActionError, "plan_not_approved"):
         progress.add_update(action=plan.action, status="green", text="Started.", by=plan.owner)
 
 
@@ -85,7 +87,7 @@ def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate):
     assert "baseline 35.7%, target 60%" in pin.html
     assert "<script>" not in pin.html
     assert plan.owner.name not in pin.html + pin.content
-    with pytest.raises(ActionError, match="submitted"):
+    with raises_code(ActionError, "plan_submitted"):
         content.edit_item(item=plan.action, changes={"title": "Something else"}, by=cast.lead)
 
 

@@ -6,6 +6,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from openpyxl import Workbook
 
+from tests.errors import raises_code
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.models import Document, LedgerEntry, PlanAction
@@ -19,7 +20,7 @@ HEADINGS = "Priority,Action,Due date,Owner,Description\n"
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     send = making.board()
     document = editions.create_document(
         title="Plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=making.BY
@@ -32,8 +33,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def year(beginning):
-    return beginning["year"]
+def year(initial_data):
+    return initial_data["year"]
 
 
 def csv_file(rows, headings=HEADINGS):
@@ -61,9 +62,9 @@ def test_finds_a_priority_by_number_or_title(year, cell):
         ("1,open a HUB,01/03/2027", "Line 3 repeats the action on line 2"),
     ],
 )
-def test_a_bad_row_stops_the_import(send, year, row, error):
+def test_a_bad_row_stops_the_import(send_board, year, row, error):
     with pytest.raises(ActionError, match=error):
-        imports.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send.lead)
+        imports.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send_board.lead)
     assert not PlanAction.objects.exists()
 
 
@@ -88,18 +89,18 @@ def test_names_what_it_ignores(year):
     assert "“Nobody Known”" in owner
 
 
-def test_a_second_import_changes_only_what_differs(send, year):
+def test_a_second_import_changes_only_what_differs(send_board, year):
     def run(row):
-        return imports.import_actions(year=year, file=csv_file(row), by=send.lead).actions[0].outcome
+        return imports.import_actions(year=year, file=csv_file(row), by=send_board.lead).actions[0].outcome
 
-    first = f"1,Open a hub,01/02/2027,{send.clerk.user.email},In the north"
+    first = f"1,Open a hub,01/02/2027,{send_board.clerk.user.email},In the north"
     assert run(first) == "new"
     entries = LedgerEntry.objects.count()
     assert (run(first), LedgerEntry.objects.count()) == ("unchanged", entries)
 
     assert run("1,Open a hub,01/03/2027,,") == "changed"
     action = PlanAction.objects.get()
-    assert (action.due_on, action.owner, action.description) == (date(2027, 3, 1), send.clerk, "In the north")
+    assert (action.due_on, action.owner, action.description) == (date(2027, 3, 1), send_board.clerk, "In the north")
 
 
 def test_matches_an_accented_name_however_it_is_encoded(year):
@@ -108,17 +109,17 @@ def test_matches_an_accented_name_however_it_is_encoded(year):
     assert action.values["owner"] == owner
 
 
-def test_only_the_lead_officer_imports(send, year):
-    with pytest.raises(ActionError, match="lead officer"):
-        imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send.clerk)
+def test_only_the_lead_officer_imports(send_board, year):
+    with raises_code(ActionError, "not_lead_officer"):
+        imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send_board.clerk)
 
 
 @pytest.mark.slow
-def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send, year):
-    lead, url = officers.signed_in(send.lead, role="Lead officer"), reverse("plan_import_admin:upload", args=[year.pk])
+def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send_board, year):
+    lead, url = officers.signed_in(send_board.lead, role="Lead officer"), reverse("plan_import_admin:upload", args=[year.pk])
     workbook, file = Workbook(), BytesIO()
     workbook.active.append(lead.get(reverse("plan_import_admin:template")).content.decode("utf-8-sig").split(","))
-    workbook.active.append([2, "Train staff", "", send.chair.name, "Head of SEND", date(2027, 2, 1)])
+    workbook.active.append([2, "Train staff", "", send_board.chair.name, "Head of SEND", date(2027, 2, 1)])
     workbook.save(file)
 
     preview = lead.post(url, {"file": SimpleUploadedFile("actions.xlsx", file.getvalue())})
@@ -127,4 +128,4 @@ def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(s
 
     lead.post(url, {"confirm": "yes", **preview.context["confirm"].initial})
     action = PlanAction.objects.get()
-    assert (action.reference, action.owner, action.owner_title) == ("2.1", send.chair, "Head of SEND")
+    assert (action.reference, action.owner, action.owner_title) == ("2.1", send_board.chair, "Head of SEND")

@@ -18,14 +18,14 @@ TEXT = "Every child is heard."
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     cast = boards()
     return {"cast": cast, "adopted": adopt(cast, draft(cast, TEXT, attachment=document()))}
 
 
 @pytest.fixture
-def adopted(beginning):
-    return beginning["adopted"]
+def adopted(initial_data):
+    return initial_data["adopted"]
 
 
 def test_adopted_edition_is_public(client, adopted):

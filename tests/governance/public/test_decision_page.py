@@ -21,8 +21,8 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def page_of(client, decision, rest=""):
@@ -31,11 +31,11 @@ def page_of(client, decision, rest=""):
     return " ".join(response.content.decode().split())
 
 
-def test_conditions_appear_in_heading_and_list(client, send, item):
+def test_conditions_appear_in_heading_and_list(client, send_board, item):
     due = timezone.localdate() + timedelta(days=30)
     condition = NewCondition(text="Finance sign-off", owner_title="Head of Finance", due_on=due, suspensive=True)
 
-    page = page_of(client, making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition]))
+    page = page_of(client, making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition]))
 
     assert "SEND Board approved, with one condition: " in page
     assert "Finance sign-off (Head of Finance), by" in page
@@ -43,10 +43,10 @@ def test_conditions_appear_in_heading_and_list(client, send, item):
 
 
 @pytest.mark.slow
-def test_decision_shows_bodys_name_at_the_time(client, send, item):
-    decision = making.record(send, item)
-    send.body.name = "Inclusion Board"
-    registers.save_record(row=send.body, by=making.BY)
+def test_decision_shows_bodys_name_at_the_time(client, send_board, item):
+    decision = making.record(send_board, item)
+    send_board.body.name = "Inclusion Board"
+    registers.save_record(row=send_board.body, by=making.BY)
 
     page = page_of(client, decision)
 
@@ -55,13 +55,13 @@ def test_decision_shows_bodys_name_at_the_time(client, send, item):
     assert client.get(f"/decisions/{decision.pk}.json").json()["body"] == "SEND Board"
 
 
-def test_decision_links_to_its_papers(client, send, settings, tmp_path):
+def test_decision_links_to_its_papers(client, send_board, settings, tmp_path):
     settings.DATA_DIR = tmp_path
-    listed = making.item(send)
-    report = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
-    papers.attach_paper(agenda_item=listed, file=report, title="Costs", by=send.clerk)
-    papers.publish_papers(meeting=listed.meeting, by=send.clerk)
-    decision = making.record(send, listed)
+    listed = making.item(send_board)
+    report = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send_board.clerk)
+    papers.attach_paper(agenda_item=listed, file=report, title="Costs", by=send_board.clerk)
+    papers.publish_papers(meeting=listed.meeting, by=send_board.clerk)
+    decision = making.record(send_board, listed)
 
     page = page_of(client, decision)
 
@@ -76,30 +76,30 @@ def test_decision_links_to_its_papers(client, send, settings, tmp_path):
     assert verify.main(["--record", str(record)]) == verify.EXIT_OK
     paper = f"/meetings/{listed.meeting_id}/papers/1/"
     assert "Decided, not yet confirmed" in client.get(paper).content.decode()
-    making.settle(send, decision)
+    making.settle(send_board, decision)
     assert f'href="{decision.get_absolute_url()}">Approved</a>' in client.get(paper).content.decode()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("published_first", "named"), [(True, 1), (False, 2)])
-def test_decision_lists_the_paper_version_the_body_saw(client, send, published_first, named):
+def test_decision_lists_the_paper_version_the_body_saw(client, send_board, published_first, named):
     """If no version was published before the meeting, the corrected paper is listed."""
     meeting = schedule.schedule_meeting(
-        body=send.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send.clerk
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send_board.clerk
     )
-    listed = agenda.list_item(meeting=meeting, title="Costs", by=send.clerk)
-    first, second = (file_actions.store_file(name="costs.txt", data=data, by=send.clerk) for data in (b"10", b"20"))
-    paper = papers.attach_paper(agenda_item=listed, file=first, by=send.clerk)
+    listed = agenda.list_item(meeting=meeting, title="Costs", by=send_board.clerk)
+    first, second = (file_actions.store_file(name="costs.txt", data=data, by=send_board.clerk) for data in (b"10", b"20"))
+    paper = papers.attach_paper(agenda_item=listed, file=first, by=send_board.clerk)
     if published_first:
-        papers.publish_papers(meeting=meeting, by=send.clerk)
+        papers.publish_papers(meeting=meeting, by=send_board.clerk)
     with making.clock(timezone.now() + timedelta(days=31)):
-        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
         if not published_first:
-            papers.publish_papers(meeting=meeting, by=send.clerk)
-        decision = making.record(send, listed)
-        papers.correct_paper(paper=paper, file=second, why="The sum.", by=send.clerk)
+            papers.publish_papers(meeting=meeting, by=send_board.clerk)
+        decision = making.record(send_board, listed)
+        papers.correct_paper(paper=paper, file=second, why="The sum.", by=send_board.clerk)
         before = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
-        papers.publish_papers(meeting=meeting, by=send.clerk)
+        papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
         told = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
 
@@ -107,8 +107,8 @@ def test_decision_lists_the_paper_version_the_body_saw(client, send, published_f
     assert [each["number"] for each in told] == [named]
 
 
-def test_downloaded_record_contains_the_decided_text(client, send, edition, tmp_path, capsys):
-    decision = making.decide(send, edition)
+def test_downloaded_record_contains_the_decided_text(client, send_board, edition, tmp_path, capsys):
+    decision = making.decide(send_board, edition)
     checkpoints.issue()
     record, text = tmp_path / "record.json", tmp_path / "text.html"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
@@ -122,14 +122,14 @@ def test_downloaded_record_contains_the_decided_text(client, send, edition, tmp_
 @pytest.mark.slow
 @pytest.mark.parametrize("is_withheld", [True, False])
 def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
-    client, send, edition, tmp_path, capsys, is_withheld
+    client, send_board, edition, tmp_path, capsys, is_withheld
 ):
     if is_withheld:
-        decision = making.decide(send, edition)
+        decision = making.decide(send_board, edition)
         officer = making.council_officer(Post.MONITORING_OFFICER)
         redaction_actions.withhold(subject=decision.pin, ground=Withholding.Ground.PERSONAL, by=officer)
     else:
-        decision = making.record(send, making.item(send))
+        decision = making.record(send_board, making.item(send_board))
     checkpoints.issue()
     record, text = tmp_path / "record.json", tmp_path / "text.html"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
@@ -143,24 +143,24 @@ def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
     assert not text.exists()
 
 
-def test_votes_are_shown(client, send):
-    members = [making.member(send.body, Seat.COUNCILLOR, f"Member {name}") for name in ("Ash", "Bay", "Elm")]
-    listed = making.item(send)
-    making.attend(listed, send.clerk, *members)
+def test_votes_are_shown(client, send_board):
+    members = [making.member(send_board.body, Seat.COUNCILLOR, f"Member {name}") for name in ("Ash", "Bay", "Elm")]
+    listed = making.item(send_board)
+    making.attend(listed, send_board.clerk, *members)
 
-    page = page_of(client, making.record(send, listed, votes=Votes(votes_for=2, votes_against=1, abstentions=0)))
+    page = page_of(client, making.record(send_board, listed, votes=Votes(votes_for=2, votes_against=1, abstentions=0)))
 
     assert "2 for, 1 against, 0 abstained." in page
 
 
-def test_interest_does_not_name_anonymous_member(client, send):
-    member = making.member(send.body, Seat.PARENT_CARER, "Rowan Ash")
+def test_interest_does_not_name_anonymous_member(client, send_board):
+    member = making.member(send_board.body, Seat.PARENT_CARER, "Rowan Ash")
     assert member.public_form == Membership.PublicForm.SEAT
-    listed = making.item(send)
-    making.attend(listed, send.clerk, member)
-    attendance.declare_interest(agenda_item=listed, membership=member, nature="Is a trustee", by=send.clerk)
+    listed = making.item(send_board)
+    making.attend(listed, send_board.clerk, member)
+    attendance.declare_interest(agenda_item=listed, membership=member, nature="Is a trustee", by=send_board.clerk)
 
-    page = page_of(client, making.record(send, listed))
+    page = page_of(client, making.record(send_board, listed))
 
     assert page.count("declared an interest") == 1
     assert "One member declared an interest and left the room for this item." in page
@@ -169,8 +169,8 @@ def test_interest_does_not_name_anonymous_member(client, send):
 
 
 @pytest.mark.slow
-def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_again(client, send, edition):
-    referral = making.decide(send, edition, Outcome.REFERRED_BACK)
+def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_again(client, send_board, edition):
+    referral = making.decide(send_board, edition, Outcome.REFERRED_BACK)
     document = edition.document.get_absolute_url()
 
     assert f'href="{document}"' in page_of(client, referral)
@@ -178,27 +178,27 @@ def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_agai
 
 
 @pytest.mark.slow
-def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send, route, edition):
-    referral = making.decide(send, edition, Outcome.REFERRED_BACK)
-    making.write(edition, "Every child is heard, at home and at school.", author=send.lead)
-    making.submit(edition, route, send)
-    again = making.record(send, making.item(send, making.waiting(edition)))
+def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send_board, route, edition):
+    referral = making.decide(send_board, edition, Outcome.REFERRED_BACK)
+    making.write(edition, "Every child is heard, at home and at school.", author=send_board.lead)
+    making.submit(edition, route, send_board)
+    again = making.record(send_board, making.item(send_board, making.waiting(edition)))
 
     assert "See what changed" in page_of(client, again)
     changes = page_of(client, again, "changes/")
     assert "<del>" in changes
     assert "<ins>" in changes
     assert "at home and at school." in changes
-    making.settle(send, again)
+    making.settle(send_board, again)
     assert f"/decisions/{again.pk}/changes/" in page_of(client, referral)
 
 
-def test_a_first_decision_has_nothing_to_compare(client, send, item):
-    assert client.get(f"/decisions/{making.record(send, item).pk}/changes/").status_code == 404
+def test_a_first_decision_has_nothing_to_compare(client, send_board, item):
+    assert client.get(f"/decisions/{making.record(send_board, item).pk}/changes/").status_code == 404
 
 
-def test_a_confirmed_decision_says_when(client, send, item):
-    decision = making.record(send, item)
-    confirm.confirm_decision(decision=decision, by=send.chair)
+def test_a_confirmed_decision_says_when(client, send_board, item):
+    decision = making.record(send_board, item)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     assert "Confirmed on" in page_of(client, decision)

@@ -23,17 +23,17 @@ TEXT = "Every child is heard."
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 @pytest.fixture
-def upcoming_meeting(send, submission):
+def upcoming_meeting(send_board, submission):
     """A meeting in three weeks with the submission on its agenda."""
     meeting = schedule.schedule_meeting(
-        body=send.body, starts_at=timezone.now() + timedelta(days=21), place="Council House", by=send.clerk
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=21), place="Council House", by=send_board.clerk
     )
-    agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=send_board.clerk)
     return meeting
 
 
@@ -47,11 +47,11 @@ def test_the_boards_are_reached_from_strategies_and_decisions(client, upcoming_m
     assert f"/meetings/{upcoming_meeting.pk}/" in text_at(client, "/bodies/send-board/")
 
 
-def test_meeting_list_is_paginated_and_filtered_by_year(client, send, wellbeing):
+def test_meeting_list_is_paginated_and_filtered_by_year(client, send_board, wellbeing):
     first = datetime(2020, 1, 15, 10, tzinfo=UTC)
     held = [
         chain.save_with_entry(
-            Meeting(body=send.body, starts_at=first + timedelta(days=30 * month), state=MeetingState.HELD),
+            Meeting(body=send_board.body, starts_at=first + timedelta(days=30 * month), state=MeetingState.HELD),
             action="meeting.held",
             by=BY,
         )
@@ -72,7 +72,7 @@ def test_meeting_list_is_paginated_and_filtered_by_year(client, send, wellbeing)
     assert "No meeting fits" in text_at(client, "/meetings/?year=1066")
 
 
-def test_a_body_says_its_quorum_in_words(client, send):
+def test_a_body_says_its_quorum_in_words(client, send_board):
     making.board("Health Board", rule={"at_least": 2}, seats=[Seat.NHS, Seat.COUNCILLOR])
 
     assert "Its terms set no quorum." in text_at(client, "/bodies/send-board/")
@@ -91,8 +91,8 @@ def test_the_agenda_is_not_public_before_its_papers(client, upcoming_meeting):
     assert client.get(f"/meetings/{upcoming_meeting.pk}/agenda/").status_code == 404
 
 
-def test_the_public_reads_a_draft_before_it_is_decided(client, upcoming_meeting, send):
-    publish_papers(upcoming_meeting, send.clerk)
+def test_the_public_reads_a_draft_before_it_is_decided(client, upcoming_meeting, send_board):
+    publish_papers(upcoming_meeting, send_board.clerk)
 
     assert "1. The strategy" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
     paper = text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/1/")
@@ -100,10 +100,10 @@ def test_the_public_reads_a_draft_before_it_is_decided(client, upcoming_meeting,
     assert "Draft for decision" in paper
 
 
-def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, send, submission):
-    publish_papers(upcoming_meeting, send.clerk)
+def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, send_board, submission):
+    publish_papers(upcoming_meeting, send_board.clerk)
     with chain.write_transaction():
-        advance.close_passage(passage=submission.passage, by=send.clerk, why="Rescinded by the body before.")
+        advance.close_passage(passage=submission.passage, by=send_board.clerk, why="Rescinded by the body before.")
 
     assert "not before this meeting any more" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
     assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/agenda/")
@@ -112,13 +112,13 @@ def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, 
     assert "Draft for decision" not in paper
 
 
-def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send):
+def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send_board):
     to_note = agenda.list_item(
-        meeting=upcoming_meeting, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk
+        meeting=upcoming_meeting, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send_board.clerk
     )
-    kept = file_actions.store_file(name="progress.txt", data=b"Half of it is done.", by=send.clerk)
-    papers.attach_paper(agenda_item=to_note, file=kept, title="Progress", by=send.clerk)
-    publish_papers(upcoming_meeting, send.clerk)
+    kept = file_actions.store_file(name="progress.txt", data=b"Half of it is done.", by=send_board.clerk)
+    papers.attach_paper(agenda_item=to_note, file=kept, title="Progress", by=send_board.clerk)
+    publish_papers(upcoming_meeting, send_board.clerk)
 
     def get_paper_pages():
         return [text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/{number}/") for number in (1, 2)]
@@ -128,15 +128,15 @@ def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send
     assert "To note" in report
     with making.clock(upcoming_meeting.starts_at + timedelta(days=1)):
         assert all("Was for the meeting of" in page for page in get_paper_pages())
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send.clerk)
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
     assert all("This meeting did not take place" in page for page in get_paper_pages())
 
 
-def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, upcoming_meeting, send):
+def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, upcoming_meeting, send_board):
     item = upcoming_meeting.agenda.get()
-    kept = file_actions.store_file(name="budget.txt", data=b"Ten pounds.", by=send.clerk)
-    papers.attach_paper(agenda_item=item, file=kept, title="Budget", by=send.clerk)
-    publish_papers(upcoming_meeting, send.clerk)
+    kept = file_actions.store_file(name="budget.txt", data=b"Ten pounds.", by=send_board.clerk)
+    papers.attach_paper(agenda_item=item, file=kept, title="Budget", by=send_board.clerk)
+    publish_papers(upcoming_meeting, send_board.clerk)
 
     assert "budget.txt" in text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/2/")
     response = client.get(f"/meetings/{upcoming_meeting.pk}/papers/2/budget.txt")
@@ -146,8 +146,8 @@ def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, upcoming_meeting
 
 
 @pytest.mark.parametrize("kind", ["agenda", "pack", "minutes", "notice"])
-def test_nothing_private_is_on_any_page_or_print(client, send, kind):
-    item = making.item(send, held=False)
+def test_nothing_private_is_on_any_page_or_print(client, send_board, kind):
+    item = making.item(send_board, held=False)
     chain.save_with_entry(_closed(item), action="item.closed", by=BY)
     Meeting.objects.get()
     meeting = Meeting.objects.get()
@@ -170,8 +170,8 @@ def _closed(item):
     return item
 
 
-def test_private_paper_is_not_served(client, upcoming_meeting, send):
-    publish_papers(upcoming_meeting, send.clerk)
+def test_private_paper_is_not_served(client, upcoming_meeting, send_board):
+    publish_papers(upcoming_meeting, send_board.clerk)
     paper = Paper.objects.get()
     paper.access = Access.NOT_FOR_PUBLICATION
     chain.save_with_entry(paper, action="paper.closed", by=BY)
@@ -189,19 +189,19 @@ def test_past_meeting_not_marked_held_shows_not_recorded(client, upcoming_meetin
     assert "It is not recorded yet whether it took place, or what was decided." in meeting
 
 
-def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, send):
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
+def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, send_board):
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
 
     assert "did not take place" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
 
 @pytest.mark.parametrize("state", [MeetingState.CANCELLED, MeetingState.POSTPONED])
-def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meeting, send, state):
+def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meeting, send_board, state):
     if state == MeetingState.CANCELLED:
-        schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
+        schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
     else:
         then = upcoming_meeting.starts_at + timedelta(days=7)
-        schedule.postpone_meeting(meeting=upcoming_meeting, starts_at=then, reason="Snow", by=send.clerk)
+        schedule.postpone_meeting(meeting=upcoming_meeting, starts_at=then, reason="Snow", by=send_board.clerk)
 
     text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
@@ -209,16 +209,16 @@ def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meetin
     assert "The strategy" not in text
 
 
-def test_published_agenda_stays_public_after_cancellation(client, upcoming_meeting, send):
-    publish_papers(upcoming_meeting, send.clerk)
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send.clerk)
+def test_published_agenda_stays_public_after_cancellation(client, upcoming_meeting, send_board):
+    publish_papers(upcoming_meeting, send_board.clerk)
+    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
 
     assert "1. The strategy" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
 
-def test_forward_plan_lists_noticed_decisions(client, send):
+def test_forward_plan_lists_noticed_decisions(client, send_board):
     planned = PlannedDecision(
-        body=send.body,
+        body=send_board.body,
         title="Commission short breaks",
         is_key=True,
         decide_from=timezone.localdate() + timedelta(days=40),

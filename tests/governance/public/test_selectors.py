@@ -18,8 +18,8 @@ TODAY = timezone.localdate
 
 
 @pytest.fixture(scope="module")
-def standing(under_way):
-    return under_way
+def module_data(submitted_edition_data):
+    return submitted_edition_data
 
 
 def states(edition):
@@ -28,24 +28,24 @@ def states(edition):
 
 
 @pytest.mark.slow
-def test_route_step_states_follow_decisions(send, wellbeing, edition, submission):
+def test_route_step_states_follow_decisions(send_board, wellbeing, edition, submission):
     assert states(edition) == [("SEND Board", "here"), ("Health and Wellbeing Board", "ahead"), ("In force", "ahead")]
 
-    decide(send, edition)
+    decide(send_board, edition)
     assert states(edition) == [("SEND Board", "done"), ("Health and Wellbeing Board", "here"), ("In force", "ahead")]
 
     decide(wellbeing, edition)
     assert [state for _, state in states(edition)] == ["done", "done", "done"]
 
 
-def test_route_step_has_date_and_detail(send, edition, submission):
+def test_route_step_has_date_and_detail(send_board, edition, submission):
     assert public_selectors.get_route_steps(edition)[0].detail == "Waits for a meeting"
 
-    listed = item(send, submission)
+    listed = item(send_board, submission)
     assert public_selectors.get_route_steps(edition)[0].detail == "On the agenda"
     assert public_selectors.get_route_steps(edition)[0].date == TODAY()
 
-    decision = record(send, listed)
+    decision = record(send_board, listed)
     step = public_selectors.get_route_steps(edition)[0]
     assert (step.state, step.detail, step.href) == (
         "here",
@@ -54,21 +54,21 @@ def test_route_step_has_date_and_detail(send, edition, submission):
     )
 
 
-def test_a_route_that_ended_early_says_where_it_stopped(send, edition, submission):
-    decide(send, edition, Outcome.REFERRED_BACK)
+def test_a_route_that_ended_early_says_where_it_stopped(send_board, edition, submission):
+    decide(send_board, edition, Outcome.REFERRED_BACK)
 
     assert [state for _, state in states(edition)] == ["stopped", "stopped", "stopped"]
 
 
-def test_an_edition_that_was_never_submitted_has_no_route(send):
-    assert public_selectors.get_route_steps(making.draft(send, slug="2030")) == ()
+def test_an_edition_that_was_never_submitted_has_no_route(send_board):
+    assert public_selectors.get_route_steps(making.draft(send_board, slug="2030")) == ()
 
 
 @pytest.mark.slow
-def test_the_edition_in_force_is_the_latest_whose_day_has_come(send, wellbeing):
-    before = adopted(send, wellbeing, slug="2023")
+def test_the_edition_in_force_is_the_latest_whose_day_has_come(send_board, wellbeing):
+    before = adopted(send_board, wellbeing, slug="2023")
     with clock(timezone.now() + timedelta(days=30)):
-        after = adopted(send, wellbeing, slug="2030")
+        after = adopted(send_board, wellbeing, slug="2030")
 
         def in_force(days):
             found = public_selectors.edition_in_force(before.document, TODAY() + timedelta(days=days))
@@ -77,24 +77,24 @@ def test_the_edition_in_force_is_the_latest_whose_day_has_come(send, wellbeing):
         assert [in_force(days) for days in (-31, -30, -1, 0, 1)] == [None, before, before, after, after]
 
 
-def test_the_edition_in_force_comes_with_its_text(send, wellbeing, edition):
-    decide(send, edition)
+def test_the_edition_in_force_comes_with_its_text(send_board, wellbeing, edition):
+    decide(send_board, edition)
     decide(wellbeing, edition)
 
     assert public_selectors.edition_in_force(edition.document, TODAY()).pin == edition.pins.get()
 
 
 @pytest.mark.slow
-def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send, wellbeing, edition):
-    decide(send, edition)
+def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send_board, wellbeing, edition):
+    decide(send_board, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
 
     assert public_selectors.edition_in_force(edition.document, TODAY()) is None
     assert public_selectors.edition_in_force(edition.document, TODAY() + timedelta(days=7)).edition == edition
 
 
-def test_a_decision_in_the_register(send, edition, submission):
-    decision = record(send, item(send, submission))
+def test_a_decision_in_the_register(send_board, edition, submission):
+    decision = record(send_board, item(send_board, submission))
 
     assert public_selectors.public_summaries([decision])[0] == {
         "id": decision.pk,
@@ -111,8 +111,8 @@ def test_a_decision_in_the_register(send, edition, submission):
 
 
 @pytest.mark.slow
-def test_record_lists_later_events(send, wellbeing, edition, submission):
-    first = decide(send, edition)
+def test_record_lists_later_events(send_board, wellbeing, edition, submission):
+    first = decide(send_board, edition)
     decide(wellbeing, edition)
     record_now = public_selectors.public_record(type(first).objects.get(pk=first.pk))
 
@@ -126,40 +126,40 @@ def test_record_lists_later_events(send, wellbeing, edition, submission):
     assert record_now["notice"] == []
 
 
-def test_record_has_draft_and_late_notices(send, edition, submission):
-    listed = item(send, submission, days_ago=30)
+def test_record_has_draft_and_late_notices(send_board, edition, submission):
+    listed = item(send_board, submission, days_ago=30)
 
-    notices = public_selectors.public_record(record(send, listed))["notice"]
+    notices = public_selectors.public_record(record(send_board, listed))["notice"]
 
     assert notices[:2] == ["Draft, not yet confirmed.", "This decision was recorded 30 days after it was taken."]
     assert "after it was decided on" in notices[2]
 
 
-def test_record_warns_of_snapshot_taken_after_item(send, route):
+def test_record_warns_of_snapshot_taken_after_item(send_board, route):
     with clock(timezone.localtime().replace(hour=20, minute=30)):
-        listed = item(send, making.submit(making.draft(send, slug="2030"), route, send))
-        attendance.record_item_time(agenda_item=listed, taken_at=time(9, 5), by=send.clerk)
-        notices = public_selectors.public_record(record(send, listed))["notice"]
+        listed = item(send_board, making.submit(making.draft(send_board, slug="2030"), route, send_board))
+        attendance.record_item_time(agenda_item=listed, taken_at=time(9, 5), by=send_board.clerk)
+        notices = public_selectors.public_record(record(send_board, listed))["notice"]
 
     assert any("after it was decided on" in notice for notice in notices)
 
 
-def test_an_exempt_item_is_in_no_register(send):
-    listed = item(send)
-    exempt = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
-    private = agenda.list_item(meeting=exempt, title="A child", by=send.clerk)
+def test_an_exempt_item_is_in_no_register(send_board):
+    listed = item(send_board)
+    exempt = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now(), by=send_board.clerk)
+    private = agenda.list_item(meeting=exempt, title="A child", by=send_board.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
-    private_session.make_item_private(agenda_item=private, by=send.clerk, **ground)
-    schedule.hold_meeting(meeting=exempt, by=send.clerk)
-    open_decision, private_decision = record(send, listed), record(send, private)
+    private_session.make_item_private(agenda_item=private, by=send_board.clerk, **ground)
+    schedule.hold_meeting(meeting=exempt, by=send_board.clerk)
+    open_decision, private_decision = record(send_board, listed), record(send_board, private)
 
     assert list(public_selectors.decisions_register()) == [open_decision]
     assert private_decision.pk
 
 
-def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submission):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
-    agenda.list_item(meeting=meeting, submission=submission, access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+def test_a_text_taken_in_private_is_not_shown(send_board, wellbeing, edition, submission):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now(), by=send_board.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
 
     submission.refresh_from_db()
     assert submission.access == Access.NOT_FOR_PUBLICATION
@@ -168,21 +168,21 @@ def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submissi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hour", [0, 23])
-def test_meeting_date_uses_london_time(send, edition, submission, hour):
+def test_meeting_date_uses_london_time(send_board, edition, submission, hour):
     with clock(timezone.localtime().replace(hour=hour, minute=30)):
-        listed = item(send, submission)
-        decision = record(send, listed)
-        confirm.confirm_decision(decision=decision, by=send.chair)
+        listed = item(send_board, submission)
+        decision = record(send_board, listed)
+        confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     assert public_selectors.public_summaries([decision])[0]["meeting_date"] == decision.decided_on.isoformat()
 
 
-def test_decision_without_ledger_entry_is_not_in_register(send):
-    decision = record(send, item(send))
+def test_decision_without_ledger_entry_is_not_in_register(send_board):
+    decision = record(send_board, item(send_board))
     forged = making.slip_in(
         Decision(
-            body=send.body,
-            agenda_item=item(send),
+            body=send_board.body,
+            agenda_item=item(send_board),
             title="Forged",
             outcome=Outcome.APPROVED,
             wording="Forged",
@@ -195,16 +195,16 @@ def test_decision_without_ledger_entry_is_not_in_register(send):
         public_selectors.get_entry_hash(forged)
 
 
-def test_unconfirmed_decision_is_marked_as_draft(client, send):
-    drafted = record(send, item(send))
+def test_unconfirmed_decision_is_marked_as_draft(client, send_board):
+    drafted = record(send_board, item(send_board))
 
-    assert "Draft, not yet confirmed" in client.get(f"/bodies/{send.body.slug}/").content.decode()
+    assert "Draft, not yet confirmed" in client.get(f"/bodies/{send_board.body.slug}/").content.decode()
     assert decision_search.build_document(drafted).card["when"].endswith(", draft, not yet confirmed")
     assert client.get("/decisions.json").json()["decisions"][0]["notice"] == ["Draft, not yet confirmed."]
     assert "Draft, not yet confirmed." in client.get("/decisions.csv").content.decode()
 
-    settle(send, drafted)
+    settle(send_board, drafted)
 
-    assert "Draft, not yet confirmed" not in client.get(f"/bodies/{send.body.slug}/").content.decode()
+    assert "Draft, not yet confirmed" not in client.get(f"/bodies/{send_board.body.slug}/").content.decode()
     assert "notice" not in client.get("/decisions.json").json()["decisions"][0]
     assert "Draft, not yet confirmed." not in client.get("/decisions.csv").content.decode()

@@ -23,9 +23,9 @@ OLD_URL = f"/strategies/{NAMED}/"
 
 
 @pytest.fixture
-def edition(send) -> Edition:
+def edition(send_board) -> Edition:
     """An edition in force whose document's title and slug name a person."""
-    adopted = making.adopted(send, slug="2027")
+    adopted = making.adopted(send_board, slug="2027")
     document = adopted.document
     document.title, document.slug = TITLE, NAMED
     chain.save_with_entry(document, action="document.named", by=BY)
@@ -86,8 +86,8 @@ def test_slug_alone_can_be_withheld_and_restored(client, monitoring, edition):
 
 
 @pytest.mark.slow
-def test_slug_containing_withheld_name_is_hidden(client, monitoring, send, edition):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Sam Jones")
+def test_slug_containing_withheld_name_is_hidden(client, monitoring, send_board, edition):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Sam Jones")
 
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
 
@@ -103,26 +103,26 @@ def test_numeric_slug_is_kept(client, monitoring, edition):
 
 
 @pytest.mark.slow
-def test_edition_url_works_for_every_reader(client, monitoring, send, edition):
+def test_edition_url_works_for_every_reader(client, monitoring, send_board, edition):
     withheld(edition.document, monitoring, part="title")
 
-    for reader in (send.clerk.user, monitoring.user, AnonymousUser()):
+    for reader in (send_board.clerk.user, monitoring.user, AnonymousUser()):
         with as_officer(OfficerRedactor(reader)):
             assert client.get(Edition.objects.get().get_absolute_url()).status_code == 200
 
 
-def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, send):
-    edition = making.draft(send, slug="2027")
+def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, send_board):
+    edition = making.draft(send_board, slug="2027")
     page = edition.page.specific
     page.title, page.slug = f"{TITLE}, 2027", f"{NAMED}-2027"
     page.save()
-    page.save_revision(user=send.lead.user)
+    page.save_revision(user=send_board.lead.user)
     document = edition.document
     document.title, document.slug = TITLE, NAMED
     chain.save_with_entry(document, action="document.named", by=BY)
-    making.submit(edition, making.route(send), send)
+    making.submit(edition, making.route(send_board), send_board)
     edition.refresh_from_db()
-    submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send.lead)
+    submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send_board.lead)
     Redirect.objects.create(old_path=f"/{NAMED}", redirect_page=page)
     assert where("sam-jones")
     withheld(document, monitoring)
@@ -139,8 +139,8 @@ def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, s
 
 
 @pytest.mark.slow
-def test_erasing_title_deletes_only_related_redirects(monitoring, protection, send):
-    edition = making.draft(send, slug="2027", titled=TITLE)
+def test_erasing_title_deletes_only_related_redirects(monitoring, protection, send_board):
+    edition = making.draft(send_board, slug="2027", titled=TITLE)
     home = Site.objects.get(is_default_site=True).root_page
     page = edition.page.specific
     page.slug = NAMED
@@ -157,7 +157,7 @@ def test_erasing_title_deletes_only_related_redirects(monitoring, protection, se
         Redirect.objects.create(old_path="/once-there", redirect_page=page),
         Redirect.objects.create(old_path="/by-its-address", redirect_link=f"{home.full_url}{NAMED}/"),
     ]
-    edition = submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send.lead)
+    edition = submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send_board.lead)
     withheld(edition, monitoring, part="title")
 
     erased(edition, monitoring, protection, part="title")

@@ -69,13 +69,13 @@ def test_redaction_lists_name_only_existing_columns():
 
 
 @pytest.fixture
-def everything(send):
-    return marked_text.everything(send)
+def everything(send_board):
+    return marked_text.everything(send_board)
 
 
 @pytest.fixture
-def to_come(send):
-    return marked_text.to_come(send)
+def to_come(send_board):
+    return marked_text.to_come(send_board)
 
 
 @pytest.mark.slow
@@ -118,10 +118,10 @@ def test_public_pages_are_not_served_from_cache(client, everything, to_come):
     assert {url: said for url, said in told.items() if said not in ("no-cache", "no-store")} == {}
 
 
-def test_withheld_wording_is_masked_in_minutes(client, officer, send, item):
-    making.attend(item, send.clerk, *send.members)
+def test_withheld_wording_is_masked_in_minutes(client, officer, send_board, item):
+    making.attend(item, send_board.clerk, *send_board.members)
     wording = "That Sam Jones of Elm Street be placed."
-    decision = making.settle(send, making.record(send, item, wording=wording))
+    decision = making.settle(send_board, making.record(send_board, item, wording=wording))
     minutes = Minutes(meeting=item.meeting, text=f"All agreed.\n{wording}\nThanks.", written_at=timezone.now())
     chain.save_with_entry(minutes, action="minutes.written", by=BY)
 
@@ -133,9 +133,9 @@ def test_withheld_wording_is_masked_in_minutes(client, officer, send, item):
     assert "Thanks." in page
 
 
-def test_the_same_words_in_another_meeting_stay(client, officer, send):
-    first = making.record(send, making.item(send), wording="That the report be noted.")
-    second = making.record(send, making.item(send, days_ago=30), wording="That the report be noted.")
+def test_the_same_words_in_another_meeting_stay(client, officer, send_board):
+    first = making.record(send_board, making.item(send_board), wording="That the report be noted.")
+    second = making.record(send_board, making.item(send_board, days_ago=30), wording="That the report be noted.")
 
     redaction_actions.withhold(subject=first, part="wording", ground=PERSONAL, by=officer)
 
@@ -143,8 +143,8 @@ def test_the_same_words_in_another_meeting_stay(client, officer, send):
     assert "That the report be noted." in client.get(f"/decisions/{second.pk}/").content.decode()
 
 
-def test_withheld_name_is_replaced_by_seat_everywhere(client, officer, send, wellbeing, item):
-    seat = making.member(send.body, Seat.COUNCILLOR, "Ann Lee-Smith")
+def test_withheld_name_is_replaced_by_seat_everywhere(client, officer, send_board, wellbeing, item):
+    seat = making.member(send_board.body, Seat.COUNCILLOR, "Ann Lee-Smith")
     other = chain.save_with_entry(
         Membership(
             person=seat.person, body=wellbeing.body, seat=Seat.COUNCILLOR, public_form="name", valid_from=LONG_AGO
@@ -209,9 +209,9 @@ def test_name_masking_respects_word_boundaries():
     assert copy.replace_in("Joann Lee and Ann Leeson met Ann Lee.") == "Joann Lee and Ann Leeson met a councillor."
 
 
-def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, send, to_come):
+def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, send_board, to_come):
     paper, kept = to_come
-    again = file_actions.store_file(name="again.txt", data=b"Sam Jones in bytes", by=send.clerk)
+    again = file_actions.store_file(name="again.txt", data=b"Sam Jones in bytes", by=send_board.clerk)
     meeting = paper.meeting
     url = f"/meetings/{meeting.pk}/papers/2/again.txt"
     item = paper.agenda_item
@@ -227,11 +227,11 @@ def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, 
     assert client.get(url).status_code == 404
 
 
-def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld(client, officer, send, tmp_path):
-    item = making.item(send)
+def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld(client, officer, send_board, tmp_path):
+    item = making.item(send_board)
     item.title = "Sam Jones of Elm Street"
     chain.save_with_entry(item, action="item.named", by=BY)
-    decision = making.record(send, item)
+    decision = making.record(send_board, item)
 
     redaction_actions.withhold(subject=item, ground=PERSONAL, by=officer)
     chain.export(tmp_path / "chain")
@@ -242,9 +242,9 @@ def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld
 
 
 @pytest.mark.slow
-def test_redactions_are_queried_once_per_request(client, officer, send):
+def test_redactions_are_queried_once_per_request(client, officer, send_board):
     for day in range(1, 6):
-        making.record(send, making.item(send, days_ago=day), wording=f"That number {day} be noted.")
+        making.record(send_board, making.item(send_board, days_ago=day), wording=f"That number {day} be noted.")
     redaction_actions.withhold(subject=Decision.objects.first(), ground=PERSONAL, by=officer)
 
     with CaptureQueriesContext(connection) as asked:
@@ -253,8 +253,8 @@ def test_redactions_are_queried_once_per_request(client, officer, send):
     assert len([each for each in asked if "governance_withholding" in each["sql"]]) == 1
 
 
-def test_redacted_instance_cannot_be_saved(officer, send):
-    decision = making.record(send, making.item(send))
+def test_redacted_instance_cannot_be_saved(officer, send_board):
+    decision = making.record(send_board, making.item(send_board))
     redaction_actions.withhold(subject=decision.agenda_item, ground=PERSONAL, by=officer)
 
     with as_the_public():
@@ -264,8 +264,8 @@ def test_redacted_instance_cannot_be_saved(officer, send):
         item.save()
 
 
-def test_search_document_is_redacted(officer, send):
-    decision = making.record(send, making.item(send), wording="That Sam Jones of Elm Street be placed.")
+def test_search_document_is_redacted(officer, send_board):
+    decision = making.record(send_board, making.item(send_board), wording="That Sam Jones of Elm Street be placed.")
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
     document = next(decision_search.documents_of([f"decision:{decision.pk}"]))

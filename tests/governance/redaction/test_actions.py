@@ -28,7 +28,7 @@ PERSONAL = Withholding.Ground.PERSONAL
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A board has decided on somebody, and there is the monitoring officer."""
     send, officer = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     said = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
@@ -36,8 +36,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def officer(beginning):
-    return beginning["officer"]
+def officer(initial_data):
+    return initial_data["officer"]
 
 
 def everything_public(client, decision):
@@ -77,8 +77,8 @@ def test_one_part_is_withheld_and_the_rest_stays(client, officer, decision):
 
 
 @pytest.mark.slow
-def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(client, officer, send):
-    adopted = making.adopted(send, slug="2027", text=SECRET)
+def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(client, officer, send_board):
+    adopted = making.adopted(send_board, slug="2027", text=SECRET)
     address = "/strategies/send-strategy/2027/"
     assert SECRET in client.get(address).content.decode()
 
@@ -94,9 +94,9 @@ def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(cli
 
 
 @pytest.mark.slow
-def test_withheld_words_are_known_again_as_html_writes_them(client, officer, send):
+def test_withheld_words_are_known_again_as_html_writes_them(client, officer, send_board):
     """Also in the record that is downloaded."""
-    adopted = making.adopted(send, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
+    adopted = making.adopted(send_board, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
     adopted.excerpt = "Sam & Kim Jones of Elm Street"
     chain.save_with_entry(adopted, action="edition.described", by=BY)
     decided = f"/decisions/{adopted.pins.get().decisions.get().pk}"
@@ -108,9 +108,9 @@ def test_withheld_words_are_known_again_as_html_writes_them(client, officer, sen
     assert "exact_text" not in client.get(f"{decided}.json").json()
 
 
-def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, officer, send):
+def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, officer, send_board):
     """What is pressed on the edition's own page says “All of it”."""
-    adopted = making.adopted(send, slug="2027", text=SECRET)
+    adopted = making.adopted(send_board, slug="2027", text=SECRET)
     decided = f"/decisions/{adopted.passages.get().submissions.get().decisions.get().pk}/text/"
     assert SECRET in client.get(decided).content.decode()
 
@@ -128,18 +128,18 @@ def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, office
 
 
 @pytest.mark.slow
-def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client, officer, send, route):
+def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client, officer, send_board, route):
     """From the minutes of the meeting, what was asked for there, and what the body says of it later."""
-    edition = making.draft(send, titled="Where Sam Jones lives")
-    making.submit(edition, route, send)
-    item = making.item(send, making.waiting(edition))
-    making.settle(send, making.record(send, item))
+    edition = making.draft(send_board, titled="Where Sam Jones lives")
+    making.submit(edition, route, send_board)
+    item = making.item(send_board, making.waiting(edition))
+    making.settle(send_board, making.record(send_board, item))
     action_items.assign_action(
-        body=send.body, agenda_item=item, text=f"Print “{edition.title}”.", owner_title="Clerk", by=send.clerk
+        body=send_board.body, agenda_item=item, text=f"Print “{edition.title}”.", owner_title="Clerk", by=send_board.clerk
     )
-    later = making.item(send)
+    later = making.item(send_board)
     for meeting in (item.meeting, later.meeting):
-        making.minutes(send, meeting, f"We spoke of {edition.title}.")
+        making.minutes(send_board, meeting, f"We spoke of {edition.title}.")
     pages = [f"/meetings/{each.meeting_id}/{kind}/" for each in (item, later) for kind in ("minutes", "actions")]
     assert [page for page in pages if "Sam Jones" not in client.get(page).content.decode()] == []
 
@@ -152,20 +152,20 @@ def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client
 
 
 @pytest.mark.slow
-def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer, send):
+def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer, send_board):
     """Whether the item was put off or its meeting was called off; a paper that comes along as well."""
-    put_off = making.item(send)
-    next_one = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
+    put_off = making.item(send_board)
+    next_one = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk)
     redaction_actions.withhold(subject=put_off, part="title", ground=PERSONAL, by=officer)
-    making.settle(send, making.record(send, put_off, Outcome.DEFERRED))
-    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=next_one, by=send.clerk)
-    paper = papers.attach_paper(agenda_item=again, title=SECRET, by=send.clerk)
+    making.settle(send_board, making.record(send_board, put_off, Outcome.DEFERRED))
+    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=next_one, by=send_board.clerk)
+    paper = papers.attach_paper(agenda_item=again, title=SECRET, by=send_board.clerk)
     redaction_actions.withhold(subject=paper, ground=PERSONAL, by=officer)
 
     last = schedule.postpone_meeting(
-        meeting=next_one, starts_at=timezone.now() + timedelta(60), reason="Snow.", by=send.clerk
+        meeting=next_one, starts_at=timezone.now() + timedelta(60), reason="Snow.", by=send_board.clerk
     )
-    papers.publish_papers(meeting=last, by=send.clerk)
+    papers.publish_papers(meeting=last, by=send_board.clerk)
 
     shown = client.get(f"/meetings/{last.pk}/").content.decode()
     assert "Part withheld on" in shown
@@ -183,20 +183,20 @@ def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer
 
 
 @pytest.mark.slow
-def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came(client, officer, send):
+def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came(client, officer, send_board):
     """Put off by one meeting, and by the next with its papers out: these stay where everyone reads them."""
-    put_off = making.item(send)
+    put_off = making.item(send_board)
     soon, later = (
-        schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days), by=send.clerk)
+        schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days), by=send_board.clerk)
         for days in (30, 60)
     )
-    making.settle(send, making.record(send, put_off, Outcome.DEFERRED))
-    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=soon, by=send.clerk)
-    kept = file_actions.store_file(name="letter.txt", data=b"Dear all", by=send.clerk)
-    papers.attach_paper(agenda_item=again, file=kept, title=SECRET, by=send.clerk)
-    papers.publish_papers(meeting=soon, by=send.clerk)
-    schedule.cancel_meeting(meeting=soon, reason="Snow.", by=send.clerk)
-    schedule.carry_forward(meeting=soon, onto=later, by=send.clerk)
+    making.settle(send_board, making.record(send_board, put_off, Outcome.DEFERRED))
+    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=soon, by=send_board.clerk)
+    kept = file_actions.store_file(name="letter.txt", data=b"Dear all", by=send_board.clerk)
+    papers.attach_paper(agenda_item=again, file=kept, title=SECRET, by=send_board.clerk)
+    papers.publish_papers(meeting=soon, by=send_board.clerk)
+    schedule.cancel_meeting(meeting=soon, reason="Snow.", by=send_board.clerk)
+    schedule.carry_forward(meeting=soon, onto=later, by=send_board.clerk)
     pages = [f"/meetings/{each.pk}/" for each in (put_off.meeting, soon, later)]
     last = later.agenda.get()
 
@@ -208,14 +208,14 @@ def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came
     assert "on all 3 at once" in LiftForm(about=Withholding.objects.filter(part="title").first()).says
 
 
-def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, officer, send):
-    item = making.item(send, held=False)
+def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, officer, send_board):
+    item = making.item(send_board, held=False)
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
     chain.save_with_entry(meeting, action="meeting.moved", by=BY)
-    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
-    papers.attach_paper(agenda_item=item, file=kept, title="A letter", by=send.clerk)
-    papers.publish_papers(meeting=meeting, by=send.clerk)
+    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
+    papers.attach_paper(agenda_item=item, file=kept, title="A letter", by=send_board.clerk)
+    papers.publish_papers(meeting=meeting, by=send_board.clerk)
     address = f"/meetings/{meeting.pk}/papers/1/letter.txt"
     told = f"/meetings/{meeting.pk}/papers/1/", f"/meetings/{meeting.pk}/pack/"
     assert client.get(address).status_code == 200
@@ -228,8 +228,8 @@ def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, offi
     assert not [text for text in shown if "letter.txt" in text or "to follow" in text]
 
 
-def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send):
-    member = making.member(send.body, Seat.COUNCILLOR, "Ann Lee")
+def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send_board):
+    member = making.member(send_board.body, Seat.COUNCILLOR, "Ann Lee")
     member.public_form = Membership.PublicForm.NAME
     chain.save_with_entry(member, action="membership.named", by=BY)
     assert "Ann Lee" in client.get("/bodies/send-board/").content.decode()
@@ -240,9 +240,9 @@ def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send):
     assert not integrity.verify().problems
 
 
-def test_a_withheld_name_is_read_with_the_article_of_its_seat(officer, send, item):
-    member = making.member(send.body, Seat.NHS, "Ann Lee")
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="It was for Ann Lee to say.", by=send.clerk)
+def test_a_withheld_name_is_read_with_the_article_of_its_seat(officer, send_board, item):
+    member = making.member(send_board.body, Seat.NHS, "Ann Lee")
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="It was for Ann Lee to say.", by=send_board.clerk)
     redaction_actions.withhold(subject=member, ground=PERSONAL, by=officer)
 
     with as_the_public():
@@ -252,10 +252,10 @@ def test_a_withheld_name_is_read_with_the_article_of_its_seat(officer, send, ite
     assert Membership.objects.get(pk=member.pk).public_name == "an NHS representative"
 
 
-def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, send, item):
-    member = making.member(send.body, Seat.COUNCILLOR, "Ann Lee")
+def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, send_board, item):
+    member = making.member(send_board.body, Seat.COUNCILLOR, "Ann Lee")
     said = "Ann Lee spoke, and Ann Lee left.\n- Ann Lee: in the room\nApologies: Ann Lee"
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=said, by=send.clerk)
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=said, by=send_board.clerk)
     redaction_actions.withhold(subject=member, ground=PERSONAL, by=officer)
 
     with as_the_public():
@@ -288,9 +288,9 @@ def test_a_withholding_is_refused_with_what_to_do(officer, decision, changed, be
     assert not Withholding.objects.exists()
 
 
-def test_only_the_monitoring_officer_withholds(send, decision):
+def test_only_the_monitoring_officer_withholds(send_board, decision):
     with raises_code(ActionError, "not_monitoring_officer"):
-        redaction_actions.withhold(subject=decision, ground=PERSONAL, by=send.clerk)
+        redaction_actions.withhold(subject=decision, ground=PERSONAL, by=send_board.clerk)
 
 
 def test_twice_is_refused(officer, decision):
@@ -307,8 +307,8 @@ def test_a_reference_that_is_not_there_is_refused(db):
         references.row_of("person:1")
 
 
-def test_an_action_withheld_is_gone_from_the_action_sheet(client, officer, send, decision):
-    action = chain.save_with_entry(MeetingAction(body=send.body, text=f"Ring {SECRET}"), action="action.added", by=BY)
+def test_an_action_withheld_is_gone_from_the_action_sheet(client, officer, send_board, decision):
+    action = chain.save_with_entry(MeetingAction(body=send_board.body, text=f"Ring {SECRET}"), action="action.added", by=BY)
     address = f"/meetings/{decision.agenda_item.meeting_id}/actions/"
     assert SECRET in client.get(address).content.decode()
 

@@ -37,7 +37,7 @@ SECRET = f"The placement of {NAME}"
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     return {
         "send": making.board("SEND Board"),
         "monitoring": making.council_officer(Post.MONITORING_OFFICER),
@@ -136,8 +136,8 @@ def slip(send):
 
 
 @pytest.mark.parametrize("said_again", [noted, noted_later, corrected])
-def test_what_hangs_on_a_decision_loses_its_words_with_it(client, monitoring, protection, send, said_again):
-    decision = said_again(send)
+def test_what_hangs_on_a_decision_loses_its_words_with_it(client, monitoring, protection, send_board, said_again):
+    decision = said_again(send_board)
     assert is_said(client, NAME)
 
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=monitoring)
@@ -153,8 +153,8 @@ def test_what_hangs_on_a_decision_loses_its_words_with_it(client, monitoring, pr
 
 
 @pytest.mark.parametrize("said_again", [met, slip])
-def test_what_is_decided_between_meetings_on_a_withheld_text_does_not_name_it(client, monitoring, send, said_again):
-    edition = said_again(send)
+def test_what_is_decided_between_meetings_on_a_withheld_text_does_not_name_it(client, monitoring, send_board, said_again):
+    edition = said_again(send_board)
     assert is_said(client, NAME)
 
     redaction_actions.withhold(subject=edition, ground=PERSONAL, by=monitoring)
@@ -162,26 +162,26 @@ def test_what_is_decided_between_meetings_on_a_withheld_text_does_not_name_it(cl
     assert where(read(client), NAME) == []
 
 
-def test_what_is_withheld_stays_so_when_it_is_recorded_anew(client, monitoring, send):
+def test_what_is_withheld_stays_so_when_it_is_recorded_anew(client, monitoring, send_board):
     """The form starts from the words as they were."""
-    first = between_meetings(send)
+    first = between_meetings(send_board)
     redaction_actions.withhold(subject=first, ground=PERSONAL, by=monitoring)
 
-    again = between_meetings(send, replaces=between_meetings(send, replaces=first), wording="That it begins in June.")
+    again = between_meetings(send_board, replaces=between_meetings(send_board, replaces=first), wording="That it begins in June.")
 
     said = read(client)
     assert where(said, NAME) == []
     assert "That it begins in June." in said[again.get_absolute_url()]
 
 
-def test_recorded_anew_in_private_it_is_named_by_its_public_title_on_the_agenda_too(client, send, tmp_path):
+def test_recorded_anew_in_private_it_is_named_by_its_public_title_on_the_agenda_too(client, send_board, tmp_path):
     """However often it was recorded as open before."""
-    first = between_meetings(send, replaces=between_meetings(send))
-    meeting = on_the_next_agenda(send)
+    first = between_meetings(send_board, replaces=between_meetings(send_board))
+    meeting = on_the_next_agenda(send_board)
     exempt = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
     safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}
 
-    decision = between_meetings(send, replaces=first, privacy=exempt, **safe)
+    decision = between_meetings(send_board, replaces=first, privacy=exempt, **safe)
 
     said = read(client)
     assert where(said, NAME) == []
@@ -189,7 +189,7 @@ def test_recorded_anew_in_private_it_is_named_by_its_public_title_on_the_agenda_
     chain.export(tmp_path / "chain")
     assert NAME not in (tmp_path / "chain").read_text()
 
-    private_session.make_decision_public(decision=making.settle(send, decision), reason="The family agreed.", by=send.clerk)
+    private_session.make_decision_public(decision=making.settle(send_board, decision), reason="The family agreed.", by=send_board.clerk)
 
     assert SECRET in client.get(f"/meetings/{meeting.pk}/").content.decode()
 
@@ -212,17 +212,17 @@ def erased(send, decision, monitoring, protection):
 
 @pytest.mark.parametrize("hidden", [made_private, withheld, erased])
 def test_what_others_say_in_the_same_common_words_stays_to_the_letter(
-    client, monitoring, protection, send, submission, hidden
+    client, monitoring, protection, send_board, submission, hidden
 ):
     """Both decisions are about one text, and the minutes speak of both."""
     common = {"wording": "Approved.", "alternatives": "None were considered."}
-    decision = between_meetings(send, submission=submission, **common)
-    listed = making.item(send)
-    other = making.settle(send, making.record(send, listed, **common))
+    decision = between_meetings(send_board, submission=submission, **common)
+    listed = making.item(send_board)
+    other = making.settle(send_board, making.record(send_board, listed, **common))
     text = "The minutes of 3 May were approved.\nBudget monitoring. Resolution (approved): Approved."
-    making.minutes(send, listed.meeting, text)
+    making.minutes(send_board, listed.meeting, text)
 
-    hidden(send, decision, monitoring, protection)
+    hidden(send_board, decision, monitoring, protection)
 
     minutes = text_at(client, f"/meetings/{listed.meeting_id}/minutes/")
     assert "The minutes of 3 May were approved." in minutes
@@ -236,13 +236,13 @@ def test_what_others_say_in_the_same_common_words_stays_to_the_letter(
 
 @pytest.mark.parametrize("hidden", [withheld, erased])
 def test_a_text_keeps_its_title_when_what_was_decided_on_it_is_hidden(
-    client, monitoring, protection, send, wellbeing, edition, submission, hidden
+    client, monitoring, protection, send_board, wellbeing, edition, submission, hidden
 ):
     """A decision is called as its text is, unless somebody types another title."""
-    decision = between_meetings(send, submission=submission, title="", reasons=f"{SECRET} needs it.")
+    decision = between_meetings(send_board, submission=submission, title="", reasons=f"{SECRET} needs it.")
     assert decision.title == edition.title
 
-    hidden(send, decision, monitoring, protection)
+    hidden(send_board, decision, monitoring, protection)
     other = making.decide(wellbeing, edition)
 
     said = read(client)
@@ -255,21 +255,21 @@ def test_a_text_keeps_its_title_when_what_was_decided_on_it_is_hidden(
 
 @pytest.mark.parametrize("hidden", [withheld, erased])
 def test_another_body_says_the_title_of_a_text_when_a_decision_that_says_it_is_hidden(
-    client, monitoring, protection, send, wellbeing, edition, submission, hidden
+    client, monitoring, protection, send_board, wellbeing, edition, submission, hidden
 ):
     said = f"That the {edition.title} be approved."
-    decision = between_meetings(send, submission=submission, title=f"Approval of the {edition.title}", wording=said)
+    decision = between_meetings(send_board, submission=submission, title=f"Approval of the {edition.title}", wording=said)
 
-    hidden(send, decision, monitoring, protection)
+    hidden(send_board, decision, monitoring, protection)
     other = making.decide(wellbeing, edition, wording=said)
 
     assert edition.title in text_at(client, edition.get_absolute_url())
     assert said in text_at(client, other.get_absolute_url())
 
 
-def test_the_title_of_a_withheld_text_is_not_said_in_the_words_of_a_withheld_decision(client, monitoring, send):
-    edition, decision = approved_text(send, title=NAME)
-    making.minutes(send, making.item(send).meeting, f"We spoke of {NAME}.")
+def test_the_title_of_a_withheld_text_is_not_said_in_the_words_of_a_withheld_decision(client, monitoring, send_board):
+    edition, decision = approved_text(send_board, title=NAME)
+    making.minutes(send_board, making.item(send_board).meeting, f"We spoke of {NAME}.")
     assert is_said(client, NAME)
 
     redaction_actions.withhold(subject=edition, ground=PERSONAL, by=monitoring)
@@ -278,14 +278,14 @@ def test_the_title_of_a_withheld_text_is_not_said_in_the_words_of_a_withheld_dec
     assert where(read(client), NAME) == []
 
 
-def test_a_text_has_its_title_back_when_what_closed_it_is_struck_out(client, send, edition, submission):
+def test_a_text_has_its_title_back_when_what_closed_it_is_struck_out(client, send_board, edition, submission):
     exempt = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
     safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}
-    first = between_meetings(send, submission=submission, title="")
-    anew = between_meetings(send, submission=submission, replaces=first, privacy=exempt, **safe)
+    first = between_meetings(send_board, submission=submission, title="")
+    anew = between_meetings(send_board, submission=submission, replaces=first, privacy=exempt, **safe)
     assert where(read(client), edition.title) == []
 
-    delegated.void_decision(replaces=anew, reason="It was about another text.", by=send.clerk)
+    delegated.void_decision(replaces=anew, reason="It was about another text.", by=send_board.clerk)
 
     said = read(client)
     assert where(said, f"On its route: {edition.title}")

@@ -33,7 +33,7 @@ def save(board, kind=BoardReport.Kind.BRIEFING_NOTE, **changes):
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A board, and a 2024/25 plan whose one action went from green in January to red in March, after its due date."""
     board = making.board("SEND Board")
     edition = past_edition(board, Document.Kind.ACTION_PLAN, "Action plan")

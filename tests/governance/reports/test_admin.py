@@ -19,17 +19,17 @@ def url(name, *args):
 
 
 @pytest.fixture
-def upcoming_item(send):
-    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=30), by=send.clerk)
-    return agenda.list_item(meeting=meeting, title="Strategy refresh", by=send.clerk)
+def upcoming_item(send_board):
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=30), by=send_board.clerk)
+    return agenda.list_item(meeting=meeting, title="Strategy refresh", by=send_board.clerk)
 
 
 @pytest.mark.slow
-def test_an_officer_writes_edits_and_removes_a_note(send):
-    client = officers.signed_in(send.lead, role="Lead officer")
+def test_an_officer_writes_edits_and_removes_a_note(send_board):
+    client = officers.signed_in(send_board.lead, role="Lead officer")
     data = {
         "title": "Refresh",
-        "body": send.body.pk,
+        "body": send_board.body.pk,
         "as_at": "2025-03-13",
         "purpose": "Why.",
         "recommendations": "Do.",
@@ -53,14 +53,14 @@ def test_an_officer_writes_edits_and_removes_a_note(send):
     assert client.get(url("detail", note.pk)).status_code == 404
 
 
-def test_a_chair_cannot_change_a_report(send):
-    note = save(send)
+def test_a_chair_cannot_change_a_report(send_board):
+    note = save(send_board)
 
-    assert officers.signed_in(send.chair, role="Chair").post(url("remove", note.pk)).status_code == 403
+    assert officers.signed_in(send_board.chair, role="Chair").post(url("remove", note.pk)).status_code == 403
     assert not BoardReport.objects.get().is_removed
 
 
-def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send):
+def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send_board):
     client = officers.of_role("Auditor")
 
     response = client.get(url("pack"), {"as_at": "2025-03-13"})
@@ -71,10 +71,10 @@ def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [*BoardReport.Kind, None])
-def test_the_clerk_attaches_a_report_in_one_step(send, upcoming_item, kind):
-    page = url("detail", save(send, kind).pk) if kind else url("detail")
+def test_the_clerk_attaches_a_report_in_one_step(send_board, upcoming_item, kind):
+    page = url("detail", save(send_board, kind).pk) if kind else url("detail")
 
-    response = officers.signed_in(send.clerk, role="Governance officer").post(page, {"agenda_item": upcoming_item.pk})
+    response = officers.signed_in(send_board.clerk, role="Governance officer").post(page, {"agenda_item": upcoming_item.pk})
 
     assert response.url == reverse("governance_admin:meeting", args=[upcoming_item.meeting_id])
     paper = upcoming_item.papers.get()
@@ -82,10 +82,10 @@ def test_the_clerk_attaches_a_report_in_one_step(send, upcoming_item, kind):
     assert paper.file.name.endswith((".pdf", ".docx"))
 
 
-def test_only_the_clerk_attaches_a_report(send, upcoming_item):
-    client = officers.signed_in(send.lead, role="Lead officer")
+def test_only_the_clerk_attaches_a_report(send_board, upcoming_item):
+    client = officers.signed_in(send_board.lead, role="Lead officer")
 
-    response = client.post(url("detail", save(send).pk), {"agenda_item": upcoming_item.pk})
+    response = client.post(url("detail", save(send_board).pk), {"agenda_item": upcoming_item.pk})
 
     assert response.context["form"].has_error("agenda_item", "invalid_choice")
     assert not Paper.objects.exists()

@@ -35,9 +35,9 @@ def files_with(files, text):
     return {name for name, content in files.items() if text in content}
 
 
-def test_briefing_note_writes_the_note_with_the_latest_date(send, tmp_path):
-    save(send, title="The later note")
-    save(send, title="The earlier note", as_at=date(2024, 10, 1))
+def test_briefing_note_writes_the_note_with_the_latest_date(send_board, tmp_path):
+    save(send_board, title="The later note")
+    save(send_board, title="The earlier note", as_at=date(2024, 10, 1))
 
     run("briefing_note", tmp_path / "note.HTML")
 
@@ -54,8 +54,8 @@ def test_briefing_note_writes_the_note_with_the_latest_date(send, tmp_path):
         ("inspection_pack", "pack.zip", ("--as-at", "2025-02-30"), "is not a date"),
     ],
 )
-def test_bad_arguments_get_an_error_and_write_nothing(send, tmp_path, command, name, arguments, error):
-    save(send)
+def test_bad_arguments_get_an_error_and_write_nothing(send_board, tmp_path, command, name, arguments, error):
+    save(send_board)
 
     with pytest.raises(CommandError, match=error):
         run(command, tmp_path / name, *arguments)
@@ -68,11 +68,11 @@ def test_briefing_note_says_when_there_is_none(db, tmp_path):
         run("briefing_note", tmp_path / "note.html")
 
 
-def test_the_pack_links_to_every_file_and_stops_at_its_date(send, tmp_path):
+def test_the_pack_links_to_every_file_and_stops_at_its_date(send_board, tmp_path):
     for days_ago, wording in ((10, "That the pool reopen."), (0, "That the library reopen.")):
-        item = making.item(send, days_ago=days_ago)
-        making.settle(send, making.record(send, item, wording=wording))
-        making.minutes(send, item.meeting, f"Resolved: {wording}")
+        item = making.item(send_board, days_ago=days_ago)
+        making.settle(send_board, making.record(send_board, item, wording=wording))
+        making.minutes(send_board, item.meeting, f"Resolved: {wording}")
 
     files = unpack(tmp_path, "--as-at", str(timezone.localdate() - timedelta(days=5)))
 
@@ -86,17 +86,17 @@ def test_the_pack_links_to_every_file_and_stops_at_its_date(send, tmp_path):
     assert "Train staff" in files["plan.html"]
 
 
-def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send, tmp_path):
-    item = making.item(send)
+def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send_board, tmp_path):
+    item = making.item(send_board)
     private_session.make_item_private(
         agenda_item=item,
         access=Access.NOT_FOR_PUBLICATION,
         public_title="A placement",
         closed_reason="It is about one child.",
-        by=send.clerk,
+        by=send_board.clerk,
     )
-    making.settle(send, making.record(send, item, wording="That Sam Jones be placed.", reasons="Sam Jones is nine."))
-    save(send, purpose="An unpublished note about Sam Jones.")
+    making.settle(send_board, making.record(send_board, item, wording="That Sam Jones be placed.", reasons="Sam Jones is nine."))
+    save(send_board, purpose="An unpublished note about Sam Jones.")
 
     files = unpack(tmp_path)
 
@@ -106,8 +106,8 @@ def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send, tmp_path):
 
 
 @pytest.mark.slow
-def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(send, monitoring, tmp_path):
-    rows = marked_text.everything(send)
+def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(send_board, monitoring, tmp_path):
+    rows = marked_text.everything(send_board)
     assert len(files_with(unpack(tmp_path), marked_text.SECRET)) >= 4
     for row in rows:
         withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)

@@ -23,8 +23,8 @@ from tests.governance.reports.conftest import past_edition, save
 MARCH = date(2025, 3, 13)
 
 
-def test_the_note_numbers_its_sections_and_paragraphs(send):
-    parts = briefing_note.build(save(send), MARCH).parts
+def test_the_note_numbers_its_sections_and_paragraphs(send_board):
+    parts = briefing_note.build(save(send_board), MARCH).parts
 
     assert [part.text for part in parts if isinstance(part, Heading)][:6] == [
         "1 Purpose of the note",
@@ -38,22 +38,22 @@ def test_the_note_numbers_its_sections_and_paragraphs(send):
     assert (numbered["1.2"], numbered["6.1"]) == ("Second purpose.", "No impact.")
 
 
-def test_a_note_needs_a_health_inequalities_impact(send):
+def test_a_note_needs_a_health_inequalities_impact(send_board):
     with pytest.raises(ActionError, match="health inequalities"):
-        save(send, health_inequalities=" ")
+        save(send_board, health_inequalities=" ")
 
 
-def test_the_note_leaves_out_what_happened_after_its_date(send):
-    evaluation = past_edition(send, Document.Kind.SEF, "SEF 2024", review_months=12)
+def test_the_note_leaves_out_what_happened_after_its_date(send_board):
+    evaluation = past_edition(send_board, Document.Kind.SEF, "SEF 2024", review_months=12)
     historic.record_imported_decision(
         edition=evaluation,
-        body=send.body,
+        body=send_board.body,
         outcome=Outcome.APPROVED,
         date_stated="February 2025",
         source="A paper",
         by=BY,
     )
-    note = save(send)
+    note = save(send_board)
 
     january, march = (as_text(briefing_note.build(note, day)) for day in (date(2025, 1, 31), MARCH))
 
@@ -65,16 +65,16 @@ def test_the_note_leaves_out_what_happened_after_its_date(send):
     assert "No approved action plan" in as_text(briefing_note.build(note, date(2023, 1, 1)))
 
 
-def test_the_note_redacts_withheld_text(send, monitoring):
-    edition = past_edition(send, Document.Kind.JSNA, "Needs of Sam Jones")
+def test_the_note_redacts_withheld_text(send_board, monitoring):
+    edition = past_edition(send_board, Document.Kind.JSNA, "Needs of Sam Jones")
     withhold(subject=edition, part="title", ground=Withholding.Ground.PERSONAL, by=monitoring)
 
-    assert "Sam Jones" not in as_text(briefing_note.build(save(send), MARCH))
+    assert "Sam Jones" not in as_text(briefing_note.build(save(send_board), MARCH))
 
 
-def test_the_highlight_report_shows_changes_since_the_last_one_and_overdue_actions(send):
-    first = save(send, BoardReport.Kind.HIGHLIGHT, as_at=date(2025, 1, 31))
-    second = save(send, BoardReport.Kind.HIGHLIGHT)
+def test_the_highlight_report_shows_changes_since_the_last_one_and_overdue_actions(send_board):
+    first = save(send_board, BoardReport.Kind.HIGHLIGHT, as_at=date(2025, 1, 31))
+    second = save(send_board, BoardReport.Kind.HIGHLIGHT)
 
     text = as_text(highlight.build(second, MARCH))
 

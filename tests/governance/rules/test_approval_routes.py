@@ -16,7 +16,7 @@ from tests.factories import governance as making
 
 
 @pytest.fixture(scope="module")
-def standing(one_board):
+def module_data(one_board):
     return one_board
 
 
@@ -69,7 +69,7 @@ def test_the_last_stage_says_when_it_takes_effect():
     assert approval_routes.effective_date(stages, decided_on=date(2026, 12, 29)) == date(2027, 1, 3)
 
 
-def test_a_passage_knows_its_stages_in_order(send, wellbeing, submission):
+def test_a_passage_knows_its_stages_in_order(send_board, wellbeing, submission):
     passage = submission.passage
 
     assert [each.body_name for each in approval_routes.stages(passage)] == ["SEND Board", "Health and Wellbeing Board"]
@@ -79,8 +79,8 @@ def test_a_passage_knows_its_stages_in_order(send, wellbeing, submission):
         approval_routes.stage(passage, 3)
 
 
-def test_stages_are_numbered_without_a_gap_whatever_the_route_says(send, wellbeing):
-    along = making.route(send)
+def test_stages_are_numbered_without_a_gap_whatever_the_route_says(send_board, wellbeing):
+    along = making.route(send_board)
     registers.save_record(
         row=RouteStage(route=along, number=7, body=wellbeing.body, accepts=[Outcome.APPROVED]), by=making.BY
     )
@@ -93,19 +93,19 @@ def put_on(route, board, number, purpose=RouteStage.Purpose.DECIDE):
     return registers.save_record(row=row, by=making.BY)
 
 
-def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_route(send, wellbeing, route, submission):
+def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_route(send_board, wellbeing, route, submission):
     stage = route.stages.get(body=wellbeing.body)
     submission.passage.refresh_from_db()
     before = submission.passage.stages
     with raises_code(ActionError, "reason_required"):
-        registers.remove_stage(stage=stage, reason=" ", by=send.clerk)
+        registers.remove_stage(stage=stage, reason=" ", by=send_board.clerk)
 
-    registers.remove_stage(stage=stage, reason="It only hears of it.", by=send.clerk)
+    registers.remove_stage(stage=stage, reason="It only hears of it.", by=send_board.clerk)
 
-    assert [each["body"] for each in approval_routes.snapshot(route)] == [send.body.pk]
+    assert [each["body"] for each in approval_routes.snapshot(route)] == [send_board.body.pk]
     submission.passage.refresh_from_db()
     assert submission.passage.stages == before
-    making.decide(send, submission.passage.edition)
+    making.decide(send_board, submission.passage.edition)
     assert making.waiting(submission.passage.edition).body == wellbeing.body
     told = timeline.of_record(stage)[-1]
     assert told.why == "It only hears of it."
@@ -113,44 +113,44 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
     assert integrity.verify().is_whole
 
 
-def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbeing, route):
+def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send_board, wellbeing, route):
     stage = route.stages.get(body=wellbeing.body)
-    off = registers.remove_stage(stage=stage, reason="Not asked.", by=send.clerk)
+    off = registers.remove_stage(stage=stage, reason="Not asked.", by=send_board.clerk)
 
     with raises_code(ActionError, "stage_already_removed"):
-        registers.remove_stage(stage=off, reason="Again.", by=send.clerk)
+        registers.remove_stage(stage=off, reason="Again.", by=send_board.clerk)
     with raises_code(ActionError, "stage_already_removed"):
-        registers.save_record(row=off, by=send.clerk)
+        registers.save_record(row=off, by=send_board.clerk)
     put_on(route, wellbeing, stage.number)
 
-    assert [each.body for each in route.stages.standing()] == [send.body, wellbeing.body]
+    assert [each.body for each in route.stages.standing()] == [send_board.body, wellbeing.body]
 
 
-def test_only_a_clerk_of_a_body_on_it_takes_a_stage_off(send, wellbeing):
-    stage = making.route(send).stages.get()
+def test_only_a_clerk_of_a_body_on_it_takes_a_stage_off(send_board, wellbeing):
+    stage = making.route(send_board).stages.get()
 
     with raises_code(ActionError, "not_clerk"):
         registers.remove_stage(stage=stage, reason="Not asked.", by=wellbeing.clerk)
 
 
-def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, route):
+def test_a_route_that_comes_back_to_where_it_was_is_refused(send_board, wellbeing, route):
     third = making.board("Schools Forum")
     put_on(route, third, 3)
 
     with raises_code(ActionError, "route_loops"):
-        put_on(route, send, 4)
+        put_on(route, send_board, 4)
     with raises_code(ActionError, "stage_repeated"):
         put_on(route, third, 4, RouteStage.Purpose.NOTE)
     assert approval_routes.validate_route(route) == []
 
 
-def test_a_body_may_come_again_for_something_else(send, wellbeing):
-    along = making.route(send, wellbeing)
-    first = along.stages.get(body=send.body)
+def test_a_body_may_come_again_for_something_else(send_board, wellbeing):
+    along = making.route(send_board, wellbeing)
+    first = along.stages.get(body=send_board.body)
     first.purpose = RouteStage.Purpose.ENDORSE
     registers.save_record(row=first, by=making.BY)
 
-    put_on(along, send, 3)
+    put_on(along, send_board, 3)
 
     assert [each["purpose"] for each in approval_routes.snapshot(along)] == ["endorse", "decide", "decide"]
     assert approval_routes.validate_route(along) == []

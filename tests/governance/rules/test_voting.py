@@ -18,7 +18,7 @@ SEATS = (Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER, Seat.VOLUNTARY)
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """A board all of whose members came to an item."""
     send = board(seats=SEATS)
     agenda_item = item(send)
@@ -27,8 +27,8 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def agenda_item(beginning):
-    return beginning["agenda_item"]
+def agenda_item(initial_data):
+    return initial_data["agenda_item"]
 
 
 def agree(body, **terms):
@@ -67,8 +67,8 @@ def test_votes_are_possible_and_carried_what_is_recorded(agenda_item, votes, out
 
 
 @pytest.mark.parametrize(("votes_for", "said"), [(2, ""), (3, "only when the vote is tied")])
-def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send, agenda_item, votes_for, said):
-    agree(send.body, casting_vote=True)
+def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send_board, agenda_item, votes_for, said):
+    agree(send_board.body, casting_vote=True)
     votes = Votes(votes_for=votes_for, votes_against=4 - votes_for, casting_vote=True)
 
     assert said in " ".join(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED))
@@ -82,20 +82,20 @@ def test_by_law_whoever_presides_over_a_committee_has_a_casting_vote(db):
     assert voting.validate_vote_fields(tie, terms_in_force=committee.body.terms.get()) == []
 
 
-def test_a_body_that_decides_by_consensus_counts_no_votes(send, agenda_item):
-    agree(send.body, deciding=Terms.Deciding.CONSENSUS)
+def test_a_body_that_decides_by_consensus_counts_no_votes(send_board, agenda_item):
+    agree(send_board.body, deciding=Terms.Deciding.CONSENSUS)
 
     reasons = voting.validate_votes(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
 
     assert error_codes(reasons) == ["consensus_only"]
 
 
-def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
-    mover, seconder, *_ = send.members
+def test_who_left_for_an_interest_neither_votes_nor_moves(send_board, agenda_item):
+    mover, seconder, *_ = send_board.members
     moved = Votes(votes_for=4, votes_against=0, mover=mover, seconder=seconder)
     assert voting.validate_votes(item=agenda_item, votes=moved) == []
 
-    attendance.declare_interest(agenda_item=agenda_item, membership=mover, by=send.clerk)
+    attendance.declare_interest(agenda_item=agenda_item, membership=mover, by=send_board.clerk)
 
     reasons = " ".join(voting.validate_votes(item=agenda_item, votes=moved))
     assert "4 votes are recorded, but only 3 members were present and entitled to vote" in reasons
@@ -103,8 +103,8 @@ def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
     assert "The seconder" not in reasons
 
 
-def test_nobody_seconds_what_they_moved(send, agenda_item):
-    mover = send.members[0]
+def test_nobody_seconds_what_they_moved(send_board, agenda_item):
+    mover = send_board.members[0]
 
     assert "seconder must be different" in " ".join(
         voting.validate_votes(item=agenda_item, votes=Votes(mover=mover, seconder=mover))

@@ -58,7 +58,7 @@ WHY = {"reasons": "It is needed.", "alternatives": "Not to have one."}
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     """The Cabinet has approved an edition shortly before `THURSDAY`, and published that."""
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     along = route(executive)
@@ -70,18 +70,18 @@ def standing(once_a_module):
 
 
 @pytest.fixture
-def executive(beginning):
-    return beginning["executive"]
+def executive(initial_data):
+    return initial_data["executive"]
 
 
 @pytest.fixture
-def scrutiny(beginning):
-    return beginning["scrutiny"]
+def scrutiny(initial_data):
+    return initial_data["scrutiny"]
 
 
 @pytest.fixture
-def published(beginning):
-    return beginning["published"]
+def published(initial_data):
+    return initial_data["published"]
 
 
 @pytest.fixture
@@ -176,8 +176,8 @@ class TestBeforeAnyCallIn:
         ]
         assert edition_of(urgent).state == EditionState.IN_FORCE
 
-    def test_a_partnership_is_never_called_in(self, send):
-        decided = record(send, item(send))
+    def test_a_partnership_is_never_called_in(self, send_board):
+        decided = record(send_board, item(send_board))
 
         assert effective_dates.validate_can_be_called_in(decided) == ["Decisions of the SEND Board cannot be called in."]
 
@@ -347,15 +347,15 @@ class TestARequest:
 class TestTheAnswer:
     @pytest.fixture(scope="class")
     @classmethod
-    def standing(cls, standing):
+    def module_data(cls, module_data):
         """The decision was called in, and the clerk found that valid."""
-        made = deepcopy(standing)
+        made = deepcopy(module_data)
         with databases.standing():
             yield made | {"call_in": accepted_call_in(made["executive"], made["published"])}
 
     @pytest.fixture
-    def call_in(self, beginning):
-        return beginning["call_in"]
+    def call_in(self, initial_data):
+        return initial_data["call_in"]
 
     def test_upheld_it_has_effect_from_that_meeting_on(self, executive, scrutiny, published, call_in):
         answer(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
@@ -387,12 +387,12 @@ class TestTheAnswer:
 
     @pytest.mark.slow
     def test_sent_back_the_decision_maker_decides_again_though_it_had_changed_the_wording(
-        self, executive, scrutiny, send
+        self, executive, scrutiny, send_board
     ):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
-            put = submit(edition, route(send, executive, amending=RouteStage.Amending.ALONE), executive)
-            decide(send, edition)
+            put = submit(edition, route(send_board, executive, amending=RouteStage.Amending.ALONE), executive)
+            decide(send_board, edition)
             agenda_item = item(executive, waiting(edition))
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
@@ -415,17 +415,17 @@ class TestTheAnswer:
 
     @pytest.mark.slow
     def test_sent_back_when_its_decision_maker_has_decided_again_on_changed_words_it_stays_as_that_left_it(
-        self, executive, scrutiny, send
+        self, executive, scrutiny, send_board
     ):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
-            submit(edition, route(executive, send), executive)
+            submit(edition, route(executive, send_board), executive)
             first = decide(executive, edition, **WHY)
             publish.publish_notice(decision=first, by=executive.clerk)
-            agenda_item = item(send, waiting(edition))
+            agenda_item = item(send_board, waiting(edition))
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
-            settle(send, record(send, agenda_item, amended=amended))
+            settle(send_board, record(send_board, agenda_item, amended=amended))
         with clock(may(5, 14)):
             decide(executive, edition, **WHY)
         accepted = accepted_call_in(executive, first)
@@ -451,8 +451,8 @@ class TestTheAnswer:
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
 
     @pytest.mark.slow
-    def test_what_it_decides_at_the_end_is_called_in_though_its_endorsement_was(self, executive, scrutiny, send):
-        along = route(executive, send)
+    def test_what_it_decides_at_the_end_is_called_in_though_its_endorsement_was(self, executive, scrutiny, send_board):
+        along = route(executive, send_board)
         endorses = along.stages.get(number=1)
         endorses.purpose = RouteStage.Purpose.ENDORSE
         registers.save_record(row=endorses, by=BY)
@@ -468,7 +468,7 @@ class TestTheAnswer:
 
         with clock(may(20, 14)):
             again = decide(executive, edition, **WHY)
-            decide(send, edition)
+            decide(send_board, edition)
         with clock(may(21, 14)):
             at_the_end = decide(executive, edition, **WHY)
 
@@ -573,11 +573,11 @@ class TestTheAnswer:
             call_in_actions.answer_call_in(heard_at=meeting, **answering)
 
     def test_only_a_meeting_that_was_held_and_hears_call_ins_answers(
-        self, executive, scrutiny, send, published, call_in
+        self, executive, scrutiny, send_board, published, call_in
     ):
         with clock(may(18, 14)):
             planned = schedule.schedule_meeting(body=scrutiny.body, starts_at=may(19, 14), by=scrutiny.clerk)
-        other = heard(send, may(18, 14))
+        other = heard(send_board, may(18, 14))
         answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved."}
 
         refused(
@@ -587,7 +587,7 @@ class TestTheAnswer:
             by=scrutiny.clerk,
             **answering,
         )
-        refused("wrong_body", call_in_actions.answer_call_in, heard_at=other, by=send.clerk, **answering)
+        refused("wrong_body", call_in_actions.answer_call_in, heard_at=other, by=send_board.clerk, **answering)
         refused(
             "not_clerk",
             call_in_actions.answer_call_in,
@@ -621,9 +621,9 @@ class TestEnteredOnceItsTextIsInForce:
 
     @pytest.fixture(scope="class")
     @classmethod
-    def standing(cls, standing):
+    def module_data(cls, module_data):
         """What was in force `before`, what took its place, and then the call-in."""
-        made = deepcopy(standing)
+        made = deepcopy(module_data)
         executive, published = made["executive"], made["published"]
         with databases.standing():
             with clock(THURSDAY - timedelta(days=30)):
@@ -643,12 +643,12 @@ class TestEnteredOnceItsTextIsInForce:
             yield made | {"before": before, "call_in": call_in}
 
     @pytest.fixture
-    def before(self, beginning):
-        return beginning["before"]
+    def before(self, initial_data):
+        return initial_data["before"]
 
     @pytest.fixture
-    def call_in(self, beginning):
-        return beginning["call_in"]
+    def call_in(self, initial_data):
+        return initial_data["call_in"]
 
     def stand(self, published, before):
         before.refresh_from_db()
@@ -691,9 +691,9 @@ class TestEnteredOnceItsTextIsInForce:
 
 
 @pytest.mark.slow
-def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_another_document(executive, send, published):
+def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_another_document(executive, send_board, published):
     other = editions.create_document(
-        title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=BY
+        title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send_board.body, by=BY
     )
     told = {"slug": "2019", "title": "2019", "source": "A paper", "by": BY}
     with clock(may(9, 1)):
@@ -794,21 +794,21 @@ class TestWhatHappenedMeanwhile:
         assert waiting(edition_of(correction)).body == executive.body
 
     def test_a_notice_of_what_was_decided_on_an_older_text_brings_the_newer_one_into_force_no_earlier(
-        self, executive, send
+        self, executive, send_board
     ):
         with clock(THURSDAY):
-            edition, along = draft(executive, slug="2027"), route(send, executive)
+            edition, along = draft(executive, slug="2027"), route(send_board, executive)
             submit(edition, along, executive)
-            older = decide(send, edition)
+            older = decide(send_board, edition)
             decide(executive, edition, Outcome.REFERRED_BACK, **WHY)
         with clock(THURSDAY + timedelta(hours=2)):
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             submit(edition, along, executive)
-            decide(send, edition)
+            decide(send_board, edition)
             publish.publish_notice(decision=decide(executive, edition, **WHY), by=executive.clerk)
 
         with clock(may(5, 9)):
-            publish.publish_notice(decision=older, by=send.clerk)
+            publish.publish_notice(decision=older, by=send_board.clerk)
 
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, may(9).date())

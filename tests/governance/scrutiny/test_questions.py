@@ -22,14 +22,14 @@ BY = making.BY
 
 
 @pytest.fixture(scope="module")
-def standing(once_a_module):
+def module_data(module_db):
     committee = making.board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     return {"committee": committee, "item": making.item(committee, days_ago=10), "cabinet": making.cabinet()}
 
 
 @pytest.fixture
-def item(beginning):
-    return beginning["item"]
+def item(initial_data):
+    return initial_data["item"]
 
 
 @pytest.fixture
@@ -92,8 +92,8 @@ def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, it
         ask(item, committee.clerk, due_on=due_on)
 
 
-def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, item):
-    cabinet = beginning["cabinet"]
+def test_only_a_scrutiny_boards_officers_record_questions(initial_data, committee, item):
+    cabinet = initial_data["cabinet"]
     with raises_code(ActionError, "not_board_officer"):
         ask(item, cabinet.clerk)
     with raises_code(ActionError, "not_scrutiny"):
@@ -103,11 +103,11 @@ def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, 
 @pytest.mark.parametrize("approved", [True, False])
 @pytest.mark.slow
 def test_a_recommendation_shows_the_plan_action_once_the_plan_is_approved(
-    beginning, clerk, client, committee, item, approved
+    initial_data, clerk, client, committee, item, approved
 ):
     recommendation = recommendations.recommend(
         agenda_item=item,
-        to=beginning["cabinet"].body,
+        to=initial_data["cabinet"].body,
         text="Cut the wait.",
         received_on=days_ago(1),
         by=committee.clerk,
@@ -135,7 +135,7 @@ def test_a_question_on_an_exempt_item_is_not_public(client, committee, item):
         assert "How long" not in client.get(url).text
 
 
-def test_the_meeting_page_shows_each_items_resolution(client, send, item):
-    decided = making.item(send)
-    making.record(send, decided, wording="That the wait be cut.")
+def test_the_meeting_page_shows_each_items_resolution(client, send_board, item):
+    decided = making.item(send_board)
+    making.record(send_board, decided, wording="That the wait be cut.")
     assert "That the wait be cut." in client.get(f"/meetings/{decided.meeting_id}/").text
