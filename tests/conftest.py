@@ -1,5 +1,8 @@
-"""Fixtures for all tests. `db` (from pytest-django) rolls back; `committed` gives a fresh copy of the
-database for tests that must really commit (races, servers, browsers)."""
+"""Fixtures for all tests.
+
+pytest-django's `db` rolls back. `committed` provides a fresh database copy for tests that need real commits: races,
+servers and browsers.
+"""
 
 import gc
 import os
@@ -24,17 +27,17 @@ from search.models import CouncilArea
 from tests import databases
 from tests.properties import examples
 
-# How a password is hashed is Django's business; a million rounds each time somebody signs in is a slow test.
+# The default hasher would slow down every test that signs in.
 QUICK_HASHES = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
-# A busy machine is not a failure: what takes long is measured in benchmarks/.
-# Every property test inherits this profile, so each run tries the same examples.
+# No deadline, because a busy machine is not a failure; benchmarks/ measures speed. Every property test inherits this
+# profile, so each run tries the same examples.
 hypothesis.settings.register_profile("repeatable", deadline=None, derandomize=True, max_examples=examples(100))
 hypothesis.settings.load_profile("repeatable")
 
 
 def pytest_collection_finish() -> None:
-    """What is loaded by now stays. To look through all of it for garbage again and again took a sixth of the time."""
+    """Exclude everything loaded so far from garbage collection, which saves about a sixth of the run time."""
     gc.collect()
     gc.freeze()
 
@@ -80,8 +83,8 @@ def quick_passwords() -> Iterator[None]:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def static_files_as_they_are() -> Iterator[None]:
-    """Static files straight from the apps, under their own names: no test waits for `collectstatic`."""
+def plain_static_files() -> Iterator[None]:
+    """Serve static files straight from the apps, unhashed, so that no test needs `collectstatic`."""
     storage = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
     settings.STATIC_ROOT.mkdir(exist_ok=True)
     with override_settings(
@@ -124,25 +127,25 @@ def no_area(coventry, db, monkeypatch) -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def empty_site_template(django_db_blocker: pytest.FixtureRequest) -> str:
-    """The template of a site just set up, without content."""
+    """The template database for a newly set up site with no content."""
     with django_db_blocker.unblock():
-        return databases.template("empty", databases.site)
+        return databases.template("empty", databases.fill_site)
 
 
 @pytest.fixture(scope="session")
 def demonstration_template(empty_site_template: str, django_db_blocker: pytest.FixtureRequest) -> str:
-    """The template of the demonstration council, loaded today."""
+    """The template database for the demo, loaded today."""
     with django_db_blocker.unblock():
         return databases.template(
-            f"demonstration_{timezone.localdate():%Y%m%d}",  # its dates are counted from the day of loading
-            databases.demonstration,
+            f"demonstration_{timezone.localdate():%Y%m%d}",  # the demo's dates are relative to the load date
+            databases.fill_demo,
             begins_as=empty_site_template,
         )
 
 
 @pytest.fixture(scope="session")
 def django_db_setup(empty_site_template: str, django_db_blocker: pytest.FixtureRequest) -> Iterator[None]:
-    """The database of the tests that roll back: one copy a worker."""
+    """One database copy per worker, for the tests that roll back."""
     with django_db_blocker.unblock():
         name = databases.copy(empty_site_template)
     yield
@@ -152,7 +155,7 @@ def django_db_setup(empty_site_template: str, django_db_blocker: pytest.FixtureR
 
 @contextmanager
 def fresh_copy(template: str, django_db_blocker: pytest.FixtureRequest) -> Iterator[None]:
-    """In use until it ends: a copy of the template, in which commits are real."""
+    """Switch to a temporary copy of the template, in which commits are real."""
     usual = connections["default"].settings_dict["NAME"]
     with django_db_blocker.unblock():
         name = databases.copy(template)

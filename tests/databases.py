@@ -1,7 +1,8 @@
-"""Databases for tests: one template, migrated and set up once, and a fresh copy for whoever needs one.
+"""Test databases: a template that is migrated and set up once, and fresh copies of it.
 
-A copy is a file copy on SQLite and `CREATE DATABASE ... TEMPLATE` on PostgreSQL. Guards stand in
-every copy: no switch turns them off, so tests that commit get a new copy instead of a clean-up."""
+A copy is a file copy on SQLite and `CREATE DATABASE ... TEMPLATE` on PostgreSQL. The append-only triggers cannot be
+disabled, so a test that commits gets a new copy instead of cleaning up.
+"""
 
 import fcntl
 import hashlib
@@ -25,14 +26,14 @@ TEMPLATE_SOURCES = (
     *(f"{package}/data/**/*" for package in ("cms", "cms/demo", "localoffer", "search")),
     "requirements.txt",
 )
-# What stands in DATA_DIR beside the database, and belongs to it.
-FILES_BESIDE = ("search.sqlite3*", "pinned", "checkpoints", "checkpoint_key", "media", "demonstration-accounts.txt")
+# Files in DATA_DIR that must be copied with the database.
+COMPANION_FILES = ("search.sqlite3*", "pinned", "checkpoints", "checkpoint_key", "media", "demonstration-accounts.txt")
 STORE = Path(tempfile.gettempdir()) / f"signpost-templates-{os.getuid()}"
 
 
 @cache
 def _digest() -> str:
-    """Names a template by all that goes into it, so that an outdated one is never used."""
+    """Hash the template's sources, so that a stale template is never used."""
     digest = hashlib.sha256()
     for pattern in TEMPLATE_SOURCES:
         paths = sorted(ROOT.glob(pattern))
@@ -48,7 +49,7 @@ def _is_sqlite() -> bool:
 
 
 def use(name: str) -> None:
-    """Points Django at the database called `name` (a file on SQLite)."""
+    """Point Django at the database `name` (a file path on SQLite)."""
     connections.close_all()
     settings.DATABASES["default"]["NAME"] = name
     connection.settings_dict["NAME"] = name
@@ -56,23 +57,25 @@ def use(name: str) -> None:
 
 @contextmanager
 def _maintenance() -> Iterator[Callable[[str], bool]]:
-    """A way to run a statement on PostgreSQL's own database; says whether it returned a row."""
+    """Yield a function that runs SQL on the `postgres` database and returns whether it produced a row."""
     import psycopg
 
     parameters = connection.get_connection_params()
-    link_to = {key: parameters[key] for key in ("user", "password", "host", "port") if parameters.get(key)}
-    with psycopg.connect(**link_to, dbname="postgres", autocommit=True) as link:
+    options = {key: parameters[key] for key in ("user", "password", "host", "port") if parameters.get(key)}
+    with psycopg.connect(**options, dbname="postgres", autocommit=True) as maintenance_db:
 
         def run(statement: str) -> bool:
-            cursor = link.execute(statement)  # type: ignore[call-overload]
+            cursor = maintenance_db.execute(statement)  # type: ignore[call-overload]
             return cursor.description is not None and cursor.fetchone() is not None
 
         yield run
 
 
 def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str:
-    """The name of a filled template database, made if nobody has yet (workers wait for each other). It is filled from
-    nothing, or from a copy of the template that `begins_as` names."""
+    """Return the name of a template database, building it with `fill` if needed. Workers share a lock.
+
+    It starts empty, or as a copy of the template `begins_as`.
+    """
     STORE.mkdir(exist_ok=True)
     name = f"signpost_{kind}_{_digest()}"
     target = str(STORE / f"{name}.sqlite3") if _is_sqlite() else name
@@ -80,13 +83,13 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
         fcntl.flock(lock, fcntl.LOCK_EX)
         if _exists(target):
             return target
-        making = target + ".making" if _is_sqlite() else f"{target}_making"
+        pending = target + ".making" if _is_sqlite() else f"{target}_making"
         previous = connection.settings_dict["NAME"]
-        drop(making)
+        drop(pending)
         if begins_as:
-            copy(begins_as, making)
+            copy(begins_as, pending)
         else:
-            create(making)
+            create(pending)
         fill()
         if _is_sqlite():
             with connection.cursor() as cursor:
@@ -94,10 +97,10 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
         use(previous)
         _copy_files(Path(settings.DATA_DIR), _files_of(name))
         if _is_sqlite():
-            os.replace(making, target)
+            os.replace(pending, target)
         else:
             with _maintenance() as run:
-                run(f'ALTER DATABASE "{making}" RENAME TO "{target}"')
+                run(f'ALTER DATABASE "{pending}" RENAME TO "{target}"')
     return target
 
 
@@ -111,7 +114,7 @@ def create(name: str) -> str:
 
 
 def _files_of(template_name: str) -> Path:
-    """Where the files of a template are kept: each kind of database has a ledger, and so checkpoints, of its own."""
+    """Return the folder of a template's files. Each database vendor has its own ledger and checkpoints."""
     return STORE / f"{Path(template_name).stem}.{connection.vendor}.files"
 
 
@@ -123,7 +126,7 @@ def _exists(name: str) -> bool:
 
 
 def copy(template_name: str, name: str = "") -> str:
-    """A fresh copy of the template, in use from now on; returns its name, which is a new one unless it is given."""
+    """Switch to a fresh copy of the template and return its name, which is generated unless given."""
     connections.close_all()
     _copy_files(_files_of(template_name), Path(settings.DATA_DIR))
     if _is_sqlite():
@@ -138,9 +141,11 @@ def copy(template_name: str, name: str = "") -> str:
 
 
 @contextmanager
-def standing() -> Iterator[None]:
-    """What is written at first within stands until this ends, and is then rolled back; a test that rolls back in
-    between comes back to it. For what takes long to make and many tests of a module begin with."""
+def rolled_back() -> Iterator[None]:
+    """Run the block in a transaction and roll it back on exit.
+
+    Use it for expensive module-level data. Each test's own rollback returns to that data.
+    """
     with transaction.atomic():
         yield
         transaction.set_rollback(True)
@@ -149,17 +154,17 @@ def standing() -> Iterator[None]:
 def drop(name: str) -> None:
     connections.close_all()
     if _is_sqlite():
-        for ending in ("", "-wal", "-shm"):
-            Path(name + ending).unlink(missing_ok=True)
+        for suffix in ("", "-wal", "-shm"):
+            Path(name + suffix).unlink(missing_ok=True)
     else:
         with _maintenance() as run:
             run(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
 
 
 def _copy_files(source: Path, target: Path) -> None:
-    """The files beside a database, in place of those that stood at `target`; each arrives whole."""
+    """Replace the companion files in `target` with those in `source`."""
     target.mkdir(exist_ok=True)
-    for pattern in FILES_BESIDE:
+    for pattern in COMPANION_FILES:
         for old in target.glob(pattern):
             shutil.rmtree(old) if old.is_dir() else old.unlink()
         for path in source.glob(pattern):
@@ -169,9 +174,11 @@ def _copy_files(source: Path, target: Path) -> None:
                 shutil.copyfile(path, target / path.name)
 
 
-def site() -> None:
-    """Fills a template with the tables, and with the pages, roles and vocabularies that every site has. What
-    search knows of words and places, and governance of retention, is brought by the tests that are about it."""
+def fill_site() -> None:
+    """Create the tables, pages, roles and vocabularies that every site has.
+
+    Tests that need synonyms, places or retention rules load them themselves.
+    """
     from cms.accounts.groups import create_roles
     from cms.bootstrap.legal_pages import create_legal_pages
     from cms.bootstrap.site import create_home_page, create_strategies_page
@@ -188,8 +195,8 @@ def site() -> None:
     area.save_name()
 
 
-def demonstration() -> None:
-    """Fills a copy of the site's template with what `set_up` and `demo` bring besides."""
+def fill_demo() -> None:
+    """Add the rest of `set_up`'s data, and the demo, to a copy of the site template."""
     from cms.bootstrap.site import create_initial_data
     from cms.demo.loader import load
 

@@ -1,5 +1,7 @@
-"""The settings of a test run, in place before Django reads them: every worker has a DATA_DIR of its
-own, nothing comes from a developer's `.env`, and nothing leaves the machine."""
+"""Set the test environment before Django reads it.
+
+Each worker has its own DATA_DIR, a developer's `.env` is overridden, and nothing is sent over the network.
+"""
 
 import gc
 import os
@@ -26,7 +28,7 @@ os.environ.update(
     CHECKPOINT_ORIGIN="",
     CHECKPOINT_KEY="",
     CHECKPOINT_PARTNER_KEYS="",
-    DJANGO_ALLOW_ASYNC_UNSAFE="1",  # Playwright's loop runs in the test's thread; the database is used in ours
+    DJANGO_ALLOW_ASYNC_UNSAFE="1",  # Playwright runs its event loop in the test's thread
 )
 if not os.environ["DATABASE_URL"]:
     del os.environ["DATABASE_URL"]

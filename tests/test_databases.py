@@ -10,5 +10,5 @@ def test_commits_are_real_in_a_copy(committed):
     assert get_user_model().objects.count() == 1
 
 
-def test_the_next_copy_knows_nothing_of_it(committed):
+def test_each_copy_is_isolated(committed):
     assert get_user_model().objects.count() == 0

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import SIZES
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.urls import ALIKE, LAST_YEAR, NOT_RIGHT, PUBLIC
+from tests.browser.support.urls import ERROR_PAGES, LAST_YEAR, PUBLIC, VARIANTS
 
 
 @pytest.fixture(scope="module")
@@ -16,44 +16,44 @@ def live_demonstration(read_only_demo):
 
 @pytest.fixture(scope="module")
 def reader(open_shared_page):
-    """Somebody who looks at one page after another on a phone."""
+    """One phone-sized page shared by the module."""
     return open_shared_page("phone")
 
 
-@pytest.mark.parametrize("address", [*PUBLIC, *ALIKE])
-def test_a_public_page_can_be_used_by_anyone_on_a_phone_and_at_a_desk(live_demonstration, reader, address):
+@pytest.mark.parametrize("address", [*PUBLIC, *VARIANTS])
+def test_public_page_is_accessible(live_demonstration, reader, address):
     response = reader.goto(live_demonstration + address)
 
     assert response.status == 200
     assert reader.locator("h1").count() == 1
-    assert_it_is_marked(reader)
+    assert_marked_as_demo(reader)
     if address in PUBLIC:
         reader.set_viewport_size(SIZES["desktop"])
-        checks.accessibility(reader)
+        checks.assert_accessible(reader)
     reader.set_viewport_size(SIZES["phone"])
-    checks.all_of_them(reader)
+    checks.assert_usable(reader)
 
 
-@pytest.mark.parametrize(("address", "status"), NOT_RIGHT.items())
-def test_a_page_that_is_not_right_says_what_to_do(live_demonstration, reader, address, status):
+@pytest.mark.parametrize(("address", "status"), ERROR_PAGES.items())
+def test_error_page_has_working_links(live_demonstration, reader, address, status):
     response = reader.goto(live_demonstration + address)
 
     assert response.status == status
-    assert_it_is_marked(reader)
-    ways_on = [each.get_attribute("href") for each in reader.locator("main a").all()]
-    assert len(ways_on) >= 2
-    for way in filter(lambda each: each.startswith("/"), ways_on):
-        assert reader.request.get(live_demonstration + way).ok, f"{way} leads nowhere"
-    checks.all_of_them(reader)
+    assert_marked_as_demo(reader)
+    hrefs = [each.get_attribute("href") for each in reader.locator("main a").all()]
+    assert len(hrefs) >= 2
+    for href in filter(lambda each: each.startswith("/"), hrefs):
+        assert reader.request.get(live_demonstration + href).ok, f"{href} leads nowhere"
+    checks.assert_usable(reader)
 
 
-def assert_it_is_marked(page):
-    """It says that it is a demonstration, and no search engine keeps it."""
+def assert_marked_as_demo(page):
+    """Assert that the page has the demo banner and is marked noindex."""
     assert "Demonstration, not Coventry City Council." in page.locator(".site-phase").inner_text()
     assert page.locator("meta[name=robots]").first.get_attribute("content") == "noindex"
 
 
-def test_every_column_of_a_report_is_in_sight_on_a_phone(live_demonstration, phone):
+def test_report_tables_fit_on_a_phone(live_demonstration, phone):
     phone.goto(f"{live_demonstration}/local-offer/annual-report/{LAST_YEAR.slug}/")
 
     too_wide = "(tables) => tables.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.ariaLabel)"
@@ -80,7 +80,7 @@ def test_a_family_searches_from_the_first_page_without_javascript(live_demonstra
     expect(page).to_have_url(re.compile(r"/local-offer/search/\?q=swimming"))
 
 
-def test_the_first_page_names_who_to_call(live_demonstration, phone):
+def test_home_page_lists_crisis_numbers(live_demonstration, phone):
     phone.goto(live_demonstration + "/")
 
     calls = phone.locator(".urgent a[href^='tel:']").evaluate_all(
@@ -90,7 +90,7 @@ def test_the_first_page_names_who_to_call(live_demonstration, phone):
     expect(phone.locator(".urgent a[href='sms:85258']")).to_be_visible()
 
 
-def test_on_paper_stand_numbers_but_no_filters(live_demonstration, desktop):
+def test_printed_home_page_has_crisis_numbers_and_no_navigation(live_demonstration, desktop):
     desktop.goto(live_demonstration + "/")
     desktop.emulate_media(media="print")
 
@@ -99,7 +99,7 @@ def test_on_paper_stand_numbers_but_no_filters(live_demonstration, desktop):
     expect(desktop.locator(".urgent").get_by_text("Call 999")).to_be_visible()
 
 
-def test_the_first_tab_leads_past_the_menu(live_demonstration, desktop):
+def test_skip_link_is_first_tab_stop(live_demonstration, desktop):
     desktop.goto(live_demonstration + "/privacy/")
 
     desktop.keyboard.press("Tab")

@@ -7,8 +7,8 @@ from cms.models import HomePage, SiteSettings
 
 
 @pytest.fixture(autouse=True)
-def nothing_remembered():
-    """Neither the rate limits nor the settings last seen pass from one test to the next."""
+def clear_cache():
+    """Stop rate limits and cached site settings from leaking between tests."""
     cache.clear()
     yield
     cache.clear()

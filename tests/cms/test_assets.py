@@ -1,4 +1,4 @@
-"""The committed style and script: nothing in them that belongs to GOV.UK alone, or that asks somebody else."""
+"""The committed CSS and JavaScript contain no GOV.UK-only branding and make no third-party requests."""
 
 import re
 from importlib.metadata import version
@@ -11,22 +11,22 @@ STYLE = (FOLDER / "site.css").read_text("utf-8")
 
 
 @pytest.mark.parametrize("theirs", ["@font-face", "GDS Transport", "crest", "crown.", "url(http"])
-def test_the_style_holds_no_mark_of_gov_uk(theirs):
+def test_css_has_no_gov_uk_branding(theirs):
     assert theirs not in STYLE
 
 
-def test_the_style_and_the_macros_are_of_one_version():
+def test_css_and_macro_versions_match():
     assert version("govuk-frontend-jinja") == "4.1.0"  # its markup is that of govuk-frontend 6.3.0
     assert '--govuk-frontend-version: "6.3.0"' in STYLE
     assert 'version="6.3.0"' in (FOLDER / "govuk-frontend.min.js").read_text("utf-8")
 
 
-def test_the_licence_stands_beside_what_it_covers():
+def test_licence_is_included():
     assert "MIT License" in (FOLDER / "LICENCE-govuk-frontend.txt").read_text("utf-8")
 
 
-def test_old_browsers_understand_the_style():
-    # Chrome 80 and iOS 12 know none of these. (The Design System has one rule with :has(), which they may ignore.)
+def test_css_works_in_old_browsers():
+    # Chrome 80 and iOS 12 support none of these. The Design System has one :has() rule, which they can ignore.
     for modern in (
         r"@media\s*\(width",
         r":is\(",

@@ -27,16 +27,16 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(autouse=True)
-def the_tests_own_connection_stays(monkeypatch):
+def keep_connection_open(monkeypatch):
     monkeypatch.setattr("cms.checks.connections.close_all", lambda: None)
 
 
 def start() -> None:
-    """What a web server does first."""
+    """Load the WSGI module, as a web server does at start-up."""
     runpy.run_module("cms.wsgi")
 
 
-def test_a_public_site_starts_only_with_numbers_that_somebody_confirmed(settings, django_user_model):
+def test_first_launch_requires_confirmed_crisis_contacts(settings, django_user_model):
     settings.IS_HTTPS = True
     bootstrap.set_up_crisis_contacts()
 
@@ -47,7 +47,7 @@ def test_a_public_site_starts_only_with_numbers_that_somebody_confirmed(settings
     start()
 
 
-def test_a_public_site_that_sends_mail_starts_only_with_a_sender(settings, monkeypatch):
+def test_first_launch_requires_a_mail_sender(settings, monkeypatch):
     settings.IS_HTTPS = True
     settings.EMAIL_HOST = "mail.council.example"
     monkeypatch.setattr("cms.checks.crisis_checks.refusals", lambda contacts, on: [])
@@ -59,40 +59,45 @@ def test_a_public_site_that_sends_mail_starts_only_with_a_sender(settings, monke
     start()
 
 
-def test_all_mail_leaves_from_the_councils_own_address(tmp_path):
-    """Read in a process of its own: settings are read once."""
-    asked = "from cms import settings; print(settings.DEFAULT_FROM_EMAIL, settings.SERVER_EMAIL)"
-    given = {**os.environ, "DATA_DIR": str(tmp_path), "MAIL_FROM": "local-offer@council.example"}
+def test_mail_from_sets_both_sender_settings(tmp_path):
+    """Uses a subprocess, because settings are read only once."""
+    program = "from cms import settings; print(settings.DEFAULT_FROM_EMAIL, settings.SERVER_EMAIL)"
+    environ = {**os.environ, "DATA_DIR": str(tmp_path), "MAIL_FROM": "local-offer@council.example"}
 
-    said = subprocess.run(
-        [sys.executable, "-c", asked], env=given, cwd=ROOT, capture_output=True, text=True, check=True
+    result = subprocess.run(
+        [sys.executable, "-c", program], env=environ, cwd=ROOT, capture_output=True, text=True, check=True
     )
 
-    assert said.stdout.split() == ["local-offer@council.example"] * 2
+    assert result.stdout.split() == ["local-offer@council.example"] * 2
 
 
-def test_an_address_of_the_search_cluster_without_its_scheme_is_refused_at_the_start(tmp_path):
-    given = {**os.environ, "DATA_DIR": str(tmp_path), "SEARCH_URL": "search.council.example:9200"}
+def test_search_url_without_a_scheme_is_rejected(tmp_path):
+    environ = {**os.environ, "DATA_DIR": str(tmp_path), "SEARCH_URL": "search.council.example:9200"}
 
-    said = subprocess.run(
-        [sys.executable, "-c", "import cms.settings"], env=given, cwd=ROOT, capture_output=True, text=True, check=False
+    result = subprocess.run(
+        [sys.executable, "-c", "import cms.settings"],
+        env=environ,
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        check=False,
     )
 
-    assert "SEARCH_URL has to begin with http:// or https://" in said.stderr
+    assert "SEARCH_URL has to begin with http:// or https://" in result.stderr
 
 
-def test_whoever_sets_up_a_public_site_is_told_what_keeps_it_from_starting(settings, monkeypatch, capsys):
+def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):
     settings.IS_HTTPS = True
     monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: bootstrap.set_up_crisis_contacts())
 
     call_command("set_up")
 
-    said = capsys.readouterr().out
-    assert "Childline: nobody has confirmed this number yet." in said
-    assert "manage.py crisis_contacts --confirmed-by EMAIL" in said
+    output = capsys.readouterr().out
+    assert "Childline: nobody has confirmed this number yet." in output
+    assert "manage.py crisis_contacts --confirmed-by EMAIL" in output
 
 
-def test_a_site_on_ones_own_machine_always_starts():
+def test_site_without_https_always_starts():
     start()
 
 

@@ -1,4 +1,4 @@
-"""How families reach a person: about a page, and in danger."""
+"""The contact page and the urgent help page."""
 
 import re
 from urllib.parse import unquote
@@ -14,7 +14,7 @@ from search.models import CrisisContact
 
 
 @pytest.fixture
-def reachable(site_settings):
+def contact_details(site_settings):
     site_settings.contact_phone = "01632 960999"
     site_settings.contact_hours = "Monday to Friday, 9am to 5pm"
     site_settings.contact_email = "send@example.org"
@@ -23,7 +23,7 @@ def reachable(site_settings):
 
 
 @pytest.fixture
-def sunbeams(reachable):
+def sunbeams(contact_details):
     return Service.objects.create(name="Sunbeams & friends")
 
 
@@ -31,35 +31,35 @@ def read(client, address):
     return BeautifulSoup(client.get(address).content.decode(), "html.parser").main
 
 
-def test_the_contact_page_says_plainly_how_to_reach_us(client, reachable):
-    said = read(client, "/contact/")
+def test_contact_page_shows_contact_details(client, contact_details):
+    main = read(client, "/contact/")
 
-    for words in ("01632 960999", "Monday to Friday, 9am to 5pm", "send@example.org", "1 Quill Street"):
-        assert words in said.get_text()
-    assert said.select_one('a[href="tel:01632960999"]')
+    for detail in ("01632 960999", "Monday to Friday, 9am to 5pm", "send@example.org", "1 Quill Street"):
+        assert detail in main.get_text()
+    assert main.select_one('a[href="tel:01632960999"]')
 
 
 def test_a_site_that_gave_no_contacts_shows_no_empty_rows(client, home):
     assert not read(client, "/contact/").select("dt")
 
 
-def test_every_page_asks_whether_something_is_wrong_and_says_where(client, reachable):
-    foot = BeautifulSoup(client.get("/privacy/").content.decode(), "html.parser").footer
-    link = foot.find("a", string="Is something wrong?")
+def test_footer_feedback_link_names_the_page(client, contact_details):
+    footer = BeautifulSoup(client.get("/privacy/").content.decode(), "html.parser").footer
+    link = footer.find("a", string="Is something wrong?")
 
-    said = read(client, link["href"])
+    main = read(client, link["href"])
 
-    assert said.select_one('.govuk-inset-text a[href="/privacy/"]').get_text() == "Privacy"
+    assert main.select_one('.govuk-inset-text a[href="/privacy/"]').get_text() == "Privacy"
 
 
 def test_a_listing_carries_its_name_into_the_contact_page(client, sunbeams):
     listing = read(client, sunbeams.get_absolute_url())
     form = read(client, listing.find("a", string="Is something wrong or missing? Tell us")["href"])
 
-    said = read(client, form.find("a", string="call us, write to us or send an e-mail")["href"])
+    main = read(client, form.find("a", string="call us, write to us or send an e-mail")["href"])
 
-    assert "You came from Sunbeams & friends." in said.get_text()
-    mail = said.select_one('a[href^="mailto:"]')["href"]
+    assert "You came from Sunbeams & friends." in main.get_text()
+    mail = main.select_one('a[href^="mailto:"]')["href"]
     assert unquote(mail) == f"mailto:send@example.org?subject=About: Sunbeams & friends ({sunbeams.get_absolute_url()})"
     assert " " not in mail
 
@@ -69,7 +69,7 @@ def test_a_listing_carries_its_name_into_the_contact_page(client, sunbeams):
     ["", "nonsense", "https://evil.example/", "//evil.example/", "/no-such-page/", "/contact/\x00", "/" + "a" * 5000,
      "/local-offer/services/no-such/", "/admin/", "/local-offer/search/", "/decisions/1/"],
 )  # fmt: skip
-def test_an_address_cannot_put_words_on_our_page(client, reachable, address):
+def test_about_parameter_cannot_inject_text(client, contact_details, address):
     assert find_subject(address) is None
     response = client.get("/contact/", {"about": address})
     assert response.status_code == 200
@@ -83,7 +83,7 @@ def test_a_listing_that_is_not_public_is_not_named(sunbeams):
     assert find_subject(sunbeams.get_absolute_url()) is None
 
 
-def test_a_page_not_yet_published_is_not_named(reachable):
+def test_a_page_not_yet_published_is_not_named(contact_details):
     page = StandardPage.objects.get(slug="privacy")
     assert find_subject("/privacy/") == Subject("Privacy", "/privacy/")
 
@@ -92,7 +92,7 @@ def test_a_page_not_yet_published_is_not_named(reachable):
     assert find_subject("/privacy/") is None
 
 
-def test_whom_to_call_in_danger_stands_first_with_a_way_to_leave_at_once(client, home):
+def test_help_page_shows_crisis_contacts_first_with_exit_button(client, home):
     CrisisContact.objects.all().delete()
     CrisisContact.objects.create(slug="local", position=1, name="The night team", phone="01632 960111")
 
@@ -104,22 +104,25 @@ def test_whom_to_call_in_danger_stands_first_with_a_way_to_leave_at_once(client,
     assert not BeautifulSoup(client.get("/privacy/").content.decode(), "html.parser").select(".govuk-exit-this-page")
 
 
-def test_a_young_person_and_somebody_who_worries_each_find_the_right_numbers(client, home):
-    ways = read(client, "/").select(".urgent__who a")
+def test_help_page_has_numbers_for_each_audience(client, home):
+    links = read(client, "/").select(".urgent__who a")
 
-    assert [way.get_text() for way in ways] == ["I am a young person", "I am worried about someone"]
+    assert [audience_link.get_text() for audience_link in links] == [
+        "I am a young person",
+        "I am worried about someone",
+    ]
     numbers = []
-    for way in ways:
-        address, _, anchor = way["href"].partition("#")
-        heading = read(client, address).find(id=anchor)
-        assert heading.get_text() == way.get_text()
+    for audience_link in links:
+        url, _, anchor = audience_link["href"].partition("#")
+        heading = read(client, url).find(id=anchor)
+        assert heading.get_text() == audience_link.get_text()
         section = heading.find_next_sibling("ul")
         numbers.append({link["href"] for link in section.select("a")})
     assert {"tel:08001111", "sms:85258", "tel:111", "tel:999"} <= numbers[0]
     assert {"tel:999", "tel:111", "tel:116123"} <= numbers[1]
 
 
-def test_the_numbers_in_the_words_are_those_of_the_crisis_contacts(client, home):
+def test_help_page_numbers_match_crisis_contacts(client, home):
     known = {re.sub(r"\D", "", each["phone"]) for each in crisis_detection.contact_rows() if each.get("phone")} | {
         "101"
     }

@@ -3,21 +3,21 @@ import json
 from cms import health
 
 
-def test_the_process_says_that_it_lives_without_asking_the_database(client):
+def test_liveness_check_needs_no_database(client):
     response = client.get("/health/live")
 
     assert response.status_code == 200
     assert response.json() == {"status": "ok"}
 
 
-def test_a_site_with_all_its_parts_is_ready(client, home):
+def test_healthy_site_is_ready(client, home):
     response = client.get("/health/ready")
 
     assert response.status_code == 200
     assert response.json() == {"status": "ok", "parts": {"database": "ok", "search": "ok", "record": "ok"}}
 
 
-def test_a_part_that_fails_is_named_and_nothing_more_is_said(client, home, monkeypatch):
+def test_failing_check_is_named_without_details(client, home, monkeypatch):
     def fail():
         raise RuntimeError("/srv/secret/search.sqlite3 is not a database")
 
@@ -29,7 +29,7 @@ def test_a_part_that_fails_is_named_and_nothing_more_is_said(client, home, monke
     assert "secret" not in json.dumps(response.json())
 
 
-def test_a_site_whose_record_is_not_guarded_is_not_ready(client, home, monkeypatch):
+def test_missing_triggers_fail_readiness(client, home, monkeypatch):
     monkeypatch.setattr("governance.ledger.triggers.are_revisions_protected", lambda: False)
 
     assert client.get("/health/ready").json()["parts"]["record"] == "not ready"

@@ -1,5 +1,4 @@
-"""Whatever stands in a public address, the answer is one of ours, and no longer than a page: never an error of the
-server, on no address that takes parameters."""
+"""No input to a public URL causes a server error or an oversized response."""
 
 import json
 from urllib.parse import quote_from_bytes
@@ -23,7 +22,7 @@ ORUK = ("page", "per_page", "search", "format", "full", "full_service", "minimal
         "taxonomy_id", "parent_id", "top_only", "organization_id", "minimum_age", "maximum_age", "start_time", "end_time",
         "day", "postcode", "proximity")  # fmt: skip
 DECISIONS = (*FILTERS, "page")
-ADDRESSES = {
+PARAMETERS_BY_URL = {
     "/local-offer/search/": SEARCH,
     "/local-offer/search.json": SEARCH,
     "/local-offer/search.atom": SEARCH,
@@ -45,8 +44,8 @@ ADDRESSES = {
     "/forward-plan/": ("page",),
     "/strategies/": ("page",),
 }
-# A page of ours is a tenth of this.
-MOST_BYTES = 1_000_000
+# Ten times the size of a normal page.
+MAX_BYTES = 1_000_000
 
 NASTY = st.sampled_from(
     [
@@ -59,20 +58,20 @@ NASTY = st.sampled_from(
 VALUES = st.one_of(
     NASTY.map(lambda text: text.encode("utf-8", "surrogatepass")),
     st.text(max_size=40).map(lambda text: text.encode("utf-8", "surrogatepass")),
-    st.binary(max_size=20),  # no text at all
+    st.binary(max_size=20),  # not necessarily valid UTF-8
 )
-UNHURRIED = settings(max_examples=examples(15), suppress_health_check=[HealthCheck.function_scoped_fixture])
+PROPERTY_SETTINGS = settings(max_examples=examples(15), suppress_health_check=[HealthCheck.function_scoped_fixture])
 
 
 @st.composite
 def query_strings(draw: st.DrawFn, names: tuple[str, ...]) -> str:
-    """A few parameters, any of them several times, and now and then one that nobody knows."""
+    """Generate a query string with repeated and occasionally unknown parameters."""
     pairs = draw(st.lists(st.tuples(st.sampled_from((*names, "", "nobody[knows]")), VALUES), max_size=6))
     return "&".join(f"{name}={quote_from_bytes(value)}" for name, value in pairs)
 
 
-def body_of(answer) -> bytes:
-    return b"".join(answer.streaming_content) if answer.streaming else answer.content
+def body_of(response) -> bytes:
+    return b"".join(response.streaming_content) if response.streaming else response.content
 
 
 @pytest.fixture
@@ -81,16 +80,16 @@ def visitor(db, home, tmp_path, settings) -> Client:
     return Client(raise_request_exception=False)
 
 
-@pytest.mark.parametrize("address", ADDRESSES)
-@UNHURRIED
+@pytest.mark.parametrize("address", PARAMETERS_BY_URL)
+@PROPERTY_SETTINGS
 @given(data=st.data())
-def test_an_address_always_answers(visitor, address, data):
-    answer = visitor.get(f"{address}?{data.draw(query_strings(ADDRESSES[address]))}")
+def test_any_query_string_is_handled(visitor, address, data):
+    response = visitor.get(f"{address}?{data.draw(query_strings(PARAMETERS_BY_URL[address]))}")
 
-    assert answer.status_code in {200, 301, 302, 304, 400, 404}
-    body = body_of(answer)
-    assert len(body) < MOST_BYTES
-    if answer.headers["Content-Type"].startswith("application/json"):
+    assert response.status_code in {200, 301, 302, 304, 400, 404}
+    body = body_of(response)
+    assert len(body) < MAX_BYTES
+    if response.headers["Content-Type"].startswith("application/json"):
         json.loads(body)
 
 
@@ -99,13 +98,13 @@ def test_an_address_always_answers(visitor, address, data):
                 "/decisions/{}/", "/decisions/{}.json", "/strategies/{}/", "/meetings/{}/", "/bodies/{}/",
                 "/api/oruk/v3/services/{}"]
 )  # fmt: skip
-@UNHURRIED
+@PROPERTY_SETTINGS
 @given(value=VALUES)
-def test_no_name_in_an_address_breaks_it(visitor, address, value):
-    answer = visitor.get(address.format(quote_from_bytes(value, safe="") or "x"))
+def test_any_path_argument_is_handled(visitor, address, value):
+    response = visitor.get(address.format(quote_from_bytes(value, safe="") or "x"))
 
-    assert answer.status_code in {200, 301, 302, 400, 404}
-    assert len(body_of(answer)) < MOST_BYTES
+    assert response.status_code in {200, 301, 302, 400, 404}
+    assert len(body_of(response)) < MAX_BYTES
 
 
 @pytest.mark.parametrize(
@@ -117,15 +116,15 @@ def test_no_name_in_an_address_breaks_it(visitor, address, value):
         ("/local-offer/search/could-not-find/", ("seal",)),
     ],
 )
-@UNHURRIED
+@PROPERTY_SETTINGS
 @given(data=st.data())
-def test_no_form_breaks(visitor, address, names, data):
-    answer = visitor.post(
+def test_any_form_data_is_handled(visitor, address, names, data):
+    response = visitor.post(
         address,
         data.draw(query_strings(names)),
         content_type="application/x-www-form-urlencoded",
         HTTP_ORIGIN="http://testserver",
     )
 
-    assert answer.status_code in {200, 302, 400, 403, 404, 422, 429}
-    assert len(body_of(answer)) < MOST_BYTES
+    assert response.status_code in {200, 302, 400, 403, 404, 422, 429}
+    assert len(body_of(response)) < MAX_BYTES

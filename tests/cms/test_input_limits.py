@@ -57,10 +57,10 @@ def upload(name, size):
 def test_a_file_with_an_oversized_value_imports_nothing(tmp_path, name, start, filler, end, message):
     before = Service.objects.count()
 
-    said, code = run("import_services", write(tmp_path / name, start + filler * 11 * MB + end))
+    output, code = run("import_services", write(tmp_path / name, start + filler * 11 * MB + end))
 
     assert code == 2
-    assert message in said[-1]
+    assert message in output[-1]
     assert Service.objects.count() == before
 
 
@@ -168,9 +168,9 @@ def test_markdown_that_cannot_be_rendered_quickly_is_rejected():
 def test_an_oversized_bounce_is_named_and_the_others_are_read(tmp_path):
     large, small = write(tmp_path / "large.eml", b"x" * 11 * MB), write(tmp_path / "small.eml", b"Subject: Hello\n")
 
-    said, code = run("take_bounces", large, small)
+    output, code = run("take_bounces", large, small)
 
-    assert said == ["0 added to the call list", f"refused {large}: it is larger than 10 MB"]
+    assert output == ["0 added to the call list", f"refused {large}: it is larger than 10 MB"]
     assert code == 1
 
 

@@ -1,4 +1,4 @@
-"""The first page, the pages the law asks for, and the pages for when something is wrong."""
+"""The home page, the legal pages and the error pages."""
 
 from datetime import UTC, datetime
 from unittest import mock
@@ -21,7 +21,7 @@ from search.bootstrap import set_up_crisis_contacts
 from search.models import CrisisContact
 
 
-def test_the_first_page_asks_what_you_need(client, home):
+def test_home_page_has_search_and_crisis_number(client, home):
     text = client.get("/").content.decode()
 
     assert "What do you need?" in text
@@ -29,23 +29,23 @@ def test_the_first_page_asks_what_you_need(client, home):
     assert "Call 999" in text
 
 
-def test_only_numbers_that_always_answer_are_said_to_do_so(client, home):
-    def danger():
+def test_day_and_night_is_claimed_only_if_all_contacts_are_always_open(client, home):
+    def panel_text():
         soup = BeautifulSoup(client.get("/").content.decode(), "html.parser")
         return " ".join(soup.select_one(".urgent").get_text(" ").split())
 
-    assert "All of these are free, day and night." in danger()
+    assert "All of these are free, day and night." in panel_text()
 
     set_up_crisis_contacts()
     CrisisContact.objects.create(
         position=99, name="Crisis team", text="Ring us.", phone="01632 960123", hours="Monday to Friday, 9am to 5pm"
     )
 
-    assert "day and night" not in danger()
-    assert "Crisis team Call 01632 960123 Monday to Friday, 9am to 5pm" in danger()
+    assert "day and night" not in panel_text()
+    assert "Crisis team Call 01632 960123 Monday to Friday, 9am to 5pm" in panel_text()
 
 
-def test_looking_around_sets_no_cookie(client, home):
+def test_browsing_sets_no_cookie(client, home):
     for address in ("/", "/privacy/", "/no-such-page/"):
         response = client.get(address)
 
@@ -53,7 +53,7 @@ def test_looking_around_sets_no_cookie(client, home):
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_page_the_law_asks_for_is_there(client, home, slug):
+def test_legal_page_exists(client, home, slug):
     response = client.get(f"/{slug}/")
 
     assert response.status_code == 200
@@ -71,7 +71,7 @@ def test_the_accessibility_statement_says_when_it_was_last_changed(client, home)
     assert "Last updated: 6 May 2031" in client.get("/accessibility/").content.decode()
 
 
-def test_words_the_council_changed_are_not_written_over(home):
+def test_edited_legal_pages_are_not_overwritten(home):
     page = StandardPage.objects.get(slug="privacy")
     page.body = "<p>Our own words.</p>"
     page.save()
@@ -82,7 +82,7 @@ def test_words_the_council_changed_are_not_written_over(home):
     assert StandardPage.objects.count() == len(SLUGS)
 
 
-def test_the_demonstration_says_so_on_every_page_and_stays_out_of_search_engines(client, site_settings):
+def test_demo_pages_have_banner_and_noindex(client, site_settings):
     site_settings.site_name = "Coventry SEND"
     site_settings.demonstration = True
     site_settings.save()
@@ -93,32 +93,35 @@ def test_the_demonstration_says_so_on_every_page_and_stays_out_of_search_engines
         assert '<meta name="robots" content="noindex">' in text
 
 
-def test_a_site_of_its_own_does_not_call_itself_a_demonstration(client, home):
+def test_real_site_has_no_demo_banner(client, home):
     text = client.get("/").content.decode()
 
     assert "demonstration" not in text.lower()
     assert "noindex" not in text
 
 
-def test_no_way_on_asks_what_the_search_does_not_know(home):
+def test_home_page_links_use_valid_search_filters(home):
     facets = {facet: {term.code for term in registry.vocabulary(facet)} for facet in ("topic", "kind", "need")}
 
-    for address in (*(way.href for way in get_navigation_links(0)), *(entry.href for entry in (*get_age_links(), *get_common_need_links()))):
-        asked = parse_qs(urlsplit(address).query)
-        assert set(asked) <= {"age", *facets}, address
+    for url in (
+        *(link.href for link in get_navigation_links(0)),
+        *(entry.href for entry in (*get_age_links(), *get_common_need_links())),
+    ):
+        parameters = parse_qs(urlsplit(url).query)
+        assert set(parameters) <= {"age", *facets}, url
         for facet, known in facets.items():
-            assert set(asked.get(facet, [])) <= known, address
+            assert set(parameters.get(facet, [])) <= known, url
 
 
-def test_families_meet_one_name_for_a_need_everywhere(client, home):
+def test_needs_use_plain_names(client, home):
     Term.objects.filter(code="sensory-and-physical").update(plain_name="Body, eyes and ears")
 
-    for address in ("/", "/local-offer/"):
-        said = client.get(address).content.decode()
-        assert "Body, eyes and ears" in said, address
-        assert "Speech and language" in said, address
+    for url in ("/", "/local-offer/"):
+        html = client.get(url).content.decode()
+        assert "Body, eyes and ears" in html, url
+        assert "Speech and language" in html, url
         for official in ("Sensory and physical", "Speech, language and communication", "Cognition and learning"):
-            assert official not in said, (address, official)
+            assert official not in html, (url, official)
 
 
 def test_needs_come_in_the_order_families_look_for_them(client, home):
@@ -143,25 +146,25 @@ def test_a_missing_page_says_what_to_do(client, home):
     assert "We cannot find that page" in response.content.decode()
 
 
-def test_an_unknown_host_gets_a_plain_page(client, home):
+def test_unknown_host_returns_400_page(client, home):
     response = client.get("/", headers={"host": "evil.example"})
 
     assert response.status_code == 400
     assert "We did not understand that" in response.content.decode()
 
 
-def test_a_failure_is_said_with_the_site_s_own_look_and_without_its_database(home, site_settings, monkeypatch):
+def test_500_page_renders_without_a_database(home, site_settings, monkeypatch):
     site_settings.site_name = "Coventry SEND"
     site_settings.save()
-    calm = Client(raise_request_exception=False)
-    calm.get("/")
+    client = Client(raise_request_exception=False)
+    client.get("/")
 
     def fail(*args, **kwargs):
         raise DatabaseError("the disk is full")
 
     with monkeypatch.context() as broken:
         broken.setattr("django.db.backends.utils.CursorWrapper.execute", fail)
-        response = calm.get("/")
+        response = client.get("/")
 
     text = response.content.decode()
     assert response.status_code == 500
@@ -171,7 +174,7 @@ def test_a_failure_is_said_with_the_site_s_own_look_and_without_its_database(hom
     assert "disk" not in text
 
 
-def test_a_form_without_its_token_is_refused_in_plain_words(home):
+def test_csrf_failure_page(home):
     strict = Client(enforce_csrf_checks=True)
 
     response = strict.post("/account/login/", {"login": "ada@example.org", "password": "whatever it is"})
@@ -180,9 +183,9 @@ def test_a_form_without_its_token_is_refused_in_plain_words(home):
     assert "We could not take what you sent" in response.content.decode()
 
 
-def test_the_shelf_of_strategies_has_no_draft_to_look_at(client, home, administrator):
+def test_strategies_page_has_no_draft_preview(client, home, administrator):
     client.force_login(administrator)
 
-    answer = client.get(f"/admin/pages/{StrategiesPage.objects.get().pk}/view_draft/", follow=True)
+    response = client.get(f"/admin/pages/{StrategiesPage.objects.get().pk}/view_draft/", follow=True)
 
-    assert answer.redirect_chain == [("/admin/", 302)]
+    assert response.redirect_chain == [("/admin/", 302)]

@@ -1,4 +1,4 @@
-"""Search engines are told of what anyone may read, and of nothing private."""
+"""The sitemap lists only public pages."""
 
 import pytest
 

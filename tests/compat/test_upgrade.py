@@ -1,4 +1,4 @@
-"""A site stored by release 1 opens whole after `manage.py set_up`, on SQLite and on PostgreSQL."""
+"""A site stored by release 1 is intact after `manage.py set_up`, on SQLite and on PostgreSQL."""
 
 import io
 import os
@@ -141,7 +141,7 @@ def test_every_public_page_opens(upgraded, client):
 
 def test_every_route_without_parameters_answers(upgraded, client):
     paths = [route for route in (RELEASE_1 / "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
-    with databases.standing():
+    with databases.rolled_back():
         client.force_login(get_user_model().objects.create_superuser("upgrade@example.org"))
         statuses = {path: client.get(path).status_code for path in paths}
 

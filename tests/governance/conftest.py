@@ -19,7 +19,7 @@ from tests.governance.support import approval_rounds, officers
 @pytest.fixture(scope="module")
 def module_db(django_db_setup, django_db_blocker):
     """Keep the rows that module-scoped fixtures create until the module ends, then roll them back."""
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         yield
 
 

@@ -83,7 +83,7 @@ REGISTERS = (
 def counted(django_db_setup, django_db_blocker) -> dict[str, tuple[int, int]]:
     """How often each page asks while the record holds a meeting of a few items, and once it holds one of many: a
     meeting's own page as that meeting's."""
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         cast = approval_rounds.boards()
         clerk, members = officers.signed_in(cast.clerk), officers.with_quorum(cast.board)
         few, many = (_counted(clerk, held(cast, members, count)) for count in (FEW, MANY))

@@ -88,7 +88,7 @@ def test_the_record_moves_only_along_the_tables(send_board, wellbeing):
     held = making.item(send_board, submission)
 
     for outcome in possible_at(held):
-        with databases.standing():
+        with databases.rolled_back():
             confirm.confirm_decision(decision=making.record(send_board, held, outcome), by=send_board.chair)
 
             for model, table in ((Edition, states.EDITION_TRANSITIONS), (Submission, states.SUBMISSION_TRANSITIONS)):

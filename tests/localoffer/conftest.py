@@ -21,7 +21,7 @@ def directory(db: None) -> None:
 def module_council(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[Path]:
     """Create the sample council once per module, and yield its search index folder."""
     folder = tmp_path_factory.mktemp("council")
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         with override_settings(DATA_DIR=folder, TODAY=TODAY):
             create_council(folder)
         yield folder

@@ -136,7 +136,7 @@ def some_rows() -> list[directory.Row]:
 @pytest.fixture(scope="module")
 def standing_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[None]:
     """Load postcodes and places once for a module, and roll them back when it ends."""
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(directory, "read_package", lambda starts: some_rows)
             demo_area.load()

@@ -29,9 +29,9 @@ from localoffer.models import (
 from localoffer.search.documents import SERVICE, service_document
 from search.backends import engine
 from search.registry import all_documents
-from tests.cms.accounts.test_groups import NOT_WALKED, browser_of
-from tests.cms.support.admin_urls import addresses
-from tests.cms.test_hostile_urls import ADDRESSES
+from tests.cms.accounts.test_groups import SKIPPED_URLS, client_for
+from tests.cms.support.admin_urls import get_admin_urls
+from tests.cms.test_hostile_urls import PARAMETERS_BY_URL
 
 pytestmark = pytest.mark.slow
 
@@ -113,7 +113,7 @@ def fetch(client, url):
 
 def crawl_public_pages(client):
     """Open the listed URLs and one linked URL of every other route. Return the status of each."""
-    waiting = ["/", *ADDRESSES, *MORE_PUBLIC_URLS]
+    waiting = ["/", *PARAMETERS_BY_URL, *MORE_PUBLIC_URLS]
     seen, statuses = set(map(url_pattern, waiting)), {}
     while waiting:
         url = waiting.pop()
@@ -146,9 +146,9 @@ def test_every_public_page_answers(demonstration):
 def test_every_admin_page_answers(demonstration):
     add_listings()
     prepare_database()
-    client = browser_of(get_user_model().objects.create_superuser("large@example.org", "unused"))
+    client = client_for(get_user_model().objects.create_superuser("large@example.org", "unused"))
     page = Edition.objects.exclude(page=None).latest("pk").page.specific
-    urls = [url for name, url in addresses(page).items() if not name.startswith(NOT_WALKED)]
+    urls = [url for name, url in get_admin_urls(page).items() if not name.startswith(SKIPPED_URLS)]
 
     statuses = {url: fetch(client, url)[0] for url in [*urls, "/admin/service/?export=csv"]}
 

@@ -118,7 +118,7 @@ def test_two_factor_setup_is_accessible(live_demonstration, admin):
     admin.get_by_role("button", name="Confirm").click()
 
     admin.get_by_role("img", name="A code to scan with your app").wait_for()
-    checks.all_of_them(admin)
+    checks.assert_usable(admin)
 
 
 def test_login_error_links_to_its_field(live_demonstration, phone):
@@ -129,7 +129,7 @@ def test_login_error_links_to_its_field(live_demonstration, phone):
     expect(phone).to_have_title(re.compile("^Error: "))
     phone.locator(".govuk-error-summary a").first.click()
     assert phone.evaluate("() => document.activeElement.id") == "id_login"
-    checks.all_of_them(phone)
+    checks.assert_usable(phone)
 
 
 # The rich text editor updates its form field 250 ms after the last key. This script disables that update.

@@ -23,7 +23,7 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     follow(page.get_by_role("link", name="New import"))
     page.get_by_label("Source").select_option(label="Avonford’s directory (invented)")
     page.get_by_label("File").set_input_files(file)
-    checks.accessible_once_still(page)
+    checks.assert_accessible_after_animation(page)
     follow(page.get_by_role("button", name="Preview import"))
 
     page.get_by_role("heading", name="Kite makers’ Sunday").wait_for()
@@ -34,14 +34,14 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     expect(page.get_by_label("Cost details")).not_to_be_checked()
     follow(page.get_by_role("link", name="Possible duplicates"))
     page.get_by_text("name and web address").wait_for()
-    checks.accessible_once_still(page)
+    checks.assert_accessible_after_animation(page)
     follow(page.get_by_role("button", name="Apply import"))
     page.get_by_text("1 listing will be added.").wait_for()
-    checks.accessible_once_still(page)
+    checks.assert_accessible_after_animation(page)
     follow(page.get_by_role("button", name="Apply import"))
 
     page.get_by_text("Import applied.").wait_for()
-    checks.accessible_once_still(page)
+    checks.assert_accessible_after_animation(page)
     bells = Service.objects.get(name="Bell ringing for beginners")
     assert (bells.fees, bells.description) == ("£1", "Learn to ring hand bells.")
     assert Service.objects.get(name="Model railway evenings").fees == "£2 an evening"

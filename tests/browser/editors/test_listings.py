@@ -15,7 +15,7 @@ from localoffer.listings.link_checker import get_broken_links
 from localoffer.models import Service, Term, WebLink
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.screenshots import looked_at_small_and_wide as looked_at
+from tests.browser.support.screenshots import take_responsive_screenshots as looked_at
 from tests.localoffer.support.local_server import serving
 
 SWIM = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
@@ -33,7 +33,7 @@ def test_merge_term_and_undo(editor: Page) -> None:
     looked_at(editor, "words-merge-into")
     follow(editor.get_by_role("button", name="Preview merge"))
     expect(editor.get_by_text(re.compile(f"will move to “{re.escape(str(into))}”"))).to_be_visible()
-    checks.accessibility(editor)
+    checks.assert_accessible(editor)
     looked_at(editor, "words-merge-preview")
     follow(editor.get_by_role("button", name="Merge"))
     expect(editor.get_by_text("Links that use its code still work.")).to_be_visible()
@@ -42,7 +42,7 @@ def test_merge_term_and_undo(editor: Page) -> None:
     expect(editor.get_by_role("heading", name=re.compile("result|help|found", re.IGNORECASE)).first).to_be_visible()
     looked_at(editor, "words-old-code")
     editor.goto("/admin/term/merges/")
-    checks.accessibility(editor)
+    checks.assert_accessible(editor)
     looked_at(editor, "words-merges")
     follow(editor.get_by_role("link", name=re.compile(f"^Undo.*{re.escape(old.name)}")))
     looked_at(editor, "words-undo")
@@ -54,7 +54,7 @@ def test_merge_term_and_undo(editor: Page) -> None:
 def test_webhook_delivery_appears_in_log(officer: Callable[..., Page], monkeypatch: pytest.MonkeyPatch) -> None:
     administrator = officer("admin")
     administrator.goto("/admin/webhooks/")
-    checks.accessibility(administrator)
+    checks.assert_accessible(administrator)
     looked_at(administrator, "webhooks")
     follow(administrator.get_by_role("link", name="Add webhook").first)
     administrator.get_by_role("textbox", name="Name").fill("Avonford health")
@@ -78,13 +78,13 @@ def test_webhook_delivery_appears_in_log(officer: Callable[..., Page], monkeypat
 
     administrator.goto("/admin/webhooks/")
     follow(administrator.get_by_role("link", name="Avonford health"))
-    checks.accessibility(administrator)
+    checks.assert_accessible(administrator)
     looked_at(administrator, "webhook")
     administrator.goto("/admin/webhook_messages/")
     row = administrator.get_by_role("row").filter(has_text="Avonford health").first
     expect(row).to_contain_text("service.changed")
     expect(row).to_contain_text("HTTP 200")
-    checks.accessibility(administrator)
+    checks.assert_accessible(administrator)
     looked_at(administrator, "webhook-log")
     feed = administrator.request.get("/local-offer/changes.atom").text()
     assert f"Changed: {service.name}" in feed
@@ -110,7 +110,7 @@ def test_edit_coverage_requirement(editor: Page) -> None:
 
 def test_edit_short_breaks_statement(editor: Page) -> None:
     editor.goto("/admin/short_breaks/")
-    checks.accessibility(editor)
+    checks.assert_accessible(editor)
     looked_at(editor, "short-breaks")
     follow(editor.get_by_role("link", name="Edit statement"))
     editor.get_by_role("textbox", name="How to challenge a decision").fill("Ask us for a second look within 20 days.")
@@ -130,7 +130,7 @@ def test_suspend_and_restore_listing(officer: Callable[..., Page], phone: Page, 
     looked_at(moderator, "suspend-list")
     follow(moderator.get_by_role("link", name="Suspend now"))
     moderator.get_by_label("Reason").fill("A worry about the hoist.")
-    checks.accessibility(moderator)
+    checks.assert_accessible(moderator)
     looked_at(moderator, "suspend")
     follow(moderator.get_by_role("button", name="Suspend now"))
     expect(moderator.get_by_text("Families are told that it is not available.")).to_be_visible()
@@ -158,7 +158,7 @@ def test_editor_fixes_broken_link(editor: Page) -> None:
     editor.goto("/admin/")
     looked_at(editor, "to-do")
     follow(editor.get_by_role("link", name=re.compile("listings? with broken links")))
-    checks.accessibility(editor)
+    checks.assert_accessible(editor)
     looked_at(editor, "broken-links")
     follow(editor.get_by_role("link", name=service.name).first)
     expect(editor.get_by_text(f"Broken link: {link.address}").first).to_be_visible()

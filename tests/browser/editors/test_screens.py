@@ -70,7 +70,7 @@ def test_the_nested_menus_are_accessible(editor: Page) -> None:
     editor.get_by_role("button", name="Directory data").click()
     editor.wait_for_function("() => document.getAnimations().length === 0")
 
-    checks.accessibility(editor, but=checks.WAGTAILS_MAP)
+    checks.assert_accessible(editor, but=checks.WAGTAIL_MINIMAP)
     editor.get_by_role("link", name="Venues", exact=True).click()
     editor.wait_for_url("**/admin/location/")
 
@@ -78,5 +78,5 @@ def test_the_nested_menus_are_accessible(editor: Page) -> None:
 def assert_usable_at_every_size(page: Page) -> None:
     for size in SIZES.values():
         page.set_viewport_size(size)
-        checks.in_the_window(page, "main", but=checks.WAGTAILS_STRIPS)
-    checks.accessible_once_still(page, but=checks.WAGTAILS_MAP)
+        checks.assert_controls_in_viewport(page, "main", but=checks.WAGTAIL_SCROLL_AREAS)
+    checks.assert_accessible_after_animation(page, but=checks.WAGTAIL_MINIMAP)

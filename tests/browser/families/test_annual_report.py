@@ -8,7 +8,7 @@ from search.lib import dates
 from search.lib.dates import AcademicYear
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.screenshots import looked_at
+from tests.browser.support.screenshots import take_screenshot
 
 
 def test_publish_and_read_annual_report(live_demonstration: str, open_page: Callable[..., Page], editor: Page) -> None:
@@ -20,33 +20,33 @@ def test_publish_and_read_annual_report(live_demonstration: str, open_page: Call
     editor.get_by_role("button", name="Local Offer").click()
     editor.get_by_role("button", name="Statutory duties").click()
     follow(editor.get_by_role("link", name="Annual reports"))
-    checks.accessibility(editor)
-    looked_at(editor, "annual-reports-admin")
+    checks.assert_accessible(editor)
+    take_screenshot(editor, "annual-reports-admin")
     follow(editor.get_by_role("link", name=str(year), exact=True))
     expect(editor.get_by_text("Complete the Local Offer review first")).to_be_visible()
-    checks.accessibility(editor)
+    checks.assert_accessible(editor)
     follow(editor.get_by_role("link", name="Add Local Offer review"))
     editor.get_by_role("textbox", name="Review date").fill(f"{year.last:%Y-%m-%d}")
     editor.get_by_role("textbox", name="Changes made").fill("Guides say what short forms mean.")
-    looked_at(editor, "offer-review")
+    take_screenshot(editor, "offer-review")
     follow(editor.get_by_role("button", name="Create", exact=True))
     editor.goto(f"/admin/annual_reports/{year.slug}/")
-    looked_at(editor, "annual-report-in-the-making")
+    take_screenshot(editor, "annual-report-in-the-making")
     follow(editor.get_by_role("button", name="Publish report"))
     follow(editor.get_by_role("button", name="Create draft for approval"))
     expect(editor.get_by_role("link", name="Edit the draft for approval")).to_be_visible()
     editor.goto(f"/admin/annual_reports/{year.slug}/")  # without the message, which fades in
-    checks.accessibility(editor)
-    looked_at(editor, "annual-report-frozen")
+    checks.assert_accessible(editor)
+    take_screenshot(editor, "annual-report-frozen")
 
     # The family
     family = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
     family.goto("/local-offer/")
     follow(family.get_by_role("link", name="Annual reports"))
-    looked_at(family, "annual-reports")
+    take_screenshot(family, "annual-reports")
     follow(family.get_by_role("link", name=f"Local Offer annual report {year}"))
     expect(family.get_by_text("Guides say what short forms mean.")).to_be_visible()
     expect(family.get_by_text("Not yet submitted for approval.")).to_be_visible()
     family.goto(f"/local-offer/annual-report/{last.slug}/")
     expect(family.get_by_text("Three numbers I rang were dead.")).to_be_visible()
-    looked_at(family, "annual-report-of-last-year")
+    take_screenshot(family, "annual-report-of-last-year")

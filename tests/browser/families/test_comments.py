@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 from localoffer.lib import antispam
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.screenshots import looked_at
+from tests.browser.support.screenshots import take_screenshot
 
 
 def test_comment_is_answered_and_published(
@@ -23,38 +23,38 @@ def test_comment_is_answered_and_published(
     follow(family.get_by_role("link", name="Is something wrong or missing? Tell us"))
     follow(family.get_by_role("button", name="Send your comment"))
     expect(family.get_by_role("link", name="Choose what your comment is about")).to_be_visible()
-    looked_at(family, "form-with-errors")
+    take_screenshot(family, "form-with-errors")
     family.get_by_label("Something is missing").check()
     family.get_by_label("Your comment").fill("Is there a changing bench for an adult?")
     follow(family.get_by_role("button", name="Send your comment"))
     status_url = family.url
     expect(family.get_by_text("We will answer by")).to_be_visible()
-    looked_at(family, "own-comment")
+    take_screenshot(family, "own-comment")
 
     # The editor
     editor.goto("/admin/comment/?to_do=waiting")
-    checks.accessibility(editor)
-    looked_at(editor, "work-list")
+    checks.assert_accessible(editor)
+    take_screenshot(editor, "work-list")
     editor.goto("/admin/comment/?to_do=waiting&theme=missing")
     follow(editor.get_by_role("link", name="Quiet swim").last)
-    checks.accessibility(editor)
-    looked_at(editor, "one-comment")
+    checks.assert_accessible(editor)
+    take_screenshot(editor, "one-comment")
     follow(editor.get_by_role("link", name="Respond and publish"))
     editor.get_by_role("textbox", name="Response").fill("There is not one yet.")
     editor.get_by_label("Action we will take").fill("We have asked for one.")
-    checks.accessibility(editor)
-    looked_at(editor, "answer")
+    checks.assert_accessible(editor)
+    take_screenshot(editor, "answer")
     follow(editor.get_by_role("button", name="Respond and publish"))
     follow(editor.get_by_role("link", name="Record what changed"))
     editor.get_by_label("What changed").fill("There is a bench now.")
     follow(editor.get_by_role("button", name="Record what changed"))
     follow(editor.get_by_role("link", name="View live"))
-    looked_at(editor, "published")
+    take_screenshot(editor, "published")
 
     # The public
     family.goto("/local-offer/comments/")
     expect(family.get_by_text("There is a bench now.")).to_be_visible()
-    looked_at(family, "you-said")
+    take_screenshot(family, "you-said")
     follow(family.get_by_role("link", name="See what changed").first)
     expect(family).to_have_url(re.compile("/local-offer/services/quiet-swim-with-hoist-and-pool-lift/$"))
     family.goto(status_url)
@@ -69,7 +69,7 @@ def test_comment_status_page_is_accessible_and_allows_withdrawal(
     phone.get_by_label("How good the help is").check()
     phone.get_by_label("Your comment").fill("The club is kind.")
     follow(phone.get_by_role("button", name="Send your comment"))
-    checks.all_of_them(phone)
+    checks.assert_usable(phone)
 
     phone.get_by_text("Take this comment back").click()
     follow(phone.get_by_role("button", name="Take it back"))

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 from localoffer.lib import antispam
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.screenshots import looked_at
+from tests.browser.support.screenshots import take_screenshot
 
 COMMENT = "Please offer travel training at weekends too."
 
@@ -23,11 +23,11 @@ def test_family_comments_and_lead_moderates(live_demonstration, open_page, offic
     lead = officer("lead")
     lead.goto("/admin/consultations/")
     follow(lead.get_by_role("link", name="Travel to school and college"))
-    checks.accessibility(lead, but=checks.WAGTAILS_MAP)
-    looked_at(lead, "consultation")
+    checks.assert_accessible(lead, but=checks.WAGTAIL_MINIMAP)
+    take_screenshot(lead, "consultation")
     follow(lead.get_by_role("link", name="Shorter journeys"))
-    checks.accessibility(lead)
-    looked_at(lead, "moderation")
+    checks.assert_accessible(lead)
+    take_screenshot(lead, "moderation")
     lead.get_by_label("Publish with the results").check()
     follow(lead.get_by_role("button", name="Save comment"))
 

@@ -46,8 +46,8 @@ def test_saved_list_is_readable_offline(live_demonstration, phone):
     expect(card).to_contain_text("Coventry")
     expect(card.locator("a[href^='tel:']").first).to_be_visible()
     assert phone.evaluate("() => document.styleSheets[0].cssRules.length") > 100
-    checks.accessibility(phone)
-    checks.no_sideways_scroll(phone)
+    checks.assert_accessible(phone)
+    checks.assert_no_horizontal_scroll(phone)
 
 
 def test_expired_offline_copy_is_not_shown(live_demonstration, phone):

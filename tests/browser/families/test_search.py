@@ -195,4 +195,4 @@ def test_my_list_is_accessible(live_demonstration, desktop):
     desktop.get_by_role("link", name="See my list").click()
     expect(desktop.locator("h1")).to_have_text("My list")
 
-    checks.all_of_them(desktop)
+    checks.assert_usable(desktop)

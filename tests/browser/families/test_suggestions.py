@@ -14,7 +14,7 @@ def test_a_suggestion_is_chosen_by_keyboard(live_demonstration, desktop):
     options = desktop.get_by_role("option")
     expect(options.first).to_be_visible()
     expect(box).to_have_attribute("aria-expanded", "true")
-    checks.accessibility(desktop)
+    checks.assert_accessible(desktop)
 
     box.press("ArrowDown")
     expect(options.first).to_have_attribute("aria-selected", "true")

@@ -126,7 +126,7 @@ def record(clerk: Page) -> None:
     press(item.get_by_role("button", name="Record decision"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
     clerk.get_by_text("must be confirmed by someone other than the person who recorded it").wait_for()
-    checks.accessible_once_still(clerk)
+    checks.assert_accessible_after_animation(clerk)
 
 
 def set_a_condition(item: Locator) -> None:
@@ -196,9 +196,9 @@ def test_long_word_does_not_overflow(officer, current_meeting):
         page.goto(url)
         for size in ("phone", "desktop"):
             page.set_viewport_size(SIZES[size])
-            checks.in_the_window(page, ".governance")
+            checks.assert_controls_in_viewport(page, ".governance")
     page.goto("/admin/governance/people/")  # on a phone the table scrolls horizontally
-    checks.in_the_window(page, ".modeladmin main")
+    checks.assert_controls_in_viewport(page, ".modeladmin main")
 
 
 def test_form_input_survives_session_expiry(live_demonstration, officer, current_meeting):
@@ -217,7 +217,7 @@ def test_form_input_survives_session_expiry(live_demonstration, officer, current
     press(form.get_by_role("button", name="Record decision"))
     clerk.get_by_role("heading", name="Your session has expired").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
-    checks.accessible_once_still(clerk)
+    checks.assert_accessible_after_animation(clerk)
     clerk.context.add_cookies([cookie for cookie in session if cookie["name"] == "sessionid"])
     press(clerk.get_by_role("button", name="Resubmit changes"))
     clerk.get_by_text("Decision recorded").first.wait_for()

@@ -22,13 +22,13 @@ def test_a_chair_confirms_by_a_link(live_demonstration: str, phone: Page) -> Non
     assert code is not None
 
     phone.goto(f"{live_demonstration}{url.group()}")
-    checks.all_of_them(phone)
+    checks.assert_usable(phone)
     phone.get_by_label("Code from your email").fill(code.group())
     follow(phone.get_by_role("button", name="View decision"))
-    checks.all_of_them(phone)
+    checks.assert_usable(phone)
     assert not Confirmation.objects.filter(decision=decision).exists()
     follow(phone.get_by_role("button", name="Confirm decision"))
 
     phone.get_by_text("has been confirmed").wait_for()
-    checks.all_of_them(phone)
+    checks.assert_usable(phone)
     assert Confirmation.objects.get(decision=decision).confirmed_by == linked.chair

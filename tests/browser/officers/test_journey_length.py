@@ -121,10 +121,10 @@ def submit(journey: Journey, lead: Page) -> None:
     for implication in lead.get_by_role("group").filter(has_text="Date signed off").all():
         journey.fill(implication.get_by_label("Implications"), "Set out in section 4 of the strategy.")
         journey.fill(implication.get_by_label("Signed off by"), "Director of Children’s Services")
-    checks.accessible_once_still(lead)
+    checks.assert_accessible_after_animation(lead)
     journey.follow(lead.get_by_role("button", name="Submit for approval"))
     expect(lead.get_by_text("This version is now locked.")).to_be_visible()
-    checks.accessible_once_still(lead)
+    checks.assert_accessible_after_animation(lead)
 
 
 def schedule_meeting(journey: Journey, clerk: Page) -> None:
@@ -132,7 +132,7 @@ def schedule_meeting(journey: Journey, clerk: Page) -> None:
     journey.follow(task.locator("a[href*='/meetings/new/']"))
     journey.fill(clerk.locator("#id_day"), timezone.localdate().isoformat())
     journey.fill(clerk.get_by_label("Start time"), "00:00")
-    checks.accessible_once_still(clerk)
+    checks.assert_accessible_after_animation(clerk)
     journey.follow(clerk.get_by_role("button", name="Schedule meeting"))
 
 
@@ -147,7 +147,7 @@ def record_decision(journey: Journey, clerk: Page) -> None:
     expect(clerk.locator("[data-quorum-sentence]")).to_contain_text("If saved:")
     journey.select(clerk.get_by_label("Outcome"), "approved")
     journey.fill(clerk.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
-    checks.accessible_once_still(clerk)
+    checks.assert_accessible_after_animation(clerk)
     journey.follow(clerk.get_by_role("button", name="Record decision"))
     expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
 
@@ -156,6 +156,6 @@ def confirm_decision(journey: Journey, chair: Page) -> None:
     task = chair.get_by_role("listitem").filter(has_text=TITLE)
     journey.follow(task.locator("a[href$='/confirm/']"))
     expect(chair.get_by_text(RECOMMENDATION)).to_be_visible()
-    checks.accessible_once_still(chair)
+    checks.assert_accessible_after_animation(chair)
     journey.follow(chair.get_by_role("button", name="Confirm decision"))
     expect(chair.get_by_role("heading", name="Decision confirmed")).to_be_visible()

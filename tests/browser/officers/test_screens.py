@@ -1,4 +1,4 @@
-"""The officers' screens, as the demonstration shows them: each can be read and used by anyone."""
+"""The governance admin views are accessible, using the demo data."""
 
 import pytest
 from playwright.sync_api import expect
@@ -14,7 +14,7 @@ def live_demonstration(read_only_demo):
 
 @pytest.fixture(scope="module")
 def clerk(live_demonstration, open_shared_page):
-    """A clerk who looks at one screen after another on a phone."""
+    """One phone-sized page shared by the module, signed in as the clerk."""
     page = open_shared_page("phone", base_url=live_demonstration)
     force_login(page, live_demonstration, "clerk@example.org")
     return page
@@ -51,12 +51,12 @@ REGISTERS = ("bodies/", "people/", "decisions/", "bodies/inspect/1/", "people/in
 
 
 @pytest.mark.parametrize("screen", SCREENS)
-def test_a_screen_can_be_used_by_anyone(clerk, screen):
+def test_admin_view_is_accessible(clerk, screen):
     clerk.goto(f"/admin/governance/{screen}")
 
     assert clerk.locator("h1").count() == 1
-    checks.accessible_once_still(clerk)
-    checks.no_sideways_scroll(clerk, width=360)
+    checks.assert_accessible_after_animation(clerk)
+    checks.assert_no_horizontal_scroll(clerk, width=360)
 
 
 @pytest.mark.parametrize("screen", ["tracker/", "coproduction/editions/6/"])
@@ -64,8 +64,8 @@ def test_the_tracker_and_coproduction_record_are_accessible_on_a_phone(clerk, sc
     assert clerk.request.get(f"/admin/{screen}").ok
     clerk.goto(f"/admin/{screen}")
 
-    checks.accessible_once_still(clerk)
-    checks.no_sideways_scroll(clerk, width=360)
+    checks.assert_accessible_after_animation(clerk)
+    checks.assert_no_horizontal_scroll(clerk, width=360)
 
 
 def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
@@ -79,7 +79,7 @@ def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
 
 
 @pytest.mark.parametrize("register", REGISTERS)
-def test_a_register_breaks_no_rule(auditor, register):
+def test_register_is_accessible(auditor, register):
     auditor.goto(f"/admin/governance/{register}")
 
-    checks.accessible_once_still(auditor)
+    checks.assert_accessible_after_animation(auditor)

@@ -105,8 +105,8 @@ def complete_workshop(lead: Page, edition: Edition) -> None:
     lead.get_by_label("Date of workshop").fill(timezone.localdate().isoformat())
     lead.get_by_label("Organisations that attended").fill("Parent carer forum\nNHS integrated care board")
     lead.get_by_label("Shared priorities agreed").fill(PRIORITY)
-    checks.accessible_once_still(lead)
-    checks.no_sideways_scroll(lead, width=360)
+    checks.assert_accessible_after_animation(lead)
+    checks.assert_no_horizontal_scroll(lead, width=360)
     click_button(lead, "Complete workshop")
     expect(lead.locator("[aria-current=step]")).to_contain_text("Partnership Board")
 

@@ -1,21 +1,21 @@
-"""What must hold on every page that anybody sees."""
+"""Accessibility and layout assertions for any page."""
 
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
 AXE_OPTIONS = {
     "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]},
-    "resultTypes": ["violations"],  # describing all that is right takes a third of its time
+    "resultTypes": ["violations"],  # reporting the passes takes a third of axe's time
 }
 
 
-# Wagtail's map of a form's parts can be scrolled but not reached by keyboard: all it leads to is reached without it.
-WAGTAILS_MAP = "[data-minimap-container]"
+# Wagtail's minimap scrolls but cannot be focused. Everything it links to is reachable without it.
+WAGTAIL_MINIMAP = "[data-minimap-container]"
 
 
-def accessibility(page: Page, *, but: str = "") -> None:
-    """No axe rule of WCAG 2.0 to 2.2, A and AA, is broken, `but` in one part."""
-    # Once a page: loaded anew it takes twice as long, since the browser has to learn it again.
+def assert_accessible(page: Page, *, but: str = "") -> None:
+    """Assert no axe violations of WCAG 2.0 to 2.2, levels A and AA, outside the selector `but`."""
+    # Inject axe once per page. Reinjecting it doubles the time, because the browser compiles it again.
     if not page.evaluate("() => 'axe' in window"):
         page.evaluate(AXE_SCRIPT)
     violations = page.evaluate(
@@ -30,8 +30,8 @@ def accessibility(page: Page, *, but: str = "") -> None:
     assert broken == []
 
 
-def no_sideways_scroll(page: Page, width: int = 320) -> None:
-    """Nothing is wider than a screen of `width`; 320 is also a desktop at 400 % zoom."""
+def assert_no_horizontal_scroll(page: Page, width: int = 320) -> None:
+    """Assert that the page fits in `width` pixels. 320 also matches a desktop at 400% zoom."""
     before = page.viewport_size
     page.set_viewport_size({"width": width, "height": 640})
     widest = page.evaluate("""() => {
@@ -42,12 +42,12 @@ def no_sideways_scroll(page: Page, width: int = 320) -> None:
         return document.documentElement.scrollWidth > limit ? wide.map((element) => element.outerHTML.slice(0, 120)) : [];
     }""")
     page.set_viewport_size(before or {"width": width, "height": 640})
-    _until_in_place(page)
+    _wait_for_layout(page)
     assert widest == []
 
 
-def _until_in_place(page: Page) -> None:
-    """Menus hear of a new width with the next frame, and Wagtail's then slides away."""
+def _wait_for_layout(page: Page) -> None:
+    """Wait for menus to react to a resize on the next frame, and for Wagtail's sidebar transition to end."""
     page.evaluate("""async () => {
         await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
         const sliding = document.getAnimations().filter((each) => each instanceof CSSTransition);
@@ -55,16 +55,15 @@ def _until_in_place(page: Page) -> None:
     }""")
 
 
-# What Wagtail's admin moves sideways by itself: the way here, the tabs of a form, the map of its parts, its side panel.
-WAGTAILS_STRIPS = f".w-breadcrumbs, .w-tabs__list, {WAGTAILS_MAP}, .form-side"
+# Admin areas that scroll or slide horizontally by design: breadcrumbs, tabs, the minimap and the side panel.
+WAGTAIL_SCROLL_AREAS = f".w-breadcrumbs, .w-tabs__list, {WAGTAIL_MINIMAP}, .form-side"
 
 
-def in_the_window(page: Page, within: str, *, but: str = ":not(*)") -> None:
-    """No field, button or link of that part, `but` of some, stands beyond the edge of the window, whatever can be
-    scrolled."""
+def assert_controls_in_viewport(page: Page, within: str, *, but: str = ":not(*)") -> None:
+    """Assert that no control in `within`, except those in `but`, extends past the viewport's right edge."""
     part = page.locator(within).first
     part.wait_for()
-    _until_in_place(page)
+    _wait_for_layout(page)
     beyond = part.evaluate(
         """(part, but) => [...part.querySelectorAll("select, input, textarea, button, a")]
         .filter((each) => each.checkVisibility() && !each.closest(but)
@@ -75,7 +74,7 @@ def in_the_window(page: Page, within: str, *, but: str = ":not(*)") -> None:
     assert beyond == []
 
 
-NOTE_WHAT_IS_REACHED = """() => {
+TRACK_FOCUS = """() => {
     const isMarked = (some) => (some.outlineStyle !== "none" && parseFloat(some.outlineWidth) > 0) || some.boxShadow !== "none";
     // A checkbox of the Design System is drawn, and shows its focus, on its label.
     const drawn = (element) => element.matches("[type=checkbox], [type=radio]") && element.nextElementSibling
@@ -95,9 +94,9 @@ NOTE_WHAT_IS_REACHED = """() => {
 }"""
 
 
-def keyboard(page: Page, most: int = 120) -> None:
-    """Tab reaches everything that can be pressed or typed in, and the focus can always be seen."""
-    expected = min(page.evaluate(NOTE_WHAT_IS_REACHED), most)
+def assert_keyboard_accessible(page: Page, most: int = 120) -> None:
+    """Assert that Tab reaches every control, and that focus is always visible."""
+    expected = min(page.evaluate(TRACK_FOCUS), most)
     for _ in range(expected):
         page.keyboard.press("Tab")
     reached = page.evaluate(
@@ -107,15 +106,15 @@ def keyboard(page: Page, most: int = 120) -> None:
     assert len(reached) == expected, f"Tab reached {len(reached)} of {expected} things"
 
 
-def all_of_them(page: Page) -> None:
-    accessibility(page)
-    no_sideways_scroll(page)
-    keyboard(page)
+def assert_usable(page: Page) -> None:
+    assert_accessible(page)
+    assert_no_horizontal_scroll(page)
+    assert_keyboard_accessible(page)
 
 
-def accessible_once_still(page: Page, *, but: str = "") -> None:
-    """No rule is broken, `but` in one part, once a message has faded in: before that nothing has its contrast."""
+def assert_accessible_after_animation(page: Page, *, but: str = "") -> None:
+    """Wait for messages to fade in, which affects their contrast, then run `assert_accessible()`."""
     page.wait_for_function(
         "() => (document.querySelector('.messages')?.getAnimations({ subtree: true }) ?? []).length === 0"
     )
-    accessibility(page, but=but)
+    assert_accessible(page, but=but)

@@ -1,25 +1,25 @@
-"""Working without a mouse."""
+"""Helpers for keyboard-only interaction."""
 
 from playwright.sync_api import Locator
 
 
 def press(target: Locator, key: str = "Enter") -> None:
-    """Presses a key on something that can be reached by keyboard."""
+    """Focus the element, check that it took focus, and press a key."""
     target.focus()
     assert target.evaluate("(element) => element === document.activeElement")
     target.page.keyboard.press(key)
 
 
-def type_into(target: Locator, words: str) -> None:
+def type_into(target: Locator, text: str) -> None:
     target.focus()
     target.page.keyboard.press("Control+A")
-    target.page.keyboard.type(words)
+    target.page.keyboard.type(text)
 
 
 def tab_to(target: Locator) -> None:
-    """Goes on by the Tab key until it is reached, as somebody does who has nothing else."""
+    """Press Tab until the element has focus."""
     target.wait_for()
-    element = target.element_handle()  # to look for it by its name at each step would take most of the time
+    element = target.element_handle()  # resolving the locator at every step would be much slower
     for _ in range(200):
         if element.evaluate("(element) => element === document.activeElement"):
             return
@@ -28,12 +28,12 @@ def tab_to(target: Locator) -> None:
 
 
 def open_by_tab(target: Locator) -> None:
-    """To a link or a button, and into it."""
+    """Tab to a link or button and press Enter."""
     tab_to(target)
     target.page.keyboard.press("Enter")
 
 
-def type_by_tab(target: Locator, words: str) -> None:
-    """To a field, or to a list of choices by the first letters of one, and types."""
+def type_by_tab(target: Locator, text: str) -> None:
+    """Tab to a field and type. In a select, typing chooses the option with that prefix."""
     tab_to(target)
-    target.page.keyboard.type(words)
+    target.page.keyboard.type(text)

@@ -1,10 +1,9 @@
-"""From one page to the next."""
+"""Navigation helpers."""
 
 from playwright.sync_api import Locator
 
 
 def follow(control: Locator) -> None:
-    """Clicks a link or a button and waits for the page it leads to: a click alone does not, and what is
-    asked right after it would be asked of the page one leaves."""
+    """Click and wait for the navigation. After a plain click, the next step could run on the old page."""
     with control.page.expect_navigation():
         control.click()

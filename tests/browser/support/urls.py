@@ -1,5 +1,4 @@
-"""Every public page, by an address of the demonstration that shows it. Whoever adds a public template adds
-an address here; the accessibility tests visit them all."""
+"""Demo URLs for every public template. Add one for each new template; the accessibility tests visit them all."""
 
 from search.lib.dates import AcademicYear, today
 
@@ -54,9 +53,8 @@ PUBLIC = [
     "/have-your-say/2/comment/?section=1",
 ]
 
-# Pages laid out like one of those, which have other things to say: where there is room for more than a phone shows, they
-# look the same.
-ALIKE = [
+# Variants of the pages above. They have the same desktop layout, so they are checked only at phone size.
+VARIANTS = [
     "/privacy/",
     "/contact/?about=/local-offer/services/quiet-swim-with-hoist-and-pool-lift/",
     "/account/password/reset/done/",
@@ -84,8 +82,8 @@ ALIKE = [
     "/have-your-say/1/",
 ]
 
-# Pages that say that something is not right, with the status they must have.
-NOT_RIGHT = {
+# Error pages and their expected status codes.
+ERROR_PAGES = {
     "/no-such-page/": 404,
     "/local-offer/services/no-such-service/": 404,
     "/local-offer/services/the-corner-table-youth-cafe/": 410,
@@ -95,7 +93,7 @@ NOT_RIGHT = {
     "/strategies/no-such-document/": 404,
 }
 
-# The screens of the admin that come with Wagtail; those of our own apps are added by the apps' tests.
+# Wagtail's built-in admin pages. Each app's tests cover its own.
 ADMIN = [
     "/admin/",
     "/admin/pages/",

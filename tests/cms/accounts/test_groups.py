@@ -1,5 +1,4 @@
-"""What each role may do, at every address of the admin and with every method. The rule stands in
-docs/decisions/0007-who-may-write-a-governed-text.md."""
+"""What each role can do at every admin URL, with every HTTP method."""
 
 import hashlib
 from collections.abc import Iterator
@@ -18,25 +17,24 @@ from wagtail.models import Page, Revision
 from cms.models import StrategyPage
 from governance.models import CLOSED, AgendaItem, Edition
 from governance.states import EditionState
-from tests.cms.support.admin_urls import addresses
-from tests.cms.support.rendering import unrendered
+from tests.cms.support.admin_urls import get_admin_urls
+from tests.cms.support.rendering import skip_rendering
 from tests.governance.support import approval_rounds, governed_page, officers
 
 ROLES = ("Editor", "Governance officer", "Lead officer", "Chair", "Auditor", "Administrator")
-# Who may write the draft of a governed page, and how its edition stands then. Whoever sees the record may prepare
-# an amendment later on; what the public reads is the pin in any case.
+# The (role, edition state) pairs that can edit a governed page's draft. A role that can view governance data may
+# also prepare an amendment after approval. The public always reads the snapshot.
 WRITERS = {
     ("Editor", EditionState.DRAFTING),
     ("Lead officer", EditionState.DRAFTING),
     ("Lead officer", EditionState.IN_FORCE),
 }
 WRITES = ("post", "put", "patch", "delete")
-# No view tells the others from GET or POST by who asks or how the edition stands: they are asked for once, by who may
-# write.
-METHODS_OF = {("Editor", EditionState.DRAFTING): ("get", *WRITES)}
+# Views treat the other methods the same for every role and state, so they are tried only once, by a writer.
+METHODS_BY_CASE = {("Editor", EditionState.DRAFTING): ("get", *WRITES)}
 METHODS = ("get", "head", "options", *WRITES)
 # The first records a ledger check, the second always raises an error, and the third signs the user out even on a GET.
-NOT_WALKED = ("governance_admin:ledger-verify", "wagtailadmin_error_test", "wagtailadmin_logout")
+SKIPPED_URLS = ("governance_admin:ledger-verify", "wagtailadmin_error_test", "wagtailadmin_logout")
 
 
 class SignedInClient(Client):
@@ -49,7 +47,7 @@ class SignedInClient(Client):
 
 
 def edition_in(state: EditionState) -> Edition:
-    """An edition that came to its state through the record, with its page."""
+    """Return an edition, with its page, that reached `state` through the real actions."""
     cast = approval_rounds.boards()
     edition = approval_rounds.draft(cast, governed_page.DECIDED)
     if state == EditionState.IN_GOVERNANCE:
@@ -61,31 +59,31 @@ def edition_in(state: EditionState) -> Edition:
     return edition
 
 
-def of_role(role: str) -> Client:
-    """A browser in which somebody is signed in who has that role and no post."""
+def client_with_role(role: str) -> Client:
+    """Return a client signed in as a user with this role and no appointment."""
     user = get_user_model().objects.create_user(f"somebody.{role.lower().replace(' ', '.')}@example.org")
     user.groups.add(Group.objects.get(name=role))
-    return browser_of(user)
+    return client_for(user)
 
 
-def browser_of(user: AbstractBaseUser) -> Client:
-    client = SignedInClient(raise_request_exception=False)  # Wagtail falls over some forms without their fields
+def client_for(user: AbstractBaseUser) -> Client:
+    client = SignedInClient(raise_request_exception=False)  # some Wagtail views crash on incomplete forms
     client.force_login(user, backend=officers.BACKEND)
     return client
 
 
 def latest_draft(page: Page) -> tuple[int, dict[str, object]]:
-    """Which revision is the latest, and what it holds as it is kept; quicker to ask than what it says."""
+    """Return the latest revision's ID and raw content, which is faster than deserialising it."""
     return Revision.objects.for_instance(page).values_list("pk", "content").latest("pk")
 
 
 def text_of(page: Page) -> dict[str, object]:
-    """The words of the latest draft."""
+    """Return the latest draft's snapshot content."""
     return StrategyPage.objects.get(pk=page.pk).get_latest_revision_as_object().pinned_content()
 
 
-def forms(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, str]]:
-    """What is sent to an address: the editor's form with each of its buttons, and what other forms ask for."""
+def form_payloads(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, str]]:
+    """Yield the data to send to a URL: the page editor's form with each button, plus the fields of other forms."""
     if method != "post":
         yield {}
         return
@@ -104,39 +102,39 @@ def forms(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, s
 @pytest.mark.django_db
 @pytest.mark.parametrize("state", [EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.IN_FORCE])
 @pytest.mark.parametrize("role", ROLES)
-def test_a_governed_text_is_written_only_by_who_may_and_never_decided_on_by_a_page_s_form(role, state):
+def test_only_writers_edit_governed_pages_and_no_page_view_changes_governance_data(role, state):
     edition = edition_in(state)
-    page, client, before = approval_rounds.page_of(edition), of_role(role), record()
-    words, public = text_of(page), governed_page.what_the_public_sees(edition)
+    page, client, before = approval_rounds.page_of(edition), client_with_role(role), governance_digests()
+    content, public = text_of(page), governed_page.what_the_public_sees(edition)
     draft, written_at = latest_draft(page), set()
 
-    for name, address in addresses(page).items():
+    for name, url in get_admin_urls(page).items():
         if not name.startswith(("wagtailadmin_pages:", "wagtail_bulk_action", "wagtailadmin_api:pages:")):
             continue
-        for method in METHODS_OF.get((role, state), ("post",)):
-            for form in forms(method, address, page):
-                with unrendered():
-                    getattr(client, method)(address, form)
+        for method in METHODS_BY_CASE.get((role, state), ("post",)):
+            for form in form_payloads(method, url, page):
+                with skip_rendering():
+                    getattr(client, method)(url, form)
                 if latest_draft(page) != draft:
                     draft = latest_draft(page)
-                    if text_of(page) != words:
-                        written_at.add(address)
-                        words = text_of(page)
+                    if text_of(page) != content:
+                        written_at.add(url)
+                        content = text_of(page)
 
     allowed = {reverse("wagtailadmin_pages:edit", args=[page.pk])} if (role, state) in WRITERS else set()
     assert written_at == allowed
-    assert record() == before
+    assert governance_digests() == before
     assert governed_page.what_the_public_sees(edition) == public
     assert StrategyPage.objects.get(pk=page.pk).live == page.live
     assert not StrategyPage.objects.exclude(pk=page.pk).filter(live=True).exists()
 
 
-def record() -> dict[str, str]:
+def governance_digests() -> dict[str, str]:
     return digests("governance")
 
 
 def digests(*labels: str) -> dict[str, str]:
-    """Each table of those apps with a digest of all that stands in it."""
+    """Return a digest of each table's contents for these apps."""
     return {
         model._meta.db_table: _digest(model) for label in labels for model in apps.get_app_config(label).get_models()
     }
@@ -159,11 +157,11 @@ def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
     client = signed_in("editor")
     page = Edition.objects.filter(state=EditionState.IN_GOVERNANCE).latest("pk").page.specific
 
-    for name, address in addresses(page).items():
+    for name, url in get_admin_urls(page).items():
         if "governance" not in name and not name.startswith("wagtailadmin_reports:workflow"):
             continue
         for method in METHODS:
-            response = getattr(client, method)(address)
+            response = getattr(client, method)(url)
             assert response.status_code in (302, 403), f"{method} {name}"
             assert response.status_code == 403 or response.url == reverse("wagtailadmin_home"), f"{method} {name}"
 
@@ -178,24 +176,24 @@ def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, add
         assert named not in text
 
 
-def test_a_lead_officer_still_reads_the_reports_of_passages(demonstration):
+def test_lead_officer_can_view_workflow_reports(demonstration):
     client = signed_in("lead")
 
-    for address in ("/admin/reports/workflow/", "/admin/reports/workflow_tasks/", "/admin/reports/workflow/results/"):
-        assert client.get(address).status_code == 200
+    for url in ("/admin/reports/workflow/", "/admin/reports/workflow_tasks/", "/admin/reports/workflow/results/"):
+        assert client.get(url).status_code == 200
     assert "/admin/reports/workflow/" in client.get("/admin/").content.decode()
 
 
 def signed_in(name: str) -> Client:
-    """Somebody of the demonstration's cast."""
-    return browser_of(get_user_model().objects.get(email=f"{name}@example.org"))
+    """Return a client signed in as one of the demo accounts."""
+    return client_for(get_user_model().objects.get(email=f"{name}@example.org"))
 
 
 # The auditor
 
-# All that a site holds but who is signed in, and what each person set for themselves.
-KEPT = ("governance", "localoffer", "search", "cms", "wagtaildocs", "wagtailimages", "wagtailredirects", "auth")
-KEPT_OF_WAGTAIL = (
+# Everything that a site stores, except sessions and user preferences.
+CHECKED_APPS = ("governance", "localoffer", "search", "cms", "wagtaildocs", "wagtailimages", "wagtailredirects", "auth")
+CHECKED_WAGTAIL_TABLES = (
     *("wagtailcore_page", "wagtailcore_revision", "wagtailcore_collection", "wagtailcore_site"),
     *("wagtailcore_workflow", "wagtailcore_workflowtask", "wagtailcore_workflowstate", "wagtailcore_task"),
     *("wagtailcore_taskstate", "wagtailcore_grouppagepermission", "wagtailcore_pageviewrestriction"),
@@ -203,80 +201,82 @@ KEPT_OF_WAGTAIL = (
 )
 
 
-def everything() -> dict[str, str]:
+def site_digests() -> dict[str, str]:
     of_wagtail = digests("wagtailcore")
-    return digests(*KEPT) | {table: of_wagtail[table] for table in KEPT_OF_WAGTAIL}
+    return digests(*CHECKED_APPS) | {table: of_wagtail[table] for table in CHECKED_WAGTAIL_TABLES}
 
 
 @pytest.mark.slow
-def test_an_auditor_changes_nothing_at_any_address_by_any_method(demonstration):
+def test_auditor_cannot_change_anything(demonstration):
     client, page = signed_in("auditor"), Edition.objects.exclude(page=None).latest("pk").page.specific
     assert client.get("/admin/").status_code == 200
-    before, found = everything(), addresses(page)
-    assert len(found) > 250
+    before, urls = site_digests(), get_admin_urls(page)
+    assert len(urls) > 250
 
-    for name, address in found.items():
-        if name.startswith(NOT_WALKED):
+    for name, url in urls.items():
+        if name.startswith(SKIPPED_URLS):
             continue
-        shown = client.get(address)
-        assert shown.status_code < 500, f"get {name}"
-        with unrendered():
+        response = client.get(url)
+        assert response.status_code < 500, f"get {name}"
+        with skip_rendering():
             for form in [
                 {"name": "Changed", "title": "Changed", "reason": "None", "role": "Auditor"},
-                *forms_on(shown),
+                *forms_on(response),
             ]:
-                client.post(address, form)
+                client.post(url, form)
             for method in ("put", "patch", "delete"):
-                getattr(client, method)(address)
+                getattr(client, method)(url)
 
-    after = everything()
+    after = site_digests()
     assert [table for table in before if before[table] != after[table]] == []
 
 
 def forms_on(response) -> Iterator[dict[str, str]]:
-    """What a browser would send back by each form of the page that writes."""
+    """Yield the data that a browser would submit for each POST form on the page."""
     if response.streaming or response.status_code != 200 or "html" not in response["Content-Type"]:
         return
     for form in BeautifulSoup(response.content, "html.parser").select("form"):
         if str(form.get("method", "get")).lower() == "post":
-            yield {str(each["name"]): str(each.get("value", "")) for each in form.select("input[name], button[name]")}
+            yield {
+                str(field["name"]): str(field.get("value", "")) for field in form.select("input[name], button[name]")
+            }
 
 
-def test_an_auditor_reads_the_record_and_the_listings_index(demonstration):
+def test_auditor_can_view_governance_and_listings(demonstration):
     client = signed_in("auditor")
 
-    for address in (
+    for url in (
         "/admin/governance/",
         "/admin/governance/editions/",
         "/admin/governance/ledger/",
         "/admin/service/",
     ):
-        assert client.get(address).status_code == 200, address
+        assert client.get(url).status_code == 200, url
 
 
-# What is private
+# Exempt items
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["admin", "member"])
-def test_nobody_outside_the_record_reads_what_is_private_at_any_address(demonstration, name):
+def test_exempt_text_is_hidden_from_other_roles_at_every_url(demonstration, name):
     item = AgendaItem.objects.filter(access__in=CLOSED).first()
     secrets = [item.title, *(each.wording for each in item.decisions.all())]
     page, client = Edition.objects.exclude(page=None).latest("pk").page.specific, signed_in(name)
     assert all(secrets)
 
-    for where, address in addresses(page).items():
-        if where.startswith(NOT_WALKED):
+    for url_name, url in get_admin_urls(page).items():
+        if url_name.startswith(SKIPPED_URLS):
             continue
-        response = client.get(address)
-        assert response.status_code < 500, where
-        shown = b"".join(response.streaming_content) if response.streaming else response.content
-        assert not [secret for secret in secrets if secret.encode() in shown], where
+        response = client.get(url)
+        assert response.status_code < 500, url_name
+        content = b"".join(response.streaming_content) if response.streaming else response.content
+        assert not [secret for secret in secrets if secret.encode() in content], url_name
 
 
-def test_a_member_reads_the_papers_of_their_own_body_alone(demonstration):
-    shown = signed_in("member").get("/admin/governance/your-papers/").content.decode()
+def test_member_sees_only_their_own_bodys_papers(demonstration):
+    html = signed_in("member").get("/admin/governance/your-papers/").content.decode()
 
-    assert "SEND and AP Partnership Board" in shown
-    assert "Health and Wellbeing Board" not in shown
+    assert "SEND and AP Partnership Board" in html
+    assert "Health and Wellbeing Board" not in html
     assert "/admin/governance/your-papers/" in signed_in("member").get("/admin/").content.decode()

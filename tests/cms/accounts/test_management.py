@@ -1,4 +1,4 @@
-"""Administrators manage accounts without being able to take them over, and owners hear about every change."""
+"""Administrators manage accounts without being able to take them over, and owners are notified of every change."""
 
 import re
 

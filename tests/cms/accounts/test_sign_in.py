@@ -1,4 +1,4 @@
-"""Signing in: one way in, with the second factor where there is one."""
+"""There is one sign-in route, and it enforces two-factor authentication."""
 
 import re
 
@@ -28,27 +28,27 @@ def _code():
     return format_hotp_value(hotp_value(SECRET, next(yield_hotp_counters_from_time())))
 
 
-def _may_enter(client):
+def _can_access_admin(client):
     return client.get("/admin/").status_code == 200
 
 
-def test_one_signs_in_by_email_and_comes_to_the_admin(client, administrator, password):
+def test_sign_in_by_email(client, administrator, password):
     response = _sign_in(client, password)
 
     assert response.status_code == 302
-    assert _may_enter(client)
+    assert _can_access_admin(client)
 
 
-def test_the_way_to_the_admin_leads_through_the_site_s_own_sign_in(client, home):
+def test_admin_redirects_to_site_sign_in(client, home):
     response = client.get("/admin/pages/", follow=True)
 
     assert response.redirect_chain[-1][0] == "/account/login/?next=/admin/pages/"
     assert "Families do not need an account" in response.content.decode()
 
 
-def test_one_comes_back_to_where_one_wanted_to_go(client, administrator, password):
-    address = client.get("/admin/login/?next=/admin/reports/").headers["Location"]
-    assert address == "/account/login/?next=/admin/reports/"
+def test_sign_in_redirects_to_next(client, administrator, password):
+    url = client.get("/admin/login/?next=/admin/reports/").headers["Location"]
+    assert url == "/account/login/?next=/admin/reports/"
 
     response = client.post(
         "/account/login/", {"login": "ada@example.org", "password": password, "next": "/admin/reports/"}
@@ -57,7 +57,7 @@ def test_one_comes_back_to_where_one_wanted_to_go(client, administrator, passwor
     assert response.headers["Location"] == "/admin/reports/"
 
 
-def test_nobody_is_led_to_another_site(client, administrator, password):
+def test_external_next_url_is_ignored(client, administrator, password):
     response = client.post(
         "/account/login/", {"login": "ada@example.org", "password": password, "next": "https://evil.example/"}
     )
@@ -66,39 +66,39 @@ def test_nobody_is_led_to_another_site(client, administrator, password):
 
 
 @pytest.mark.usefixtures("second_factor")
-def test_with_a_second_factor_the_password_alone_opens_no_way_into_the_admin(client, administrator, password):
+def test_password_alone_is_not_enough_with_a_second_factor(client, administrator, password):
     for address in ("/account/login/", "/admin/login/", "/account/login/?next=/admin/"):
         _sign_in(client, password, address=address)
-        assert not _may_enter(client), address
+        assert not _can_access_admin(client), address
         assert client.get("/admin/pages/").status_code != 200, address
         assert client.get("/account/2fa/").status_code != 200, address
 
 
 @pytest.mark.usefixtures("second_factor")
-def test_the_code_of_the_app_completes_the_sign_in(client, administrator, password):
+def test_totp_code_completes_sign_in(client, administrator, password):
     response = _sign_in(client, password)
     assert response.headers["Location"] == reverse("mfa_authenticate")
 
     client.post(reverse("mfa_authenticate"), {"code": _code()})
 
-    assert _may_enter(client)
+    assert _can_access_admin(client)
 
 
 def test_a_recovery_code_works_once(client, second_factor, administrator, password):
     code = second_factor.get_unused_codes()[0]
     _sign_in(client, password)
     client.post(reverse("mfa_authenticate"), {"code": code})
-    assert _may_enter(client)
+    assert _can_access_admin(client)
 
     client.post("/account/logout/")
     _sign_in(client, password)
     client.post(reverse("mfa_authenticate"), {"code": code})
 
-    assert not _may_enter(client)
+    assert not _can_access_admin(client)
 
 
 @pytest.mark.usefixtures("second_factor")
-def test_a_password_reset_does_not_pass_by_the_second_factor(client, administrator):
+def test_password_reset_does_not_bypass_second_factor(client, administrator):
     client.post("/account/password/reset/", {"email": "ada@example.org"})
     link = re.search(r"/account/password/reset/key/\S+", mail.outbox[0].body).group()
     form = client.get(link, follow=True)
@@ -107,14 +107,14 @@ def test_a_password_reset_does_not_pass_by_the_second_factor(client, administrat
     )
     administrator.refresh_from_db()
     assert administrator.check_password("another long password")
-    assert not _may_enter(client)
+    assert not _can_access_admin(client)
 
     _sign_in(client, "another long password")
 
-    assert not _may_enter(client)
+    assert not _can_access_admin(client)
 
 
-def test_a_reset_answers_the_same_for_known_and_unknown_addresses(client, administrator):
+def test_reset_response_does_not_reveal_whether_an_account_exists(client, administrator):
     known = client.post("/account/password/reset/", {"email": "ada@example.org"}, follow=True)
     unknown = client.post("/account/password/reset/", {"email": "nobody@example.org"}, follow=True)
 
@@ -124,7 +124,7 @@ def test_a_reset_answers_the_same_for_known_and_unknown_addresses(client, admini
     assert "/account/password/reset/key/" not in mail.outbox[1].body
 
 
-def test_wrong_password_and_unknown_address_are_refused_in_the_same_words(client, administrator):
+def test_sign_in_error_does_not_reveal_whether_an_account_exists(client, administrator):
     wrong = _sign_in(client, "not the password")
     unknown = _sign_in(client, "not the password", email="nobody@example.org")
 
@@ -135,16 +135,16 @@ def _errors(response):
     return re.findall(r"govuk-error-summary__list.*?</ul>", response.content.decode(), re.DOTALL)
 
 
-def test_guessing_is_slowed_down(client, administrator, password):
+def test_sign_in_is_rate_limited(client, administrator, password):
     for _ in range(10):
         _sign_in(client, "not the password")
 
     _sign_in(client, password)
 
-    assert not _may_enter(client)
+    assert not _can_access_admin(client)
 
 
-def test_nobody_can_make_an_account(client, home):
+def test_sign_up_is_closed(client, home):
     page = client.get("/account/signup/")
     client.post(
         "/account/signup/",
@@ -155,22 +155,22 @@ def test_nobody_can_make_an_account(client, home):
     assert not get_user_model().objects.filter(email="eve@example.org").exists()
 
 
-def test_one_signs_out_by_pressing_a_button_and_not_by_a_link(client, administrator):
+def test_sign_out_requires_post(client, administrator):
     client.force_login(administrator)
 
     client.get("/account/logout/")
-    assert _may_enter(client)
+    assert _can_access_admin(client)
 
     client.post("/account/logout/")
-    assert not _may_enter(client)
+    assert not _can_access_admin(client)
 
 
-def test_wagtail_s_own_password_reset_leads_to_ours(client, home):
+def test_wagtail_password_reset_redirects_to_allauth(client, home):
     for address in ("/admin/password_reset/", "/admin/password_reset/confirm/MQ/set-password/"):
         assert client.get(address).headers["Location"] == "/account/password/reset/"
 
 
-def test_wagtail_s_account_page_offers_the_second_factor_and_no_other_road(client, administrator):
+def test_wagtail_account_page_links_to_two_factor_and_has_no_email_field(client, administrator):
     client.force_login(administrator)
 
     text = client.get("/admin/account/").content.decode()
@@ -179,7 +179,7 @@ def test_wagtail_s_account_page_offers_the_second_factor_and_no_other_road(clien
     assert 'name="name_email-email"' not in text
 
 
-def test_an_address_one_has_left_cannot_reset_the_password(client, administrator, password):
+def test_email_cannot_be_changed_on_wagtail_account_page(client, administrator, password):
     _sign_in(client, password)
     client.post("/admin/account/", {"name_email-first_name": "Ada", "name_email-email": "new@example.org"})
 
@@ -188,7 +188,7 @@ def test_an_address_one_has_left_cannot_reset_the_password(client, administrator
     assert not EmailAddress.objects.filter(email="new@example.org").exists()
 
 
-def test_the_second_factor_can_be_set_up_from_a_page_of_our_own(client, administrator, password):
+def test_two_factor_setup_uses_site_template(client, administrator, password):
     _sign_in(client, password)
     client.post(reverse("account_reauthenticate"), {"password": password})
     page = client.get(reverse("mfa_activate_totp"))
@@ -202,6 +202,6 @@ def test_the_second_factor_can_be_set_up_from_a_page_of_our_own(client, administ
     assert kinds == {"totp", "recovery_codes"}
 
 
-def test_there_is_no_admin_but_wagtail_s():
+def test_django_admin_is_not_installed():
     with pytest.raises(NoReverseMatch):
         reverse("admin:index")

@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import URLResolver, get_resolver
 from django.utils.regex_helper import normalize
 
-from tests.cms.support.rendering import unrendered
+from tests.cms.support.rendering import skip_rendering
 
 SAMPLE_ARGUMENTS = (
     "1",
@@ -59,7 +59,7 @@ def urls_that_sign_in(email, password):
     for url in dict.fromkeys(sample_urls(get_resolver())):
         cache.clear()  # a rate limit must not hide a way in
         client.cookies.clear()
-        with unrendered():
+        with skip_rendering():
             client.post(url, form)
         if client.cookies.get("sessionid") and SESSION_KEY in client.session:
             found.add(url)

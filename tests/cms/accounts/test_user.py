@@ -5,14 +5,14 @@ from django.db import IntegrityError
 pytestmark = pytest.mark.django_db
 
 
-def test_an_account_is_named_by_its_address_in_small_letters():
+def test_email_is_lowercased():
     user = get_user_model().objects.create_user("Ada@Example.org", "a long password")
 
     assert user.email == "ada@example.org"
     assert user.check_password("a long password")
 
 
-def test_an_address_has_one_account():
+def test_email_is_unique():
     get_user_model().objects.create_user("ada@example.org")
 
     with pytest.raises(IntegrityError):

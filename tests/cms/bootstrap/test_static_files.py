@@ -1,4 +1,4 @@
-"""Static files are collected when one of them changed."""
+"""Static files are collected only when one has changed."""
 
 import os
 
@@ -7,7 +7,7 @@ from django.contrib.staticfiles import finders
 from cms.bootstrap import static_files
 
 
-def test_they_are_collected_again_only_after_one_changed(settings, tmp_path):
+def test_collect_runs_again_only_after_a_change(settings, tmp_path):
     source, settings.STATIC_ROOT = tmp_path / "source", tmp_path / "static"
     source.mkdir()
     (source / "site.css").write_text("a { color: red }")

@@ -1,4 +1,4 @@
-"""What can be tried in the demonstration, because it has somebody to do it and something to do it to."""
+"""The demo has the accounts and data needed to try each feature."""
 
 import pytest
 from django.urls import reverse
@@ -14,13 +14,13 @@ from localoffer.models import Service
 from tests.governance.support import officers
 
 
-def test_the_clerk_can_take_in_a_meeting_whose_record_is_elsewhere(demonstration, client):
+def test_clerk_can_import_a_meeting(demonstration, client):
     client.force_login(User.objects.get(email="clerk@example.org"), backend=officers.BACKEND)
 
-    shown = officers.text(client.get(reverse("governance_admin:import-meeting")))
+    text = officers.text(client.get(reverse("governance_admin:import-meeting")))
 
-    assert "You must be the clerk of a body whose official record" not in shown
-    assert "Schools Forum" in shown
+    assert "You must be the clerk of a body whose official record" not in text
+    assert "Schools Forum" in text
     assert Body.objects.get(official_record=Body.OfficialRecord.ELSEWHERE).slug == "schools-forum"
     assert client.get("/bodies/schools-forum/").status_code == 200
 
@@ -33,7 +33,7 @@ def test_scrutiny_has_an_officer_of_its_own(demonstration):
     assert not Appointment.objects.filter(post=Post.MONITORING_OFFICER, person=appointed.person).exists()
 
 
-def test_one_member_of_the_executive_decided_alone_and_was_called_in(demonstration, client):
+def test_demo_has_a_called_in_key_decision(demonstration, client):
     decision = Decision.objects.get(basis=Basis.INDIVIDUAL_EXECUTIVE, is_key=True)
     (call_in,) = decision.call_ins.all()
 
@@ -43,31 +43,31 @@ def test_one_member_of_the_executive_decided_alone_and_was_called_in(demonstrati
         CallInState.UPHELD,
         timezone.localdate(call_in.heard_at.starts_at),
     )
-    shown = officers.text(client.get(f"/decisions/{decision.pk}/"))
-    assert "called in" in shown.lower()
-    assert "key decision" in shown.lower()
+    text = officers.text(client.get(f"/decisions/{decision.pk}/"))
+    assert "called in" in text.lower()
+    assert "key decision" in text.lower()
     assert integrity.verify().is_whole
 
 
-def test_what_was_decided_in_private_between_meetings_shows_its_lawful_public_part_alone(demonstration, client):
+def test_exempt_delegated_decision_shows_only_its_public_summary(demonstration, client):
     decision = Decision.objects.get(basis=Basis.INDIVIDUAL_EXECUTIVE, access=Access.EXEMPT)
 
-    for address in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions/", "/decisions.csv"):
-        shown = client.get(address).content.decode()
-        assert "A fee for taking children to school" in shown
-        assert "Larkspur Minibuses" not in shown
+    for url in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions/", "/decisions.csv"):
+        content = client.get(url).content.decode()
+        assert "A fee for taking children to school" in content
+        assert "Larkspur Minibuses" not in content
     page = officers.text(client.get(f"/decisions/{decision.pk}/"))
     assert "be agreed" in page
     assert "paragraph 3 of Schedule 12A" in page
 
 
-def test_a_school_answers_all_of_the_older_questions(demonstration, client):
+def test_school_listing_answers_all_standard_questions(demonstration, client):
     school = Service.objects.get(name__startswith="Dyers’ Croft")
 
-    shown = officers.text(client.get(school.get_absolute_url()))
+    text = officers.text(client.get(school.get_absolute_url()))
 
-    assert [question for question in SCHOOL_QUESTIONS if question not in shown] == []
-    assert "Every child goes on every trip." in shown
+    assert [question for question in SCHOOL_QUESTIONS if question not in text] == []
+    assert "Every child goes on every trip." in text
 
 
 @pytest.mark.parametrize(
@@ -78,10 +78,10 @@ def test_a_school_answers_all_of_the_older_questions(demonstration, client):
         ("Warm water sessions at Otterlade", "Charity number 0000000"),
     ],
 )
-def test_who_runs_a_listing_has_a_number_at_those_who_watch_over_it(name, said, demonstration, client):
-    shown = officers.text(client.get(Service.objects.get(name=name).get_absolute_url()))
+def test_listing_shows_regulator_registration_number(name, said, demonstration, client):
+    text = officers.text(client.get(Service.objects.get(name=name).get_absolute_url()))
 
-    assert said in shown
+    assert said in text
 
 
 def test_meetings_are_on_weekdays(demonstration):

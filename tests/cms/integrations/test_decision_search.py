@@ -8,28 +8,28 @@ from search.pipeline.run import answer
 pytestmark = pytest.mark.usefixtures("demonstration")
 
 
-def ask(**parameters):
+def run_search(**parameters):
     query = QueryDict(mutable=True)
     query.update(parameters)
     return answer(read_parameters(query).request).result
 
 
-def test_a_question_about_who_decides_finds_decisions_among_the_results():
-    found = ask(q="who decides the send strategy")
+def test_governance_query_finds_decisions():
+    result = run_search(q="who decides the send strategy")
 
-    assert "decision" in {hit.kind for hit in found.hits}
+    assert "decision" in {hit.kind for hit in result.hits}
 
 
-def test_a_family_looking_for_a_break_is_shown_no_decision_among_the_results():
-    found = ask(q="places to go and things to do")
+def test_family_query_excludes_decisions():
+    result = run_search(q="places to go and things to do")
 
-    assert found.hits
-    assert "decision" not in {hit.kind for hit in found.hits}
+    assert result.hits
+    assert "decision" not in {hit.kind for hit in result.hits}
 
 
 def test_the_kind_decision_lists_every_public_decision():
-    found = ask(kind="decision")
+    result = run_search(kind="decision")
 
-    assert {hit.id for hit in found.hits} == {
-        f"decision:{each.pk}" for each in Decision.objects.exclude(access__in=CLOSED)
+    assert {hit.id for hit in result.hits} == {
+        f"decision:{decision.pk}" for decision in Decision.objects.exclude(access__in=CLOSED)
     }

@@ -1,4 +1,4 @@
-"""What the browser is told, and what is written down."""
+"""Security headers, logging and HEAD responses."""
 
 import logging
 
@@ -14,7 +14,7 @@ def _policy(response):
 
 
 @pytest.mark.parametrize("address", PUBLIC)
-def test_public_pages_allow_nothing_inline_and_nobody_else(client, home, address):
+def test_public_csp_forbids_inline_and_third_party_content(client, home, address):
     policy = _policy(client.get(address))
 
     assert policy["default-src"] == ["'self'"]
@@ -38,7 +38,7 @@ def test_the_admin_allows_inline_style_for_its_editor_and_no_inline_script(clien
 
 
 @pytest.mark.parametrize("address", PUBLIC)
-def test_no_page_may_use_the_device_or_tell_others_where_it_was(client, home, address):
+def test_permissions_and_referrer_policies(client, home, address):
     response = client.get(address)
 
     assert "geolocation=()" in response.headers["Permissions-Policy"]
@@ -46,7 +46,7 @@ def test_no_page_may_use_the_device_or_tell_others_where_it_was(client, home, ad
     assert response.headers["X-Content-Type-Options"] == "nosniff"
 
 
-def test_pages_of_somebody_signed_in_are_kept_by_nobody_else(client, administrator):
+def test_signed_in_responses_are_private(client, administrator):
     client.force_login(administrator)
 
     assert "private" in client.get("/privacy/").headers["Cache-Control"]
@@ -57,7 +57,7 @@ def test_pages_of_somebody_signed_in_are_kept_by_nobody_else(client, administrat
     ("address", "host"),
     [("/no-such-page/?q=my+son+in+CV6+1AA", "testserver"), ("/?q=my+son+in+CV6+1AA", "evil.example")],
 )
-def test_no_query_string_is_written_down(client, home, caplog, address, host):
+def test_query_string_is_not_logged(client, home, caplog, address, host):
     caplog.set_level(logging.DEBUG)
 
     client.get(address, headers={"host": host})
@@ -66,7 +66,7 @@ def test_no_query_string_is_written_down(client, home, caplog, address, host):
     assert "my+son" not in caplog.text
 
 
-def test_a_failure_is_written_down_without_its_query_string(client, home, caplog, monkeypatch):
+def test_server_error_is_logged_without_query_string(client, home, caplog, monkeypatch):
     def fail(*args, **kwargs):
         raise RuntimeError("broken")
 
@@ -79,16 +79,16 @@ def test_a_failure_is_written_down_without_its_query_string(client, home, caplog
     assert "CV6" not in caplog.text
 
 
-def test_an_answer_to_head_is_no_page_but_says_how_long_it_would_be(home):
-    from cms.wsgi import application  # which reads the settings as it is loaded
+def test_head_response_has_content_length_and_no_body(home):
+    from cms.wsgi import application  # imported here because it runs the start-up checks
 
-    def asked(method):
-        said = {}
+    def call_application(method):
+        response_headers = {}
         environ = RequestFactory().generic(method, "/privacy/").environ
-        answer = application(environ, lambda status, headers: said.update(headers))
-        return b"".join(answer), said["Content-Length"]
+        body = application(environ, lambda status, headers: response_headers.update(headers))
+        return b"".join(body), response_headers["Content-Length"]
 
-    page, length = asked("GET")
+    page, length = call_application("GET")
 
-    assert asked("HEAD") == (b"", length)
+    assert call_application("HEAD") == (b"", length)
     assert len(page) == int(length)

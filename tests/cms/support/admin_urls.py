@@ -1,5 +1,4 @@
-"""Every address of the admin, found in the program's own table of addresses, each leading to something that is
-there."""
+"""Build every admin URL from the URLconf, with arguments that refer to existing objects."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -10,8 +9,8 @@ from wagtail.models import Page, TaskState, WorkflowState
 
 from governance.models import Body
 
-# What no model of the view tells.
-WORDS = {
+# Values for the URL arguments that are not a model's primary key.
+FIXED_ARGUMENTS = {
     "content_type_app_name": "cms",
     "content_type_model_name": "strategypage",
     "app_label": "wagtailcore",
@@ -28,7 +27,7 @@ WORDS = {
 }
 
 
-VERBS = {
+ACTION_ARGUMENTS = {
     "action": ("publish", "unpublish", "move", "delete"),
     "action_name": (
         *("approve", "reject", "publish", "unpublish", "copy", "move", "delete"),
@@ -37,20 +36,20 @@ VERBS = {
 }
 
 
-def addresses(page: Page) -> dict[str, str]:
-    """Each address of the admin by its name; where it is about a page, about `page`."""
-    found = {}
+def get_admin_urls(page: Page) -> dict[str, str]:
+    """Return every admin URL, keyed by "<name> <URL>". URLs that take a page use `page`."""
+    urls = {}
     for name, pattern, arguments in _patterns(get_resolver(), "", ()):
-        choices = [VERBS.get(argument) or (_value(argument, pattern, page),) for argument in arguments]
+        choices = [ACTION_ARGUMENTS.get(argument) or (_value(argument, pattern, page),) for argument in arguments]
         for values in product(*choices):
             try:
-                address = reverse(name, kwargs=dict(zip(arguments, values, strict=True)))
+                url = reverse(name, kwargs=dict(zip(arguments, values, strict=True)))
             except NoReverseMatch:
                 continue
-            if address.startswith("/admin/"):
-                about = f"?id={page.pk}" if name == "wagtail_bulk_action" else ""
-                found[f"{name} {address}"] = address + about
-    return found
+            if url.startswith("/admin/"):
+                query_string = f"?id={page.pk}" if name == "wagtail_bulk_action" else ""
+                urls[f"{name} {url}"] = url + query_string
+    return urls
 
 
 def _patterns(
@@ -65,8 +64,8 @@ def _patterns(
 
 
 def _value(argument: str, pattern: URLPattern, page: Page) -> Any:
-    if argument in WORDS:
-        return WORDS[argument]
+    if argument in FIXED_ARGUMENTS:
+        return FIXED_ARGUMENTS[argument]
     if argument in ("page_id", "parent_page_id", "page_to_move_id", "page_pk"):
         return page.pk
     if argument == "destination_id":

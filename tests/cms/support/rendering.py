@@ -1,4 +1,4 @@
-"""Pages that nobody looks at."""
+"""Skip template rendering in tests."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,8 +9,7 @@ from django.utils.safestring import SafeString
 
 
 @contextmanager
-def unrendered() -> Iterator[None]:
-    """Views do all they do but put their page into words, which takes most of the time: for a walk that asks what
-    is written, not what is shown."""
+def skip_rendering() -> Iterator[None]:
+    """Run views without rendering templates, which is most of their time. For tests that check only writes."""
     with mock.patch.object(Template, "render", return_value=SafeString("")):
         yield

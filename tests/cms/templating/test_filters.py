@@ -7,11 +7,11 @@ from hypothesis import strategies as st
 from cms.templating import filters
 
 
-def test_a_date_is_said_in_full():
+def test_long_date():
     assert filters.long_date(date(2026, 10, 4)) == "4 October 2026"
 
 
-def test_an_instant_is_said_in_the_time_of_the_place():
+def test_datetimes_use_local_time():
     late_in_summer = datetime(2026, 7, 31, 23, 30, tzinfo=UTC)
 
     assert filters.long_date(late_in_summer) == "1 August 2026"
@@ -29,7 +29,7 @@ def test_an_instant_is_said_in_the_time_of_the_place():
         (time(0, 15), "12:15am"),
     ],
 )
-def test_a_time_is_said_as_people_say_it(moment, said):
+def test_clock(moment, said):
     assert filters.clock(moment) == said
 
 
@@ -47,13 +47,13 @@ def test_a_time_is_said_as_people_say_it(moment, said):
         (800, "2 years ago"),
     ],
 )
-def test_how_long_ago_is_said_in_the_unit_that_says_most(days, said):
+def test_ago_chooses_the_unit(days, said):
     today = date(2026, 11, 24)
 
     assert filters.ago(date.fromordinal(today.toordinal() - days), today) == said
 
 
-def test_a_day_to_come_is_not_ago():
+def test_ago_formats_a_future_date():
     assert filters.ago(date(2026, 12, 1), date(2026, 11, 24)) == "on 1 December 2026"
 
 
@@ -61,22 +61,22 @@ def test_a_day_to_come_is_not_ago():
     ("value", "said"),
     [(0.04, "less than 0.1 miles"), (0.84, "0.8 miles"), (1.0, "1 mile"), (9.97, "10 miles"), (12.3, "12 miles")],
 )
-def test_a_distance_is_no_more_exact_than_it_helps(value, said):
+def test_miles_are_rounded(value, said):
     assert filters.miles(value) == said
 
 
-def test_the_number_to_text_is_found_in_the_words():
+def test_text_number():
     assert filters.text_number("Text SHOUT to 85258 if you would rather write.") == "85258"
     assert filters.text_number("Call 0800 123456.") == ""
     assert filters.text_number(None) == ""
 
 
-def test_nothing_known_is_nothing_said():
+def test_none_gives_an_empty_string():
     nothing = [filters.long_date(None), filters.clock(None), filters.miles(None)]
 
     assert nothing == [""] * 3
 
 
 @given(st.dates(min_value=date(1990, 1, 1)), st.dates(min_value=date(1990, 1, 1)))
-def test_ago_never_fails_and_never_says_nothing(day, today):
+def test_ago_is_never_empty(day, today):
     assert filters.ago(day, today)

@@ -1,4 +1,4 @@
-"""Whatever a family can call or write to in a text is a link."""
+"""Phone numbers and email addresses in text become links."""
 
 import pytest
 from bs4 import BeautifulSoup
@@ -21,7 +21,7 @@ from cms.templating.linkify import linkify_contacts
         ('<p>Call <a href="tel:999">999</a>, <a href="/x">01632 960120</a></p>', ["tel:999", "/x"]),
     ],
 )  # fmt: skip
-def test_numbers_to_call_and_addresses_to_write_to_are_links(html, links):
+def test_phone_numbers_and_emails_are_linked(html, links):
     linked = BeautifulSoup(linkify_contacts(html), "html.parser")
 
     assert [each["href"] for each in linked.find_all("a")] == links
@@ -35,7 +35,7 @@ def test_numbers_to_call_and_addresses_to_write_to_are_links(html, links):
     )
 )
 @example(["a@b.uk", " ", " "])
-def test_no_word_is_lost_or_added(pieces):
+def test_text_is_unchanged(pieces):
     html = "".join(pieces)
 
     # Not BeautifulSoup: it collapses a text node made only of spaces, such as the one after a new link.

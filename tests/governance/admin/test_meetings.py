@@ -488,7 +488,7 @@ def test_invalid_decision_input_returns_422(clerk, item):
 @pytest.mark.slow
 def test_invalid_replaces_id_is_handled(clerk, item):
     for replaces in ("x", "0", "99999999999999999999", "-1"):
-        with databases.standing():
+        with databases.rolled_back():
             sent = decision_data(item) | {"replaces": replaces}
             response = clerk.post(reverse("governance_admin:item", args=[item.pk]), sent)
 

@@ -71,7 +71,7 @@ class TestMinorAndMaterial:
     def module_data(cls, module_data):
         """The second body has referred the edition back, and the lead officer has revised it."""
         made = deepcopy(module_data)
-        with databases.standing():
+        with databases.rolled_back():
             yield made | {"referral": referred_back(made["send"], made["wellbeing"], made["edition"])}
 
     @pytest.fixture
@@ -310,7 +310,7 @@ class TestASlip:
     def module_data(cls, module_data):
         """The last body has approved, and the edition is in force."""
         made = deepcopy(module_data)
-        with databases.standing():
+        with databases.rolled_back():
             decide(made["send"], made["edition"])
             yield made | {"approved": decide(made["wellbeing"], made["edition"])}
 

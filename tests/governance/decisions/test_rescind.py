@@ -622,7 +622,7 @@ def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
     since(send_board, wellbeing, edition)
 
     for meant, expected in what_follows.items():
-        with databases.standing():
+        with databases.rolled_back():
             later(send_board, wrong, CORRECTION, meant)
 
             edition.refresh_from_db()

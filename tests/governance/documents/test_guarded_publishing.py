@@ -32,7 +32,7 @@ pytestmark = pytest.mark.django_db
     ids=["on its route", "adopted, then edited"],
 )
 def module_data(request, django_db_setup, django_db_blocker):
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         yield {"governed": request.param(), "root": governed_page.superuser()}
 
 

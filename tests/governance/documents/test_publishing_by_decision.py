@@ -126,7 +126,7 @@ def test_rows_that_bypass_ledger_publish_nothing():
     decide(cast, edition)
 
     for tamper in (None, _shorten_the_route, _move_the_decision_on, _swap_snapshot):
-        with databases.standing():
+        with databases.rolled_back():
             if tamper:
                 tamper(edition)
             edition.state, edition.effective_on = EditionState.IN_FORCE, timezone.localdate()

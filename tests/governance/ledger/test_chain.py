@@ -223,7 +223,7 @@ def test_what_was_changed_past_the_ledger_is_named(send_board, edition):
     decision = decide(send_board, edition)
 
     for table, change, said in PAST_THE_LEDGER:
-        with databases.standing():
+        with databases.rolled_back():
             past_the_guards(table, change)
 
             assert said.format(pk=decision.pk) in " ".join(integrity.verify().problems), change
@@ -257,7 +257,7 @@ def test_what_cannot_be_read_any_more_is_named_and_no_crash(send_board, edition,
 
     for change in UNREADABLE:
         table = change.split()[1]
-        with databases.standing():
+        with databases.rolled_back():
             past_the_guards(table, "PRAGMA ignore_check_constraints = ON")
             try:
                 with contextlib.suppress(DatabaseError):  # a table may refuse the type by itself

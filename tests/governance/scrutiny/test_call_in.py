@@ -350,7 +350,7 @@ class TestTheAnswer:
     def module_data(cls, module_data):
         """The decision was called in, and the clerk found that valid."""
         made = deepcopy(module_data)
-        with databases.standing():
+        with databases.rolled_back():
             yield made | {"call_in": accepted_call_in(made["executive"], made["published"])}
 
     @pytest.fixture
@@ -625,7 +625,7 @@ class TestEnteredOnceItsTextIsInForce:
         """What was in force `before`, what took its place, and then the call-in."""
         made = deepcopy(module_data)
         executive, published = made["executive"], made["published"]
-        with databases.standing():
+        with databases.rolled_back():
             with clock(THURSDAY - timedelta(days=30)):
                 send, before = board("SEND Board"), draft(executive, slug="2023")
                 submit(before, route(send), executive)

@@ -1,4 +1,4 @@
-"""An editor has a record open in a form while somebody else changes it. Neither loses what they said."""
+"""Concurrent edits to a listing do not overwrite each other."""
 
 import pytest
 from django.test import Client
@@ -21,19 +21,19 @@ def club(editor: Client) -> Service:
     return Service.objects.get()
 
 
-def where(club: Service) -> str:
+def edit_url(club: Service) -> str:
     return reverse("service:edit", args=[club.pk])
 
 
 @pytest.mark.slow
-def test_saving_leaves_what_somebody_said_meanwhile(editor: Client, club: Service) -> None:
-    form = form_of(editor, where(club))
+def test_saving_preserves_concurrent_changes(editor: Client, club: Service) -> None:
+    form = form_of(editor, edit_url(club))
     Service.objects.update(waiting_open=False, waiting_weeks=9, status="temporarily closed")
     saturday, _ = Schedule.objects.order_by("opens_at")
     Schedule.objects.filter(pk=saturday.pk).update(except_dates=["2026-11-28"])
     club.terms.create(term=Term.objects.get(code="adhd"))
 
-    response = editor.post(where(club), form | {"alert": "Bring a towel.", "schedules-1-notes": "Ring the bell."})
+    response = editor.post(edit_url(club), form | {"alert": "Bring a towel.", "schedules-1-notes": "Ring the bell."})
 
     assert response.status_code == 302
     club.refresh_from_db()
@@ -47,27 +47,27 @@ def test_saving_leaves_what_somebody_said_meanwhile(editor: Client, club: Servic
 
 
 @pytest.mark.slow
-def test_a_time_that_was_taken_away_meanwhile_stays_away(editor: Client, club: Service) -> None:
-    form = form_of(editor, where(club))
+def test_concurrently_deleted_schedule_is_not_restored(editor: Client, club: Service) -> None:
+    form = form_of(editor, edit_url(club))
     Schedule.objects.filter(opens_at="10:00").delete()
 
-    response = editor.post(where(club), form | {"alert": "Bring a towel."})
+    response = editor.post(edit_url(club), form | {"alert": "Bring a towel."})
 
     assert response.status_code == 302
     assert [f"{time.opens_at:%H:%M}" for time in club.schedules.all()] == ["11:00"]
 
 
-def test_what_both_changed_is_shown_and_written_only_when_it_is_saved_again(editor: Client, club: Service) -> None:
-    form = form_of(editor, where(club))
+def test_conflicting_change_needs_a_second_save(editor: Client, club: Service) -> None:
+    form = form_of(editor, edit_url(club))
     Service.objects.update(description="Music and play", waiting_open=False)
 
-    shown = editor.post(where(club), form | {"description": "Music and dance"})
+    response = editor.post(edit_url(club), form | {"description": "Music and dance"})
 
     club.refresh_from_db()
     assert club.description == "Music and play"
-    assert "The saved value is now “Music and play”." in shown.content.decode()
-    assert "Music and dance" in shown.content.decode()
-    again = form | {"description": "Music and dance", "seen": shown.context["form"]["seen"].value()}
-    assert editor.post(where(club), again).status_code == 302
+    assert "The saved value is now “Music and play”." in response.content.decode()
+    assert "Music and dance" in response.content.decode()
+    again = form | {"description": "Music and dance", "seen": response.context["form"]["seen"].value()}
+    assert editor.post(edit_url(club), again).status_code == 302
     club.refresh_from_db()
     assert (club.description, club.waiting_open) == ("Music and dance", False)

@@ -1,4 +1,4 @@
-"""An editor finds a listing, corrects it, confirms it, and a family finds it by the new words."""
+"""Finding, editing and confirming listings in the admin."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -29,17 +29,17 @@ from localoffer.models import (
 from localoffer.reviews.admin.confirm import CONFIRM
 from localoffer.search import documents
 from search.lib import dates
-from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 from tests.localoffer.support.feeds import a_service, at_a_place
 
 EDITOR = "editor@example.org"
 OFFICER = {"what": "listing", "by": "council", "way": "reading", "role": "Local Offer officer"}
 
 
-def a_guide(**values: Any) -> GuidePage:
-    shelf = GuideIndexPage.objects.get()
-    guide = GuidePage(title=f"A guide {shelf.numchild + 1}", summary="What to do.", body="Ask.", **values)
-    shelf.add_child(instance=guide)
+def create_guide(**values: Any) -> GuidePage:
+    index_page = GuideIndexPage.objects.get()
+    guide = GuidePage(title=f"A guide {index_page.numchild + 1}", summary="What to do.", body="Ask.", **values)
+    index_page.add_child(instance=guide)
     return guide
 
 
@@ -63,7 +63,7 @@ def sunbeams(editor: Client) -> Service:
     return Service.objects.get(name="Saturday Sunbeams")
 
 
-def edit_address(service: Service) -> str:
+def edit_url(service: Service) -> str:
     return reverse("service:edit", args=[service.pk])
 
 
@@ -74,40 +74,40 @@ def test_an_editor_finds_a_listing(editor: Client, sunbeams: Service) -> None:
     assert "Another club" not in page
 
 
-def test_an_editor_sees_where_it_comes_from_and_what_could_not_be_mapped(editor: Client, sunbeams: Service) -> None:
-    page = editor.get(edit_address(sunbeams)).content.decode()
+def test_edit_page_shows_source_and_unmapped_terms(editor: Client, sunbeams: Service) -> None:
+    page = editor.get(edit_url(sunbeams)).content.decode()
 
     assert "Imported from feed" in page
     assert "Older people" in page
     assert "The lottery" in page
 
 
-def test_an_editor_corrects_a_listing_and_its_parts_and_search_knows(editor: Client, sunbeams: Service) -> None:
-    values = form_of(editor, edit_address(sunbeams))
+def test_editing_a_listing_updates_its_search_document(editor: Client, sunbeams: Service) -> None:
+    values = form_of(editor, edit_url(sunbeams))
     values |= {"name": "Sunday Sunbeams", "cost_options-0-amount": "4.50", "also_called": "toddler music\nbaby music"}
 
-    response = editor.post(edit_address(sunbeams), values)
+    response = editor.post(edit_url(sunbeams), values)
 
     sunbeams.refresh_from_db()
     assert response.status_code == 302, response.context["form"].errors
     assert sunbeams.name == "Sunday Sunbeams"
-    assert sunbeams.slug == "saturday-sunbeams"  # its address stays
+    assert sunbeams.slug == "saturday-sunbeams"  # the URL does not change
     assert sunbeams.also_called == ["toddler music", "baby music"]
     assert sunbeams.referral == ["self", "gp"]
     assert sunbeams.schedules.get().except_dates == ["2026-11-28"]
     assert str(sunbeams.cost_options.get().amount) == "4.50"
-    assert sunbeams.checked_on is None  # an edit confirms nothing
+    assert sunbeams.checked_on is None  # editing does not count as confirming
     assert sunbeams.history.first().history_user_id == User.objects.get(email=EDITOR).pk
-    found = documents.service_document(str(sunbeams.pk))
-    assert found is not None
-    assert (found.title, found.card["cost"]) == ("Sunday Sunbeams", "£4.50")
+    document = documents.service_document(str(sunbeams.pk))
+    assert document is not None
+    assert (document.title, document.card["cost"]) == ("Sunday Sunbeams", "£4.50")
 
 
 def test_an_editor_confirms_a_listing_for_the_council(editor: Client, sunbeams: Service) -> None:
-    address = reverse("service:confirm", args=[sunbeams.pk])
-    assert editor.get(address).status_code == 200
+    url = reverse("service:confirm", args=[sunbeams.pk])
+    assert editor.get(url).status_code == 200
 
-    editor.post(address, OFFICER)
+    editor.post(url, OFFICER)
 
     sunbeams.refresh_from_db()
     assert (sunbeams.checked_by, sunbeams.checked_role) == ("council", "Local Offer officer")
@@ -116,43 +116,45 @@ def test_an_editor_confirms_a_listing_for_the_council(editor: Client, sunbeams: 
 
 
 @pytest.mark.parametrize(("role", "opens"), [("Editor", True), ("Action owner", False)])
-def test_guides_stand_in_the_menu_of_who_may_open_them(db, role, opens):
-    somebody, address = signed_in(role), reverse("guides:index")
+def test_guides_menu_item_follows_permissions(db, role, opens):
+    client, url = signed_in(role), reverse("guides:index")
 
-    assert (address in somebody.get(reverse("wagtailadmin_home")).content.decode()) is opens
-    assert (somebody.get(address).status_code == 200) is opens
+    assert (url in client.get(reverse("wagtailadmin_home")).content.decode()) is opens
+    assert (client.get(url).status_code == 200) is opens
 
 
-def test_the_way_to_confirming_stands_in_the_row_s_menu_on_the_page_and_after_saving(
-    editor: Client, sunbeams: Service
-) -> None:
-    address = reverse("service:confirm", args=[sunbeams.pk])
+def test_confirm_link_is_in_row_menu_edit_page_and_success_message(editor: Client, sunbeams: Service) -> None:
+    url = reverse("service:confirm", args=[sunbeams.pk])
 
     row = editor.get(reverse("service:index"), {"q": "sunbeams", "status": "active"})
-    form = editor.get(edit_address(sunbeams))
-    saved = editor.post(edit_address(sunbeams), form_of(editor, edit_address(sunbeams)), follow=True)
+    form = editor.get(edit_url(sunbeams))
+    saved = editor.post(edit_url(sunbeams), form_of(editor, edit_url(sunbeams)), follow=True)
 
-    menu = BeautifulSoup(row.content, "html.parser").select_one(f'table a[href^="{address}"]')
+    menu = BeautifulSoup(row.content, "html.parser").select_one(f'table a[href^="{url}"]')
     assert menu is not None
     assert menu.text.strip() == CONFIRM
     assert "status%3Dactive" in str(menu["href"])
-    assert BeautifulSoup(form.content, "html.parser").select(f'#main form a.button[href="{address}"]')
-    assert BeautifulSoup(saved.content, "html.parser").select(f'.messages a[href="{address}"]')
+    assert BeautifulSoup(form.content, "html.parser").select(f'#main form a.button[href="{url}"]')
+    assert BeautifulSoup(saved.content, "html.parser").select(f'.messages a[href="{url}"]')
 
 
-def ticked(act: str) -> str:
-    """The address that the list's buttons lead to with all listings ticked."""
+def bulk_action_url(action: str) -> str:
+    """Return the URL of a bulk action with every listing selected."""
     keys = "&".join(f"id={key}" for key in Service.objects.values_list("pk", flat=True))
-    return f"/admin/bulk/localoffer/service/{act}/?{keys}&next=/admin/service/"
+    return f"/admin/bulk/localoffer/service/{action}/?{keys}&next=/admin/service/"
 
 
-def test_several_listings_are_changed_together_and_each_remembers_why(editor: Client, sunbeams: Service) -> None:
+def test_bulk_status_change_records_the_reason(editor: Client, sunbeams: Service) -> None:
     assert 'aria-label="Change the status of the selected listings"' in editor.get("/admin/service/").content.decode()
-    assert editor.post(ticked("status"), {"status": Status.TEMPORARILY_CLOSED}).status_code == 200  # it asks why
+    assert (
+        editor.post(bulk_action_url("status"), {"status": Status.TEMPORARILY_CLOSED}).status_code == 200
+    )  # a reason is required
 
-    done = editor.post(ticked("status"), {"status": Status.TEMPORARILY_CLOSED, "reason": "The hall has flooded"})
+    response = editor.post(
+        bulk_action_url("status"), {"status": Status.TEMPORARILY_CLOSED, "reason": "The hall has flooded"}
+    )
 
-    assert done.url == "/admin/service/"
+    assert response.url == "/admin/service/"
     assert set(Service.objects.values_list("status", flat=True)) == {Status.TEMPORARILY_CLOSED}
     for service in Service.objects.all():
         last = service.history.first()
@@ -160,35 +162,34 @@ def test_several_listings_are_changed_together_and_each_remembers_why(editor: Cl
         assert User.objects.get(pk=last.history_user_id).email == EDITOR
 
 
-def offered(client: Client) -> list[str]:
-    """The buttons for ticked listings."""
-    answered = client.get("/admin/service/")
-    assert answered.status_code == 200
-    page = BeautifulSoup(answered.content, "html.parser")
+def bulk_action_labels(client: Client) -> list[str]:
+    response = client.get("/admin/service/")
+    assert response.status_code == 200
+    page = BeautifulSoup(response.content, "html.parser")
     return [button.text.strip() for button in page.select(".bulk-actions-buttons a")]
 
 
-def test_everybody_is_offered_only_what_they_may_do_to_ticked_listings(editor: Client, sunbeams: Service) -> None:
-    assert offered(editor) == ["Change status", "Flag for checking"]
-    assert offered(signed_in("Moderator")) == ["Suspend now"]
-    assert offered(signed_in("Auditor")) == []
+def test_bulk_actions_follow_permissions(editor: Client, sunbeams: Service) -> None:
+    assert bulk_action_labels(editor) == ["Change status", "Flag for checking"]
+    assert bulk_action_labels(signed_in("Moderator")) == ["Suspend now"]
+    assert bulk_action_labels(signed_in("Auditor")) == []
 
 
-def test_who_may_not_suspend_one_listing_may_not_suspend_several(editor: Client, sunbeams: Service) -> None:
-    page = editor.get(ticked("suspend")).content.decode()
+def test_bulk_suspend_requires_permission(editor: Client, sunbeams: Service) -> None:
+    page = editor.get(bulk_action_url("suspend")).content.decode()
 
     assert "You do not have permission to do this for" in page
-    editor.post(ticked("suspend"), {"reason": "Because"})
+    editor.post(bulk_action_url("suspend"), {"reason": "Because"})
     assert not Service.objects.suspended().exists()
 
 
-def test_what_a_list_shows_can_be_had_as_a_table(editor: Client, sunbeams: Service) -> None:
+def test_filtered_list_can_be_exported(editor: Client, sunbeams: Service) -> None:
     Service.objects.filter(pk=sunbeams.pk).update(name="=1+1", status=Status.TEMPORARILY_CLOSED)
 
-    answered = editor.get("/admin/service/", {"status": Status.TEMPORARILY_CLOSED, "export": "csv"})
+    response = editor.get("/admin/service/", {"status": Status.TEMPORARILY_CLOSED, "export": "csv"})
 
-    heading, *rows = b"".join(answered.streaming_content).decode().splitlines()
-    assert heading.startswith("\ufeffName,Organisation,Kind,Status")  # Excel reads “Café” as such only with the mark
+    heading, *rows = b"".join(response.streaming_content).decode().splitlines()
+    assert heading.startswith("\ufeffName,Organisation,Kind,Status")  # Excel needs the BOM to read UTF-8
     assert [row.partition(",")[0] for row in rows] == ["'=1+1"]
     assert editor.get("/admin/service/", {"export": "xlsx"}).status_code == 200
 
@@ -196,30 +197,28 @@ def test_what_a_list_shows_can_be_had_as_a_table(editor: Client, sunbeams: Servi
 @pytest.mark.parametrize(
     ("taken_down", "status"), [("suspended_on", "Suspended"), ("hidden_on", "Hidden until confirmed")]
 )
-def test_no_list_or_table_calls_open_what_families_cannot_see(
-    editor: Client, sunbeams: Service, taken_down: str, status: str
-) -> None:
+def test_hidden_listing_is_not_shown_as_open(editor: Client, sunbeams: Service, taken_down: str, status: str) -> None:
     Service.objects.filter(pk=sunbeams.pk).update(**{taken_down: dates.today()})
 
     listed = BeautifulSoup(editor.get("/admin/service/", {"q": sunbeams.name}).content, "html.parser")
     table = b"".join(editor.get("/admin/service/", {"q": sunbeams.name, "export": "csv"}).streaming_content).decode()
 
-    for words in (listed.select_one("main tbody").text, table.splitlines()[1]):
-        assert status in words
-        assert "Open" not in words
+    for row in (listed.select_one("main tbody").text, table.splitlines()[1]):
+        assert status in row
+        assert "Open" not in row
 
 
-def test_who_confirms_from_the_list_comes_back_to_it(editor: Client, sunbeams: Service) -> None:
-    address, back = reverse("service:confirm", args=[sunbeams.pk]), reverse("service:index") + "?to_do=never"
+def test_confirm_redirects_to_a_safe_next_url(editor: Client, sunbeams: Service) -> None:
+    url, back = reverse("service:confirm", args=[sunbeams.pk]), reverse("service:index") + "?to_do=never"
 
-    response = editor.post(address, OFFICER | {"next": back})
-    elsewhere = editor.post(address, OFFICER | {"next": "https://evil.example/"})
+    response = editor.post(url, OFFICER | {"next": back})
+    elsewhere = editor.post(url, OFFICER | {"next": "https://evil.example/"})
 
     assert response.headers["Location"] == back
-    assert elsewhere.headers["Location"] == edit_address(sunbeams)
+    assert elsewhere.headers["Location"] == edit_url(sunbeams)
 
 
-def test_who_confirms_often_says_the_role_once(editor: Client, sunbeams: Service) -> None:
+def test_confirm_form_remembers_the_role(editor: Client, sunbeams: Service) -> None:
     assert form_of(editor, reverse("service:confirm", args=[sunbeams.pk]))["role"] == [""]
     editor.post(reverse("service:confirm", args=[sunbeams.pk]), OFFICER)
 
@@ -233,42 +232,42 @@ def terms(service: Service) -> set[tuple[str, str]]:
 
 
 @pytest.mark.slow
-def test_needs_and_topics_are_chosen_apart_each_part_under_its_whole(editor: Client, sunbeams: Service) -> None:
-    page = BeautifulSoup(editor.get(edit_address(sunbeams)).content, "html.parser")
+def test_needs_and_topics_are_separate_nested_fields(editor: Client, sunbeams: Service) -> None:
+    page = BeautifulSoup(editor.get(edit_url(sunbeams)).content, "html.parser")
 
     for field, code in (("needs", "need"), ("topics", "topic")):
         offered = {int(str(box["value"])) for box in page.select(f"input[name={field}]")}
         assert offered == set(Term.objects.of(code).values_list("pk", flat=True))
-    whole = Term.objects.get(code="communication-and-interaction")
-    box = page.select_one(f"input[name=needs][value='{whole.pk}']")
+    parent = Term.objects.get(code="communication-and-interaction")
+    box = page.select_one(f"input[name=needs][value='{parent.pk}']")
     assert box is not None
-    under = {int(str(part["value"])) for part in box.find_parent("li").select("ul ul input")}  # type: ignore[union-attr]
-    assert under == set(whole.children.values_list("pk", flat=True))
+    children = {int(str(part["value"])) for part in box.find_parent("li").select("ul ul input")}  # type: ignore[union-attr]
+    assert children == set(parent.children.values_list("pk", flat=True))
 
 
-def test_an_editor_says_what_a_listing_is_about(editor: Client, sunbeams: Service) -> None:
+def test_editor_sets_listing_terms(editor: Client, sunbeams: Service) -> None:
     autism, dyslexia, play = (
         Term.objects.get(code=code) for code in ("autism", "dyslexia-dyspraxia-and-dyscalculia", "things-to-do")
     )
-    stays = sunbeams.terms.get(term=autism)
+    existing = sunbeams.terms.get(term=autism)
     language = ServiceTerm.objects.create(service=sunbeams, term=Term.objects.of("language").first())
-    values = form_of(editor, edit_address(sunbeams))
+    values = form_of(editor, edit_url(sunbeams))
     assert values["needs"] == [str(autism.pk)]
 
-    editor.post(edit_address(sunbeams), values | {"needs": [autism.pk, dyslexia.pk], "topics": [play.pk]})
+    editor.post(edit_url(sunbeams), values | {"needs": [autism.pk, dyslexia.pk], "topics": [play.pk]})
 
     assert {link.term for link in sunbeams.terms.all()} == {autism, dyslexia, play, language.term}
-    assert sunbeams.terms.get(term=autism).pk == stays.pk
-    found = documents.service_document(str(sunbeams.pk))
-    assert found is not None
-    assert "things-to-do" in found.codes["topic"]
+    assert sunbeams.terms.get(term=autism).pk == existing.pk
+    document = documents.service_document(str(sunbeams.pk))
+    assert document is not None
+    assert "things-to-do" in document.codes["topic"]
 
 
 @pytest.mark.slow
 def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Service) -> None:
-    values = form_of(editor, edit_address(sunbeams))
+    values = form_of(editor, edit_url(sunbeams))
 
-    response = editor.post(edit_address(sunbeams), values | {"needs": [Term.objects.get(code="things-to-do").pk]})
+    response = editor.post(edit_url(sunbeams), values | {"needs": [Term.objects.get(code="things-to-do").pk]})
 
     assert "needs" in response.context["form"].errors
     assert terms(sunbeams) == {("need", "autism")}
@@ -278,7 +277,7 @@ def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Servi
 def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Client, sunbeams: Service) -> None:
     before = ServiceTerm.history.count()
 
-    editor.post(edit_address(sunbeams), form_of(editor, edit_address(sunbeams)) | {"name": "Sunday Sunbeams"})
+    editor.post(edit_url(sunbeams), form_of(editor, edit_url(sunbeams)) | {"name": "Sunday Sunbeams"})
 
     assert ServiceTerm.history.count() == before
 
@@ -287,24 +286,26 @@ def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Cli
 @pytest.mark.parametrize(
     ("term", "whole"), [("autism", "things-to-do"), ("communication-and-interaction", "autism"), ("autism", "autism")]
 )
-def test_a_term_is_part_only_of_another_of_its_own_vocabulary(editor: Client, term: str, whole: str) -> None:
-    address = reverse("term:edit", args=[Term.objects.get(code=term).pk])
+def test_term_parent_must_be_another_term_in_its_vocabulary(editor: Client, term: str, whole: str) -> None:
+    url = reverse("term:edit", args=[Term.objects.get(code=term).pk])
 
-    response = editor.post(address, form_of(editor, address) | {"parent": Term.objects.get(code=whole).pk})
+    response = editor.post(url, form_of(editor, url) | {"parent": Term.objects.get(code=whole).pk})
 
     assert "parent" in response.context["form"].errors
 
 
-def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor: Client, sunbeams: Service) -> None:
+def test_dashboard_tasks_link_to_filtered_lists(editor: Client, sunbeams: Service) -> None:
     other = Service.objects.get(name="Another club")
     Service.objects.filter(pk=other.pk).update(checked_on=dates.today() - timedelta(days=366))
     other.sources.update(gone_on=dates.today())
     ServiceTerm.objects.create(service=other, term=Term.objects.get(code="things-to-do"))
-    a_guide(review_by=dates.today() - timedelta(days=1))
-    a_guide(review_by=dates.today())
+    create_guide(review_by=dates.today() - timedelta(days=1))
+    create_guide(review_by=dates.today())
 
-    of_the_site = ("coverage", "crisis contact", "school term", "with nobody assigned")
-    lines = {line: address for line, address in dashboard_links(editor).items() if not any(said in line for said in of_the_site)}
+    site_wide = ("coverage", "crisis contact", "school term", "with nobody assigned")
+    lines = {
+        line: url for line, url in dashboard_links(editor).items() if not any(phrase in line for phrase in site_wide)
+    }
 
     assert list(lines) == [
         "1 listing overdue for a check",
@@ -315,12 +316,12 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
         "1 guide overdue for review",
     ]
     expected = [other.name, sunbeams.name, sunbeams.name, sunbeams.name, other.name, "A guide 1"]
-    for address, name in zip(lines.values(), expected, strict=True):
-        rows = BeautifulSoup(editor.get(address).content, "html.parser").select("table.listing tbody tr")
-        assert [name in row.text for row in rows] == [True], address
+    for url, name in zip(lines.values(), expected, strict=True):
+        rows = BeautifulSoup(editor.get(url).content, "html.parser").select("table.listing tbody tr")
+        assert [name in row.text for row in rows] == [True], url
 
 
-def test_what_still_another_source_lists_is_not_gone(editor: Client, sunbeams: Service) -> None:
+def test_listing_in_another_source_is_not_gone(editor: Client, sunbeams: Service) -> None:
     sunbeams.sources.update(gone_on=dates.today())
     import_services([a_service()], source="second feed")
     SourceRecord.objects.filter(source="second feed").update(service=sunbeams)
@@ -328,13 +329,13 @@ def test_what_still_another_source_lists_is_not_gone(editor: Client, sunbeams: S
     assert not Service.objects.gone().filter(pk=sunbeams.pk).exists()
 
 
-def test_what_is_not_public_waits_for_nobody(editor: Client, sunbeams: Service) -> None:
+def test_unpublished_listings_create_no_tasks(editor: Client, sunbeams: Service) -> None:
     Service.objects.update(status=Status.DEFUNCT)
 
     assert [line for line in dashboard_links(editor) if "listing" in line] == []
 
 
-def test_an_editor_s_work_is_shown_to_editors_alone(editor: Client, sunbeams: Service) -> None:
+def test_tasks_are_shown_only_to_editors(editor: Client, sunbeams: Service) -> None:
     client = signed_in("Lead officer")
 
     page = client.get(reverse("wagtailadmin_home")).content.decode()
@@ -343,23 +344,23 @@ def test_an_editor_s_work_is_shown_to_editors_alone(editor: Client, sunbeams: Se
     assert client.get(reverse("service:index")).status_code == 302
 
 
-def test_an_editor_says_what_a_guide_is_about(editor: Client) -> None:
-    guide = a_guide()
-    address = reverse("wagtailadmin_pages:edit", args=[guide.pk])
+def test_editor_sets_guide_terms(editor: Client) -> None:
+    guide = create_guide()
+    url = reverse("wagtailadmin_pages:edit", args=[guide.pk])
     need, topic = Term.objects.get(code="adhd"), Term.objects.get(code="health-and-therapies")
-    values = form_of(editor, address) | {"needs": [need.pk], "topics": [topic.pk], "action-publish": "action-publish"}
+    values = form_of(editor, url) | {"needs": [need.pk], "topics": [topic.pk], "action-publish": "action-publish"}
     values |= nested_form_data({"body": streamfield([("heading", "Getting help")])})
 
-    response = editor.post(address, values)
+    response = editor.post(url, values)
 
     assert response.status_code == 302, response.context["form"].errors
     assert [link.term for link in guide.terms.all()] == [need, topic]
 
 
-def test_an_editor_changes_what_holds_at_one_place_only(editor: Client, sunbeams: Service) -> None:
+def test_editor_adds_a_schedule_for_one_venue(editor: Client, sunbeams: Service) -> None:
     place = sunbeams.places.get()
-    address = reverse("serviceatlocation:edit", args=[place.pk])
-    values = form_of(editor, address)
+    url = reverse("serviceatlocation:edit", args=[place.pk])
+    values = form_of(editor, url)
     values |= {
         "schedules-TOTAL_FORMS": "1",
         "schedules-0-byday": "SU",
@@ -368,7 +369,7 @@ def test_an_editor_changes_what_holds_at_one_place_only(editor: Client, sunbeams
         "schedules-0-ORDER": "1",
     }
 
-    response = editor.post(address, values)
+    response = editor.post(url, values)
 
     assert response.status_code == 302, response.context["form"].errors
     assert place.schedules.get().byday == "SU"
@@ -385,54 +386,52 @@ def test_an_editor_changes_what_holds_at_one_place_only(editor: Client, sunbeams
         ({"valid_from": "2027-01-10", "description": "Most days"}, ("", None)),
     ],
 )
-def test_an_editor_need_not_say_what_goes_without_saying_of_a_time(
+def test_schedule_frequency_and_end_date_are_inferred(
     editor: Client, sunbeams: Service, given: dict[str, str], held: tuple[str, date | None]
 ) -> None:
     place = sunbeams.places.get()
-    address = reverse("serviceatlocation:edit", args=[place.pk])
+    url = reverse("serviceatlocation:edit", args=[place.pk])
     time = {"opens_at": "14:00", "interval": "1", "season": "all_year", "ORDER": "1"} | given
-    values = form_of(editor, address) | {"schedules-TOTAL_FORMS": "1"}
+    values = form_of(editor, url) | {"schedules-TOTAL_FORMS": "1"}
 
-    editor.post(address, values | {f"schedules-0-{name}": value for name, value in time.items()})
+    editor.post(url, values | {f"schedules-0-{name}": value for name, value in time.items()})
 
     assert place.schedules.values_list("freq", "valid_to").get() == held
 
 
-def test_days_that_nobody_can_read_are_asked_for_again(editor: Client, sunbeams: Service) -> None:
-    address = reverse("serviceatlocation:edit", args=[sunbeams.places.get().pk])
+def test_unreadable_schedule_days_are_rejected(editor: Client, sunbeams: Service) -> None:
+    url = reverse("serviceatlocation:edit", args=[sunbeams.places.get().pk])
     time = {"byday": "most days", "interval": "1", "season": "all_year", "ORDER": "1"}
-    values = form_of(editor, address) | {"schedules-TOTAL_FORMS": "1"}
+    values = form_of(editor, url) | {"schedules-TOTAL_FORMS": "1"}
 
-    response = editor.post(address, values | {f"schedules-0-{name}": value for name, value in time.items()})
+    response = editor.post(url, values | {f"schedules-0-{name}": value for name, value in time.items()})
 
     assert "byday" in response.context["form"].formsets["schedules"].errors[0]
 
 
 @pytest.mark.slow
-def test_every_second_week_is_asked_for_its_first_day_unless_a_source_left_it_out(
-    editor: Client, sunbeams: Service
-) -> None:
+def test_fortnightly_schedule_needs_a_start_date_unless_imported(editor: Client, sunbeams: Service) -> None:
     place = sunbeams.places.get()
-    address = reverse("serviceatlocation:edit", args=[place.pk])
+    url = reverse("serviceatlocation:edit", args=[place.pk])
     time = {"byday": "TH", "opens_at": "16:00", "interval": "2", "season": "all_year", "ORDER": "1"}
-    values = form_of(editor, address) | {"schedules-TOTAL_FORMS": "1"}
+    values = form_of(editor, url) | {"schedules-TOTAL_FORMS": "1"}
 
-    response = editor.post(address, values | {f"schedules-0-{name}": value for name, value in time.items()})
+    response = editor.post(url, values | {f"schedules-0-{name}": value for name, value in time.items()})
 
     assert "dtstart" in response.context["form"].formsets["schedules"].errors[0]
 
-    time_of_a_source = Schedule.objects.create(service_at_location=place, freq="WEEKLY", interval=2, byday="TH")
-    editor.post(address, form_of(editor, address) | {"schedules-0-notes": "Bring a towel"})
+    imported = Schedule.objects.create(service_at_location=place, freq="WEEKLY", interval=2, byday="TH")
+    editor.post(url, form_of(editor, url) | {"schedules-0-notes": "Bring a towel"})
 
-    time_of_a_source.refresh_from_db()
-    assert time_of_a_source.notes == "Bring a towel"
+    imported.refresh_from_db()
+    assert imported.notes == "Bring a towel"
 
 
 def test_an_editor_hides_an_address(editor: Client, sunbeams: Service) -> None:
-    address = reverse("location:edit", args=[Location.objects.get().pk])
-    values = form_of(editor, address) | {"mask_exact_address": "on"}
+    url = reverse("location:edit", args=[Location.objects.get().pk])
+    values = form_of(editor, url) | {"mask_exact_address": "on"}
 
-    response = editor.post(address, values)
+    response = editor.post(url, values)
 
     assert response.status_code == 302, response.context["form"].errors
     assert Location.objects.get().mask_exact_address
@@ -448,13 +447,13 @@ def test_an_editor_hides_an_address(editor: Client, sunbeams: Service) -> None:
         ({"address_1": "2 High St"}, (52.43, -1.5)),
     ],
 )
-def test_a_place_with_another_postcode_does_not_keep_the_point_of_the_old_one(
+def test_changing_postcode_clears_stale_coordinates(
     editor: Client, sunbeams: Service, changed: dict[str, str], point: tuple[float | None, float | None]
 ) -> None:
     Location.objects.update(postal_code="CV6 1AA", latitude=52.43, longitude=-1.5)
-    address = reverse("location:edit", args=[Location.objects.get().pk])
+    url = reverse("location:edit", args=[Location.objects.get().pk])
 
-    editor.post(address, form_of(editor, address) | changed)
+    editor.post(url, form_of(editor, url) | changed)
 
     place = Location.objects.get()
     assert (place.latitude, place.longitude) == point
@@ -469,38 +468,36 @@ def test_every_list_and_empty_form_opens(editor: Client, sunbeams: Service, name
     assert editor.get(reverse(f"{name}:add")).status_code == 200
 
 
-def test_what_an_imported_listing_uses_says_so_and_cannot_be_deleted(editor: Client, sunbeams: Service) -> None:
+def test_records_used_by_a_listing_cannot_be_deleted(editor: Client, sunbeams: Service) -> None:
     organization = Organization.objects.create(name="Sunbeams")
     Service.objects.filter(pk=sunbeams.pk).update(organization=organization)
 
     for used in (organization, sunbeams.places.get().location, Term.objects.get(code="autism")):
 
-        def screen(name: str, used: Any = used) -> str:
+        def admin_url(name: str, used: Any = used) -> str:
             return reverse(f"{used._meta.model_name}:{name}", args=[used.pk])
 
-        form, usage, asked = (
-            BeautifulSoup(editor.get(screen(name)).content, "html.parser") for name in ("edit", "usage", "delete")
+        form, usage, confirmation = (
+            BeautifulSoup(editor.get(admin_url(name)).content, "html.parser") for name in ("edit", "usage", "delete")
         )
         assert "Used 1 time" in " ".join(form.text.split())
         assert usage.find("a", href=reverse("service:edit", args=[sunbeams.pk]))
-        assert "prevent it from being deleted" in asked.text
-        editor.post(screen("delete"))
+        assert "prevent it from being deleted" in confirmation.text
+        editor.post(admin_url("delete"))
         assert type(used).objects.filter(pk=used.pk).exists()
 
 
 @pytest.mark.parametrize("code", ["communication-and-interaction", "hoist", "makaton"])
-def test_a_term_with_parts_or_that_places_or_listings_say_by_its_code_cannot_be_deleted(
-    editor: Client, sunbeams: Service, code: str
-) -> None:
+def test_term_with_children_or_code_references_cannot_be_deleted(editor: Client, sunbeams: Service, code: str) -> None:
     Language.objects.create(service=sunbeams, code="makaton")
     term = Term.objects.exclude(vocabulary__code="access", code="makaton").get(code=code)
-    where = reverse("term:delete", args=[term.pk])
-    assert "prevent it from being deleted" in editor.get(where).content.decode()
-    editor.post(where)
+    url = reverse("term:delete", args=[term.pk])
+    assert "prevent it from being deleted" in editor.get(url).content.decode()
+    editor.post(url)
     assert Term.objects.filter(pk=term.pk).exists()
 
 
-def test_who_is_no_editor_changes_nothing(editor: Client, sunbeams: Service) -> None:
+def test_auditor_cannot_confirm_a_listing(editor: Client, sunbeams: Service) -> None:
     client = signed_in("Auditor")
 
     response = client.post(reverse("service:confirm", args=[sunbeams.pk]), {"role": "Auditor"})
@@ -514,50 +511,50 @@ def test_who_is_no_editor_changes_nothing(editor: Client, sunbeams: Service) -> 
 @pytest.mark.parametrize(
     "asked", ["chosen/1/", "chosen/00000000-0000-0000-0000-000000000000/", "chosen-multiple/?id=1", "chosen/%00/"]
 )
-def test_what_is_not_in_the_directory_cannot_be_chosen(editor: Client, chooser: str, asked: str):
-    answer = editor.get(f"/admin/{chooser}/{asked}")
+def test_chooser_returns_404_for_unknown_ids(editor: Client, chooser: str, asked: str):
+    response = editor.get(f"/admin/{chooser}/{asked}")
 
-    assert answer.status_code == 404
-
-
-def test_what_is_in_the_directory_is_chosen_by_its_identifier(editor: Client, sunbeams: Service):
-    for asked in (f"chosen/{sunbeams.pk}/", f"chosen-multiple/?id={sunbeams.pk}"):
-        answer = editor.get(f"/admin/choose_listing/{asked}")
-
-        assert "Saturday Sunbeams" in answer.content.decode()
+    assert response.status_code == 404
 
 
-def saving(url_name: str, **asked: Any) -> str:
-    """The address that a list's “Save this view” leads to."""
+def test_chooser_finds_a_listing_by_id(editor: Client, sunbeams: Service):
+    for path in (f"chosen/{sunbeams.pk}/", f"chosen-multiple/?id={sunbeams.pk}"):
+        response = editor.get(f"/admin/choose_listing/{path}")
+
+        assert "Saturday Sunbeams" in response.content.decode()
+
+
+def save_view_url(url_name: str, **asked: Any) -> str:
+    """Return the URL of a list's “Save this view” button."""
     return f"{reverse('saved_views:index', args=[url_name])}?{urlencode(asked)}"
 
 
-def saved_views(client: Client, address: str = "/admin/service/") -> dict[str, str]:
-    page = BeautifulSoup(client.get(address).content, "html.parser")
+def saved_views(client: Client, url: str = "/admin/service/") -> dict[str, str]:
+    page = BeautifulSoup(client.get(url).content, "html.parser")
     return {link.text: str(link["href"]) for link in page.select('nav[aria-label="Saved views"] a:not(.button)')}
 
 
-def test_a_saved_view_stands_above_its_list_for_one_editor_or_for_all(editor: Client) -> None:
+def test_saved_view_is_private_or_shared(editor: Client) -> None:
     moderator = signed_in("Moderator")
-    form = saving("service:index", status="active", ordering="-checked_on", kind="", p=3, child="Sam")
+    form = save_view_url("service:index", status="active", ordering="-checked_on", kind="", p=3, child="Sam")
     assert "Enter a name for the view" in editor.post(form, {"name": " "}).content.decode()
-    about_one = editor.post(saving("service:index", q="sam@example.org"), {"name": "Sam"})
+    about_one = editor.post(save_view_url("service:index", q="sam@example.org"), {"name": "Sam"})
     assert "Remove an email address" in about_one.content.decode()
 
     editor.post(form, {"name": "Overdue clubs"})
-    found = {"Overdue clubs": "/admin/service/?ordering=-checked_on&status=active"}
-    assert (saved_views(editor), saved_views(moderator)) == (found, {})
+    expected = {"Overdue clubs": "/admin/service/?ordering=-checked_on&status=active"}
+    assert (saved_views(editor), saved_views(moderator)) == (expected, {})
 
     editor.post(form, {"name": "Overdue clubs", "is_shared": "on"})
-    assert (saved_views(editor), saved_views(moderator)) == (found, found)
+    assert (saved_views(editor), saved_views(moderator)) == (expected, expected)
     assert saved_views(editor, "/admin/guides/") == {}
 
 
-def test_a_saved_view_is_changed_by_who_works_with_its_list(editor: Client) -> None:
-    editor.post(saving("webhook_messages:index", ordering="state"), {"name": "Not theirs to see"})
+def test_saved_views_follow_list_permissions(editor: Client) -> None:
+    editor.post(save_view_url("webhook_messages:index", ordering="state"), {"name": "Not theirs to see"})
     assert not SavedView.objects.exists()
-    editor.post(saving("guides:index", live="true"), {"name": "Published", "is_shared": "on"})
-    editor.post(saving("service:index", kind="activity"), {"name": "Clubs", "is_shared": "on"})
+    editor.post(save_view_url("guides:index", live="true"), {"name": "Published", "is_shared": "on"})
+    editor.post(save_view_url("service:index", kind="activity"), {"name": "Clubs", "is_shared": "on"})
     assert saved_views(editor, "/admin/guides/") == {"Published": "/admin/guides/?live=true"}
     remove = reverse("saved_views:remove", args=["service:index", SavedView.objects.get(name="Clubs").pk])
 

@@ -1,4 +1,4 @@
-"""Clubs get their dates from school terms: somebody has to say that these are right, and to add the next ones in time."""
+"""Club dates depend on school terms, which editors must confirm and extend in time."""
 
 from datetime import date
 
@@ -7,37 +7,35 @@ from django.test import Client
 from django.urls import reverse
 
 from localoffer.models import Schedule, SchoolTerm, Season
-from tests.localoffer.support.editors import form_of, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of
 
 pytestmark = pytest.mark.usefixtures("council")
 SWIMMING = "/local-offer/services/saturday-swimming/"
-DOUBT = "School dates may differ. Call first"
+WARNING = "School dates may differ. Call first"
 
 
-def is_doubted(client: Client) -> set[bool]:
-    """Whether families read the doubt on the listing, under What's on and in their calendar."""
-    places = (SWIMMING, f"{SWIMMING}calendar.ics", "/local-offer/whats-on/")
-    return {DOUBT in client.get(place).content.decode().replace("\r\n ", "") for place in places}
+def warning_shown(client: Client) -> set[bool]:
+    """Return whether the warning appears, as a set over the listing page, its calendar and What's on."""
+    urls = (SWIMMING, f"{SWIMMING}calendar.ics", "/local-offer/whats-on/")
+    return {WARNING in client.get(url).content.decode().replace("\r\n ", "") for url in urls}
 
 
-def test_families_are_told_to_check_school_dates_until_an_editor_says_that_they_are_right(
-    client: Client, editor: Client
-) -> None:
-    assert is_doubted(client) == {False}
+def test_warning_is_shown_until_terms_are_confirmed(client: Client, editor: Client) -> None:
+    assert warning_shown(client) == {False}
     Schedule.objects.update(season=Season.TERM_TIME)
     SchoolTerm.objects.filter(starts_on__year=2028).update(note="Academies may differ")
-    assert is_doubted(client) == {True}
+    assert warning_shown(client) == {True}
     confirm = dashboard_links(editor)["12 school terms to confirm (used for club dates)"]
     assert "Autumn term 2026, second half" in editor.get(confirm).content.decode()
 
     editor.post(confirm, form_of(editor, confirm))
 
-    assert is_doubted(client) == {False}
+    assert warning_shown(client) == {False}
     assert "school term" not in str(dashboard_links(editor))
     assert SchoolTerm.objects.filter(note="Academies may differ").count() == 6
 
 
-def test_the_next_school_year_is_to_be_added_before_the_last_term_ends(editor: Client, settings) -> None:
+def test_task_appears_before_the_last_term_ends(editor: Client, settings) -> None:
     line = "1 school year to add: the last term ends on 20 December 2028"
     settings.TODAY = date(2028, 8, 21)
     assert line not in dashboard_links(editor)
@@ -47,9 +45,9 @@ def test_the_next_school_year_is_to_be_added_before_the_last_term_ends(editor: C
     assert dashboard_links(editor)[line] == reverse("schoolterm:index")
 
 
-def test_past_the_last_term_we_know_no_date_of_a_club_in_term_time_is_certain(client: Client, settings) -> None:
+def test_warning_is_shown_after_the_last_known_term(client: Client, settings) -> None:
     SchoolTerm.objects.confirm()
     Schedule.objects.update(season=Season.TERM_TIME)
     settings.TODAY = date(2029, 1, 8)
 
-    assert is_doubted(client) == {True}
+    assert warning_shown(client) == {True}

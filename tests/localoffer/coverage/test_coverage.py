@@ -1,4 +1,4 @@
-"""What a Local Offer has to say is covered, thin or missing, from the records themselves."""
+"""The coverage checklist marks each requirement as covered, partly covered or missing."""
 
 import csv
 from datetime import date
@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.bootstrap import DATA, set_up
-from localoffer.coverage.selectors import RowCoverage, CoverageStatus, get_checklist, get_coverage_status
+from localoffer.coverage.selectors import CoverageStatus, RowCoverage, get_checklist, get_coverage_status
 from localoffer.models import CoverageRow, Duty, GuidePage, Service, Status
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of, signed_in
@@ -25,11 +25,11 @@ def line(code: str) -> RowCoverage:
     return next(each for each in get_checklist().lines if each.row.code == code)
 
 
-def needs(code: str, *, listings: int = 0, guides: int = 0) -> None:
+def set_requirement(code: str, *, listings: int = 0, guides: int = 0) -> None:
     CoverageRow.objects.filter(code=code).update(listings_needed=listings, guides_needed=guides)
 
 
-def counts_towards(code: str) -> Service:
+def create_listing_for(code: str) -> Service:
     return Service.objects.create(name=f"For {code}", statutory=[code])
 
 
@@ -37,10 +37,10 @@ def counts_towards(code: str) -> Service:
 
 
 @given(SOME, SOME, SOME, SOME)
-def test_it_is_covered_only_with_enough_of_both(listings: int, guides: int, wanted: int, wanted_guides: int) -> None:
-    found = get_coverage_status(listings=listings, guides=guides, listings_needed=wanted, guides_needed=wanted_guides)
+def test_covered_needs_enough_listings_and_guides(listings: int, guides: int, wanted: int, wanted_guides: int) -> None:
+    status = get_coverage_status(listings=listings, guides=guides, listings_needed=wanted, guides_needed=wanted_guides)
 
-    assert (found == CoverageStatus.COVERED) == (listings >= wanted and guides >= wanted_guides)
+    assert (status == CoverageStatus.COVERED) == (listings >= wanted and guides >= wanted_guides)
 
 
 def test_some_is_thin_and_none_is_missing() -> None:
@@ -60,8 +60,8 @@ def test_the_checklist_has_every_code_from_1_to_53_once() -> None:
 
 
 @pytest.mark.usefixtures("directory")
-def test_set_up_again_writes_over_nothing() -> None:
-    needs("LO44", listings=99)
+def test_set_up_does_not_overwrite_changes() -> None:
+    set_requirement("LO44", listings=99)
     CoverageRow.objects.filter(code="LO01").delete()
 
     set_up()
@@ -70,7 +70,7 @@ def test_set_up_again_writes_over_nothing() -> None:
     assert not CoverageRow.objects.filter(code="LO01").exists()
 
 
-def test_no_number_of_a_paragraph_is_given_that_nobody_read() -> None:
+def test_unverified_rows_have_no_legal_reference() -> None:
     unread = {"LO14", "LO15", "LO16", "LO17", "LO28", "LO29", *(f"LO{number}" for number in range(32, 38)), "LO47"}
     with (DATA / "coverage.csv").open(encoding="utf-8", newline="") as file:
         given_numbers = {row["code"] for row in csv.DictReader(file) if row["reference"]}
@@ -81,16 +81,16 @@ def test_no_number_of_a_paragraph_is_given_that_nobody_read() -> None:
 @pytest.mark.usefixtures("directory")
 def test_a_row_that_needs_nothing_is_refused() -> None:
     with pytest.raises(IntegrityError):
-        needs("LO44")
+        set_requirement("LO44")
 
 
 # What counts
 
 
 @pytest.mark.usefixtures("directory")
-def test_only_what_the_public_can_read_counts() -> None:
-    needs("LO44", listings=1)
-    hidden = counts_towards("LO44")
+def test_only_public_listings_count() -> None:
+    set_requirement("LO44", listings=1)
+    hidden = create_listing_for("LO44")
     hidden.status = Status.INACTIVE
     hidden.save()
     assert line("LO44").standing == CoverageStatus.MISSING
@@ -104,7 +104,7 @@ def test_only_what_the_public_can_read_counts() -> None:
 
 @pytest.mark.usefixtures("new_council")
 def test_a_published_guide_counts_and_a_draft_does_not() -> None:
-    needs("LO33", guides=1)
+    set_requirement("LO33", guides=1)
     GuidePage.objects.filter(slug="sleep").update(statutory=["LO33"])
     assert line("LO33").standing == CoverageStatus.COVERED
 
@@ -122,18 +122,18 @@ def test_a_listing_that_names_a_code_twice_counts_once() -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("directory")
-def test_many_listings_cost_no_more_queries() -> None:
+def test_query_count_is_constant() -> None:
     def queries() -> int:
         with CaptureQueriesContext(
             connection,
-        ) as made:
+        ) as captured:
             get_checklist()
-        return len(made)
+        return len(captured)
 
-    counts_towards("LO44")
+    create_listing_for("LO44")
     few = queries()
     for number in range(20):
-        counts_towards(f"LO{number + 10}")
+        create_listing_for(f"LO{number + 10}")
 
     assert queries() == few
 
@@ -142,8 +142,8 @@ def test_many_listings_cost_no_more_queries() -> None:
 
 
 @pytest.mark.usefixtures("new_council")
-def test_the_page_says_what_is_there_and_never_says_that_the_law_is_kept(client: Client) -> None:
-    needs("LO44", listings=1)
+def test_page_shows_coverage_without_claiming_compliance(client: Client) -> None:
+    set_requirement("LO44", listings=1)
     Service.objects.filter(slug="saturday-swimming").update(statutory=["LO44"])
 
     soup = page(client, COVERAGE)
@@ -155,7 +155,7 @@ def test_the_page_says_what_is_there_and_never_says_that_the_law_is_kept(client:
 
 
 @pytest.mark.usefixtures("new_council")
-def test_a_reference_that_nobody_has_verified_is_not_printed(client: Client) -> None:
+def test_unverified_reference_is_not_shown(client: Client) -> None:
     soup = page(client, COVERAGE)
 
     assert "Reference not verified." in text(soup.select_one("#LO33"))
@@ -166,7 +166,7 @@ def test_a_reference_that_nobody_has_verified_is_not_printed(client: Client) -> 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("new_council")
-def test_what_the_law_says_is_told_in_our_words_with_the_day_on_which_we_compared_them(client: Client) -> None:
+def test_page_paraphrases_the_law_and_shows_the_verification_date(client: Client) -> None:
     CoverageRow.objects.filter(code="LO02").update(verified_on=date(2026, 3, 9))
 
     soup = page(client, COVERAGE)
@@ -185,24 +185,24 @@ def editor(new_council: None) -> Client:
 
 
 @pytest.mark.usefixtures("directory")
-def test_what_to_write_next_begins_with_what_the_law_requires_and_is_missing() -> None:
-    needs("LO01", listings=2, guides=1)
-    counts_towards("LO01")
+def test_missing_statutory_rows_come_first() -> None:
+    set_requirement("LO01", listings=2, guides=1)
+    create_listing_for("LO01")
     CoverageRow.objects.exclude(code__in=["LO01", "LO02", "LO47"]).delete()
     CoverageRow.objects.filter(code="LO47").update(duty=Duty.SHOULD)
 
-    found = get_checklist().to_write
+    rows = get_checklist().to_write
 
-    assert [each.row.code for each in found] == ["LO02", "LO01", "LO47"]
-    assert found[1].lacks == "1 more listing and 1 more guide"
-    assert found[2].row.duty == Duty.SHOULD
+    assert [each.row.code for each in rows] == ["LO02", "LO01", "LO47"]
+    assert rows[1].lacks == "1 more listing and 1 more guide"
+    assert rows[2].row.duty == Duty.SHOULD
 
 
-def test_an_editor_sees_what_to_write_and_changes_what_a_row_needs(editor: Client) -> None:
+def test_editor_sees_gaps_and_edits_a_requirement(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
-    said = editor.get("/admin/coverage_rows/write-next/").content.decode()
-    assert "Gaps to fill" in said
-    assert "Things to do" in said
+    html = editor.get("/admin/coverage_rows/write-next/").content.decode()
+    assert "Gaps to fill" in html
+    assert "Things to do" in html
     form = {name: getattr(row, name) for name in ("plain_words", "covers", "code", "group", "position", "duty")}
 
     editor.post(
@@ -216,16 +216,16 @@ def test_an_editor_sees_what_to_write_and_changes_what_a_row_needs(editor: Clien
 
 
 @pytest.mark.slow
-def test_a_listing_names_only_rows_that_there_are(editor: Client) -> None:
+def test_listing_form_rejects_unknown_row_codes(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
-    address = f"/admin/service/edit/{quote(service.pk)}/"
-    values = form_of(editor, address)
+    url = f"/admin/service/edit/{quote(service.pk)}/"
+    values = form_of(editor, url)
 
-    refused = editor.post(address, values | {"statutory": ["LO32", "LO99"]})
-    editor.post(address, values | {"statutory": ["LO32", "LO44"]})
+    response = editor.post(url, values | {"statutory": ["LO32", "LO99"]})
+    editor.post(url, values | {"statutory": ["LO32", "LO44"]})
 
-    assert refused.context["form"].has_error("statutory", "invalid_choice")
-    assert f"{CoverageRow.objects.get(code='LO32').plain_words} (LO32)" in refused.text
+    assert response.context["form"].has_error("statutory", "invalid_choice")
+    assert f"{CoverageRow.objects.get(code='LO32').plain_words} (LO32)" in response.text
     service.refresh_from_db()
     assert service.statutory == ["LO32", "LO44"]
 
@@ -234,34 +234,34 @@ def test_a_listing_names_only_rows_that_there_are(editor: Client) -> None:
 def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
     Service.objects.filter(pk=service.pk).update(statutory=["SEND 7"])
-    address = f"/admin/service/edit/{quote(service.pk)}/"
+    url = f"/admin/service/edit/{quote(service.pk)}/"
 
-    editor.post(address, form_of(editor, address) | {"fees": "£4"})
+    editor.post(url, form_of(editor, url) | {"fees": "£4"})
 
     service.refresh_from_db()
     assert (service.fees, service.statutory) == ("£4", ["SEND 7"])
 
 
 @pytest.mark.slow
-def test_the_code_of_a_row_stays_since_listings_count_by_it(editor: Client) -> None:
+def test_row_code_cannot_be_changed(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
-    address = f"/admin/coverage_rows/edit/{row.pk}/"
+    url = f"/admin/coverage_rows/edit/{row.pk}/"
 
-    editor.post(address, form_of(editor, address) | {"code": "LO440", "plain_words": "Fun"})
+    editor.post(url, form_of(editor, url) | {"code": "LO440", "plain_words": "Fun"})
 
     row.refresh_from_db()
     assert (row.code, row.plain_words) == ("LO44", "Fun")
 
 
-def test_the_first_page_of_the_admin_counts_what_is_missing(editor: Client) -> None:
+def test_dashboard_counts_missing_rows(editor: Client) -> None:
     missing = len(get_checklist().of(CoverageStatus.MISSING))
 
-    said = " ".join(editor.get("/admin/").content.decode().split())
+    html = " ".join(editor.get("/admin/").content.decode().split())
 
-    assert f"{missing} requirements marked missing on the coverage checklist" in said
+    assert f"{missing} requirements marked missing on the coverage checklist" in html
 
 
-def test_an_auditor_looks_and_changes_nothing(editor: Client) -> None:
+def test_auditor_has_read_only_access(editor: Client) -> None:
     auditor = signed_in("Auditor")
 
     assert auditor.get("/admin/coverage_rows/write-next/").status_code == 200

@@ -1,4 +1,4 @@
-"""Who has no internet gets the same help on paper: a pack for a need, an age and an area, and what was asked for is sent."""
+"""Print packs and requests for printed copies."""
 
 from datetime import timedelta
 
@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Location, PaperRequest, Term
-from localoffer.print_packs.selectors import PackFilters, erase_expired_addresses, build_pack
+from localoffer.print_packs.selectors import PackFilters, build_pack, erase_expired_addresses
 from tests.localoffer.support.council import TODAY, at, page, text, topics
-from tests.localoffer.support.editors import form_of, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -18,10 +18,10 @@ PRINT = "/local-offer/print/"
 
 
 def names(**asked: object) -> set[str]:
-    return {each.name for each in build_pack(PackFilters(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
+    return {listing.name for listing in build_pack(PackFilters(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
 
 
-def test_a_pack_holds_what_fits_the_need_the_age_and_the_area() -> None:
+def test_pack_filters_by_need_age_and_area() -> None:
     rows = [
         a_service("Pool", minimum_age=5, maximum_age=11, service_at_locations=[at("CV6 1AA", 52.4, -1.5, "Pool")]),
         a_service("Far pool", service_at_locations=[at("CV61 1AA", 52.4, -1.5, "Far")]),
@@ -34,9 +34,9 @@ def test_a_pack_holds_what_fits_the_need_the_age_and_the_area() -> None:
     assert "Far pool" not in near
     assert "Pool" in names(age=9)
     assert "Pool" not in names(age=16)
-    whole = Term.objects.get(vocabulary__code="need", code="autism").parent
-    assert whole is not None
-    assert names(need="autism") <= names(need=whole.code)
+    parent = Term.objects.get(vocabulary__code="need", code="autism").parent
+    assert parent is not None
+    assert names(need="autism") <= names(need=parent.code)
     assert "Pool" not in names(need="autism")
 
 
@@ -64,17 +64,17 @@ def test_a_long_pack_is_printed_in_parts_that_hold_every_listing(client: Client)
     assert page(client, parts[1]["href"]).main.select_one("section p.govuk-body-l") is not None
 
 
-def test_anybody_prints_it_also_in_large_print_and_never_reads_a_secret_address(client: Client) -> None:
+def test_large_print_pack_hides_confidential_addresses(client: Client) -> None:
     assert "listings, as of" not in text(page(client, PRINT).main)
     Location.objects.filter(name="Quill Pool").update(mask_exact_address=True)
-    shown = page(client, f"{PRINT}?age=8&large=on").main
-    assert "Saturday swimming Swimming for disabled children." in text(shown)
-    assert "Quill Pool" not in text(shown)
-    assert shown.select_one("section p.govuk-body-l") is not None
+    main = page(client, f"{PRINT}?age=8&large=on").main
+    assert "Saturday swimming Swimming for disabled children." in text(main)
+    assert "Quill Pool" not in text(main)
+    assert main.select_one("section p.govuk-body-l") is not None
     assert "Write the first half of a postcode" in text(page(client, f"{PRINT}?area=Coventry").main)
 
 
-def test_an_age_that_cannot_be_is_refused_in_plain_words(client: Client) -> None:
+def test_invalid_age_shows_an_error(client: Client) -> None:
     assert "Write the age as a number from 0 to 25." in text(page(client, "/local-offer/print/", age="99").main)
 
 

@@ -76,7 +76,7 @@ CONSENT: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "
 @pytest.fixture(scope="module")
 def module_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[None]:
     """Import the listings and set up the change rules once for the module."""
-    with django_db_blocker.unblock(), databases.standing():
+    with django_db_blocker.unblock(), databases.rolled_back():
         with override_settings(DATA_DIR=tmp_path_factory.mktemp("listings"), TODAY=TODAY):
             set_up_change_rules()
             assert import_services(council_of.LISTINGS, source="test").refused == 0

@@ -1,4 +1,4 @@
-"""A listing as search knows it, and that every change of it reaches search."""
+"""Search documents for listings, and reindexing after changes."""
 
 from collections.abc import Callable
 from datetime import date
@@ -22,24 +22,24 @@ pytestmark = pytest.mark.usefixtures("directory")
 
 
 @pytest.fixture(autouse=True)
-def a_tuesday_in_november(settings: Any) -> None:
+def fixed_date(settings: Any) -> None:
     settings.TODAY = date(2026, 11, 24)
 
 
-def listed(name: str = "Saturday Sunbeams", **values: Any) -> Service:
+def import_listing(name: str = "Saturday Sunbeams", **values: Any) -> Service:
     assert import_services([a_service(name, **values)], source=name).added == 1
     return Service.objects.get(name=name)
 
 
 def document(service: Service) -> SearchDocument:
-    found = documents.service_document(str(service.pk))
-    assert found is not None
-    return found
+    result = documents.service_document(str(service.pk))
+    assert result is not None
+    return result
 
 
-def test_a_document_holds_what_the_interchange_gives_out() -> None:
-    found = document(
-        listed(
+def test_document_has_the_imported_fields() -> None:
+    result = document(
+        import_listing(
             description="Music and play for disabled children. Brothers and sisters come too.",
             alternate_name="The Sunbeams",
             minimum_age=5,
@@ -57,67 +57,67 @@ def test_a_document_holds_what_the_interchange_gives_out() -> None:
         )
     )
 
-    assert (found.id, found.kind) == (a_service()["id"], "activity")
-    assert found.url == "/local-offer/services/saturday-sunbeams/"
-    assert found.other_names == "The Sunbeams\ntoddler music"
-    assert {"Autism", "Sunbeams Trust"} <= set(found.terms.split("\n"))
-    assert [(place.point, place.label) for place in found.places] == [(Point(52.4, -1.5), "CV1")]
-    assert (found.minimum_age, found.maximum_age) == (5, 25)  # an EHC plan widens it
-    assert found.occurrences[0].isoformat() == "2026-11-28T10:00:00+00:00"
-    assert found.confirmed_on == date(2026, 11, 1)
+    assert (result.id, result.kind) == (a_service()["id"], "activity")
+    assert result.url == "/local-offer/services/saturday-sunbeams/"
+    assert result.other_names == "The Sunbeams\ntoddler music"
+    assert {"Autism", "Sunbeams Trust"} <= set(result.terms.split("\n"))
+    assert [(place.point, place.label) for place in result.places] == [(Point(52.4, -1.5), "CV1")]
+    assert (result.minimum_age, result.maximum_age) == (5, 25)  # an EHC plan widens it
+    assert result.occurrences[0].isoformat() == "2026-11-28T10:00:00+00:00"
+    assert result.confirmed_on == date(2026, 11, 1)
 
 
-def test_a_document_says_by_what_another_listing_of_it_is_known() -> None:
-    found = document(
-        listed(
+def test_document_has_deduplication_keys() -> None:
+    result = document(
+        import_listing(
             url="https://www.sunbeams.example.org/saturdays/",
             phones=[{"number": "+44 1632 960 101"}],
             service_at_locations=at_a_place(addresses=[{"postal_code": "cv1 1aa"}]),
         )
     )
 
-    assert found.signs == {"sunbeams.example.org/saturdays", "1632960101", "CV11AA"}
+    assert result.signs == {"sunbeams.example.org/saturdays", "1632960101", "CV11AA"}
 
 
 def test_a_listing_that_is_not_public_has_no_document() -> None:
     for status in ("inactive", "defunct"):
-        service = listed(status, status=status)
+        service = import_listing(status, status=status)
 
         assert documents.service_document(str(service.pk)) is None
     assert list(documents.service_documents()) == []
 
 
-def test_a_listing_closed_for_a_while_is_shown_and_says_so() -> None:
-    found = document(
-        listed(status="temporarily closed", schedules=[{"byday": "SA", "freq": "WEEKLY", "opens_at": "10:00"}])
+def test_temporarily_closed_listing_is_indexed_as_closed() -> None:
+    result = document(
+        import_listing(status="temporarily closed", schedules=[{"byday": "SA", "freq": "WEEKLY", "opens_at": "10:00"}])
     )
 
-    assert found.closed
-    assert found.occurrences == ()
+    assert result.closed
+    assert result.occurrences == ()
 
 
-def test_nothing_of_a_secret_address_reaches_search() -> None:
-    """Distances are measured to the middle of its district: from three postcodes, others would lead to its door."""
+def test_confidential_address_is_not_indexed() -> None:
+    """Distances use the district's centre. Otherwise, searches from three postcodes would locate the address."""
     KnownPlace.objects.create(key="cv6", name="CV6", kind=KnownPlace.Kind.OUTCODE, latitude=52.4312, longitude=-1.5103)
     address = {"address_1": "1 Quiet Road", "city": "Coventry", "postal_code": "CV6 1AA"}
     place = at_a_place(
         name="Rose House", latitude=52.42873, longitude=-1.50821, mask_exact_address=True, addresses=[address]
     )
 
-    found = document(listed(service_at_locations=place))
+    result = document(import_listing(service_at_locations=place))
 
-    assert not any(secret in repr(found) for secret in ("Quiet Road", "Rose House", "1AA", "52.42873"))
-    assert [(each.point, each.label) for each in found.places] == [(Point(52.4312, -1.5103), "CV6")]
+    assert not any(secret in repr(result) for secret in ("Quiet Road", "Rose House", "1AA", "52.42873"))
+    assert [(each.point, each.label) for each in result.places] == [(Point(52.4312, -1.5103), "CV6")]
 
 
-def test_a_secret_place_whose_district_nobody_knows_has_no_distance() -> None:
+def test_confidential_address_in_unknown_district_has_no_location() -> None:
     address = {"city": "Elsewhere", "postal_code": "BT1 5GS"}
     place = at_a_place(latitude=54.6, longitude=-5.93, mask_exact_address=True, addresses=[address])
 
-    assert document(listed(service_at_locations=place)).places == ()
+    assert document(import_listing(service_at_locations=place)).places == ()
 
 
-def test_an_id_that_is_none_of_ours_has_no_document() -> None:
+def test_unknown_id_has_no_document() -> None:
     for key in ("", "nonsense", "decision:1", "00000000-0000-0000-0000-000000000000"):
         assert documents.service_document(key) is None
 
@@ -129,7 +129,7 @@ def test_many_documents_take_no_more_queries_than_one() -> None:
         return len(captured)
 
     services = [
-        listed(f"Club {number}", service_at_locations=at_a_place(n=number, latitude=52, longitude=-1))
+        import_listing(f"Club {number}", service_at_locations=at_a_place(n=number, latitude=52, longitude=-1))
         for number in range(4)
     ]
 
@@ -193,8 +193,8 @@ def confirm_it(service: Service) -> None:
     "change",
     [edit_the_listing, edit_its_place, edit_its_time_at_the_place, edit_its_organisation, rename_its_need, drop_its_need, delete_it, confirm_it],
 )  # fmt: skip
-def test_whatever_changes_a_listing_is_noted_for_search(change: Callable[[Service], None]) -> None:
-    service = listed(
+def test_every_listing_change_is_queued_for_reindexing(change: Callable[[Service], None]) -> None:
+    service = import_listing(
         organization={"id": "d9d5e0f5-d3ce-4f73-9a2f-4dd0ecc6c610", "name": "Sunbeams Trust"},
         attributes=[{"taxonomy_term": {"name": "Autism"}}],
         service_at_locations=at_a_place(),
@@ -220,10 +220,10 @@ def add_a_bank_holiday() -> None:
 
 
 @pytest.mark.parametrize("change", [correct_a_term, drop_a_term, add_a_bank_holiday])
-def test_a_change_of_the_school_calendar_is_noted_for_what_hangs_on_it(change: Callable[[], None]) -> None:
+def test_school_calendar_change_queues_dependent_listings(change: Callable[[], None]) -> None:
     SchoolTerm.objects.create(name="Autumn", starts_on=date(2026, 9, 1), ends_on=date(2026, 12, 18))
-    in_term, single_day, all_year = map(listed, ("One", "Two", "Three"))
-    at_its_place = listed("Four", service_at_locations=at_a_place())
+    in_term, single_day, all_year = map(import_listing, ("One", "Two", "Three"))
+    at_its_place = import_listing("Four", service_at_locations=at_a_place())
     Schedule.objects.create(service=in_term, byday="TU", season=Season.TERM_TIME)
     Schedule.objects.create(service_at_location=at_its_place.places.get(), byday="TU", season=Season.SCHOOL_HOLIDAYS)
     Schedule.objects.create(service=single_day, valid_from=date(2026, 12, 1), valid_to=date(2026, 12, 1))
@@ -232,12 +232,12 @@ def test_a_change_of_the_school_calendar_is_noted_for_what_hangs_on_it(change: C
 
     change()
 
-    noted = set(Note.objects.values_list("document_id", flat=True))
-    assert noted == {str(service.pk) for service in (in_term, at_its_place, single_day)}
+    queued = set(Note.objects.values_list("document_id", flat=True))
+    assert queued == {str(service.pk) for service in (in_term, at_its_place, single_day)}
 
 
-def test_a_change_that_is_taken_back_leaves_no_note() -> None:
-    service = listed()
+def test_rolled_back_change_queues_nothing() -> None:
+    service = import_listing()
     Note.objects.all().delete()
 
     with transaction.atomic():
@@ -247,7 +247,7 @@ def test_a_change_that_is_taken_back_leaves_no_note() -> None:
     assert not Note.objects.exists()
 
 
-def test_an_import_notes_what_it_changed_and_nothing_else() -> None:
+def test_import_queues_only_changed_listings() -> None:
     import_services([a_service("One"), a_service("Two")], source="feed")
     Note.objects.all().delete()
 
@@ -257,15 +257,15 @@ def test_an_import_notes_what_it_changed_and_nothing_else() -> None:
 
 
 def test_the_source_is_registered() -> None:
-    service = listed()
+    service = import_listing()
 
     source = registry.source("service")
     assert source is not None
     assert [each.id for each in source.documents()] == [str(service.pk)]
 
 
-def test_a_question_reads_all_vocabularies_at_once_and_a_document_the_newest() -> None:
-    service = listed(description="There is a willow den.")
+def test_vocabularies_are_cached_for_queries_but_not_for_indexing() -> None:
+    service = import_listing(description="There is a willow den.")
     with request_cache_scope():
         with CaptureQueriesContext(connection) as queries:
             assert all(registry.vocabulary(facet) for facet in ("need", "topic", "access"))

@@ -1,4 +1,4 @@
-"""A saved search for a feed reader, and listings like another one for other programs."""
+"""The search Atom feed and the "more like this" API."""
 
 import re
 from datetime import date
@@ -20,46 +20,46 @@ FEED = "/local-offer/search.atom"
 
 
 def feed(client, **question):
-    answer = client.get(FEED, question)
-    assert (answer.status_code, answer.headers["Content-Type"]) == (200, "application/atom+xml; charset=utf-8")
-    return ElementTree.fromstring(answer.content)
+    response = client.get(FEED, question)
+    assert (response.status_code, response.headers["Content-Type"]) == (200, "application/atom+xml; charset=utf-8")
+    return ElementTree.fromstring(response.content)
 
 
 def titles(atom):
     return [title.text for title in atom.findall("atom:entry/atom:title", ATOM)]
 
 
-def test_all_that_fits_is_told_and_what_was_added_last_comes_first(client):
+def test_feed_has_all_matches_newest_first(client):
     import_services([a_service(f"Chess club {number}") for number in range(45)], source="clubs")
     import_services([a_service("Games afternoon", description="Also a little chess at a club.")], source="afternoons")
     search.indexing.actions.rebuild()
 
-    told = titles(feed(client, q="chess club"))
+    entries = titles(feed(client, q="chess club"))
 
-    assert told[0] == "Games afternoon"
-    assert len(told) == client.get("/local-offer/search.json", {"q": "chess club"}).json()["total"] == 46
+    assert entries[0] == "Games afternoon"
+    assert len(entries) == client.get("/local-offer/search.json", {"q": "chess club"}).json()["total"] == 46
 
 
-def test_what_only_comes_close_is_no_news(client):
-    asked = {"q": "swimming saturday"}
-    shown = client.get("/local-offer/search.json", asked).json()["results"]
+def test_feed_excludes_partial_matches(client):
+    parameters = {"q": "swimming saturday"}
+    shown = client.get("/local-offer/search.json", parameters).json()["results"]
     assert any("lacks" in result for result in shown)
 
-    assert titles(feed(client, **asked)) == ["Saturday swimming"]
+    assert titles(feed(client, **parameters)) == ["Saturday swimming"]
 
 
-def test_what_fits_is_told_also_where_what_comes_close_stands_before_it(client):
-    """Six are called so, eight mention it, all on Saturdays; those on Mondays fill the first page before the eight."""
+def test_feed_includes_full_matches_ranked_below_partial_matches(client):
+    """Six Saturday clubs match by title and eight by description. Monday clubs push those eight off the first page."""
     named = [a_chess_club(f"Chess club {number}", "SA") for number in range(6)]
     mentions = "Games, crafts and snacks for the whole family. " * 8 + "There is chess too."
     mentioning = [a_chess_club(f"Family fun {number}", "SA", description=mentions) for number in range(8)]
     close = [a_chess_club(f"Monday chess {number}", "MO") for number in range(25)]
     import_services([*named, *mentioning, *close], source="clubs")
     search.indexing.actions.rebuild()
-    asked = {"q": "chess saturday"}
+    parameters = {"q": "chess saturday"}
 
-    assert client.get("/local-offer/search.json", asked).json()["total"] == 14
-    assert len(titles(feed(client, **asked))) == 14
+    assert client.get("/local-offer/search.json", parameters).json()["total"] == 14
+    assert len(titles(feed(client, **parameters))) == 14
 
 
 def a_chess_club(name, day, **values):
@@ -68,7 +68,7 @@ def a_chess_club(name, day, **values):
     )
 
 
-def test_a_new_year_is_no_news(client, settings):
+def test_feed_does_not_change_at_new_year(client, settings):
     settings.TODAY = date(2026, 12, 31)
     before = client.get(FEED, {"q": "swimming"}).content
     settings.TODAY = date(2027, 1, 1)
@@ -76,7 +76,7 @@ def test_a_new_year_is_no_news(client, settings):
     assert client.get(FEED, {"q": "swimming"}).content == before
 
 
-def test_who_finds_nothing_can_follow_the_search(client):
+def test_empty_results_link_to_the_feed(client):
     soup = page(client, q="swimming", need="deafness", day="monday")
     assert soup.find("h2", string="Nothing fits all of that. You could try:")
 
@@ -85,7 +85,7 @@ def test_who_finds_nothing_can_follow_the_search(client):
     assert titles(ElementTree.fromstring(client.get(following).content)) == []
 
 
-def test_entries_keep_their_names_and_days(client):
+def test_entry_ids_and_dates_are_stable(client):
     first, second = (client.get(FEED, {"q": "swimming"}).content for _ in range(2))
 
     ids = re.findall(rb"<id>.*?</id>", first)
@@ -100,7 +100,7 @@ def test_a_postcode_is_cut_to_its_district(client):
     assert "CV6" in whole
 
 
-def test_danger_comes_first_with_every_contact_and_without_what_was_said(client):
+def test_crisis_contacts_come_first_and_the_query_is_not_repeated(client):
     atom = feed(client, q="he wants to die")
 
     assert titles(atom)[0].startswith("Someone is in danger")
@@ -109,18 +109,18 @@ def test_danger_comes_first_with_every_contact_and_without_what_was_said(client)
 
 
 @pytest.mark.parametrize("question", [{"q": "\x00\x0b<&>"}, {"page": "9" * 30}, {"near": "nowhere", "age": "400"}])
-def test_no_question_breaks_it(client, question):
+def test_feed_handles_invalid_parameters(client, question):
     feed(client, **question)
 
 
-def test_listings_like_one_are_given_as_json(client):
+def test_similar_listings_json(client):
     listing = Service.objects.get(name="Saturday swimming")
 
-    answer = client.get(f"/local-offer/services/{listing.slug}/like.json").json()
+    data = client.get(f"/local-offer/services/{listing.slug}/like.json").json()
 
-    assert listing.name not in {result["title"] for result in answer["results"]}
-    assert all({"id", "title", "url", "kind"} <= result.keys() for result in answer["results"])
-    assert answer["results"]
+    assert listing.name not in {result["title"] for result in data["results"]}
+    assert all({"id", "title", "url", "kind"} <= result.keys() for result in data["results"])
+    assert data["results"]
 
 
 def test_markup_in_a_description_reaches_a_feed_reader_as_text(client):

@@ -1,4 +1,4 @@
-"""Whatever is asked, a normal page comes, with a plain word on what was not understood; never an error."""
+"""Invalid search input gives a normal page with an explanation, never an error."""
 
 from urllib.parse import urlencode
 
@@ -14,7 +14,7 @@ from tests.properties import examples
 
 pytestmark = pytest.mark.usefixtures("council")
 PAGE, JSON = "/local-offer/search/", "/local-offer/search.json"
-ADDRESSES = (PAGE, JSON, "/local-offer/search.atom", "/local-offer/search/suggestions.json", "/local-offer/whats-on/")
+URLS = (PAGE, JSON, "/local-offer/search.atom", "/local-offer/search/suggestions.json", "/local-offer/whats-on/")
 PARAMETERS = ("q", "near", "miles", "sort", "page", "without", "literal", *filters.PARAMETERS)
 HOSTILE = (
     '"',
@@ -44,12 +44,12 @@ HOSTILE = (
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("address", ADDRESSES)
-def test_an_answer_comes_whatever_is_typed(client, address):
-    for typed in HOSTILE:
-        for asked in ({"q": typed}, dict.fromkeys(PARAMETERS, typed)):
-            query = urlencode(asked, errors="surrogatepass")
-            assert client.get(f"{address}?{query}").status_code == 200, asked
+@pytest.mark.parametrize("address", URLS)
+def test_hostile_input_returns_200(client, address):
+    for value in HOSTILE:
+        for parameters in ({"q": value}, dict.fromkeys(PARAMETERS, value)):
+            query = urlencode(parameters, errors="surrogatepass")
+            assert client.get(f"{address}?{query}").status_code == 200, parameters
 
 
 @pytest.mark.parametrize(
@@ -70,44 +70,44 @@ def test_an_answer_comes_whatever_is_typed(client, address):
         ({"page": "1000000000"}, "There is no page “1000000000”"),
     ],
 )
-def test_what_was_not_understood_is_said(client, asked, says):
+def test_invalid_parameters_are_explained(client, asked, says):
     assert says in client.get(PAGE, asked).content.decode()
     assert any(says in problem for problem in client.get(JSON, asked).json()["problems"])
 
 
 @pytest.mark.parametrize("page", ["0", "-3", "1000000000", "9" * 400, "two", ""])
-def test_a_page_that_is_not_there_is_a_page_all_the_same(client, page):
-    answer = client.get(JSON, {"page": page}).json()
+def test_invalid_page_number_returns_a_valid_page(client, page):
+    data = client.get(JSON, {"page": page}).json()
 
-    assert 1 <= answer["page"] <= answer["pages"]
-    assert answer["results"]
+    assert 1 <= data["page"] <= data["pages"]
+    assert data["results"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("address", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
 )
-def test_who_asks_for_everything_at_once_keeps_nobody_waiting(client, django_assert_max_num_queries, address, queries):
+def test_query_count_is_bounded_with_every_filter(client, django_assert_max_num_queries, address, queries):
     codes = [(facet, term.code) for facet in FACETS for term in registry.vocabulary(facet)]
-    refused = [(facet, f"not-{code}") for facet, code in codes]
+    negated = [(facet, f"not-{code}") for facet, code in codes]
     unwanted = [("words", f"not-{number}") for number in range(CHOICES_READ)]
 
     with django_assert_max_num_queries(queries):
-        answer = client.get(f"{address}?{urlencode([*codes, *refused, *unwanted])}")
+        response = client.get(f"{address}?{urlencode([*codes, *negated, *unwanted])}")
 
-    assert answer.status_code == 200
+    assert response.status_code == 200
 
 
 @settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(st.tuples(st.sampled_from(PARAMETERS), st.text(max_size=60)), max_size=5))
-def test_no_parameters_break_the_answer(client, pairs):
-    answer = client.get(JSON, dict(pairs))
+def test_json_handles_any_parameters(client, pairs):
+    response = client.get(JSON, dict(pairs))
 
-    assert answer.status_code == 200
-    assert {"query", "total", "page", "pages", "results", "facets"} <= answer.json().keys()
+    assert response.status_code == 200
+    assert {"query", "total", "page", "pages", "results", "facets"} <= response.json().keys()
 
 
-@pytest.mark.parametrize("address", ADDRESSES)
+@pytest.mark.parametrize("address", URLS)
 @settings(max_examples=examples(10), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
     pairs=st.lists(
@@ -115,7 +115,7 @@ def test_no_parameters_break_the_answer(client, pairs):
         max_size=5,
     )
 )
-def test_no_address_of_the_search_breaks(client, address, pairs):
+def test_search_urls_handle_any_parameters(client, address, pairs):
     assert client.get(f"{address}?{urlencode(pairs)}").status_code == 200
 
 
@@ -127,13 +127,13 @@ def test_no_address_of_the_search_breaks(client, address, pairs):
         max_size=4,
     )
 )
-def test_the_feed_says_what_it_cannot_read_and_never_breaks(client, parameters):
+def test_oruk_api_handles_any_parameters(client, parameters):
     assert client.get("/api/oruk/v3/services", parameters).status_code < 500
 
 
 @given(seal=st.text(max_size=200))
 @settings(max_examples=examples(10), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-def test_no_form_of_what_was_not_found_breaks(client, seal):
-    answer = client.post("/local-offer/search/could-not-find/", {"seal": seal}, HTTP_ORIGIN="http://testserver")
+def test_could_not_find_form_handles_any_token(client, seal):
+    response = client.post("/local-offer/search/could-not-find/", {"seal": seal}, HTTP_ORIGIN="http://testserver")
 
-    assert answer.status_code == 302
+    assert response.status_code == 302

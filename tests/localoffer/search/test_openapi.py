@@ -1,4 +1,4 @@
-"""The search as its own description has it (OpenAPI 3.1): whatever is asked, allowed there or not, is answered as described."""
+"""Search responses conform to the OpenAPI 3.1 description, for valid and invalid requests."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
@@ -28,23 +28,23 @@ pytestmark = pytest.mark.usefixtures("council")
 OPENAPI = "/local-offer/search/openapi.json"
 JSON, SUGGESTIONS = "/local-offer/search.json", "/local-offer/search/suggestions.json"
 LIKE = "/local-offer/services/{slug}/like.json"
-ADDRESSES = ("/local-offer/search/", JSON, "/local-offer/search.atom", SUGGESTIONS, LIKE)
-AS_DESCRIBED = [
+URLS = ("/local-offer/search/", JSON, "/local-offer/search.atom", SUGGESTIONS, LIKE)
+CONFORMANCE_CHECKS = [
     checks.not_a_server_error,
     checks.status_code_conformance,
     checks.content_type_conformance,
     checks.response_schema_conformance,
 ]
-# What it asks follows from the description alone, not from words found in our code.
+# Generate cases from the description only, not from constants in the source code.
 CONFIG = {"analysis": {"constants": {"enabled": False}}}
 
 
 @pytest.fixture
-def described(monkeypatch):
-    """The description as the site serves it, and the site behind it."""
-    # Schemathesis replaces the printer of failing examples for good; the tests after this one need theirs.
+def api_schema(monkeypatch):
+    """The served OpenAPI description, bound to the site."""
+    # Schemathesis permanently replaces Hypothesis's example printer. Restore it for later tests.
     monkeypatch.setattr(hypothesis.core, "RepresentationPrinter", hypothesis.core.RepresentationPrinter)
-    # As Django's own test client does: the end of a request would close the database that the test's transaction is in.
+    # As in Django's test client: the end of a request would otherwise close the test transaction's connection.
     for signal in (request_started, request_finished):
         signal.disconnect(close_old_connections)
     yield schemathesis.openapi.from_wsgi(OPENAPI, WSGIHandler(), config=schemathesis.Config.from_dict(CONFIG))
@@ -53,19 +53,19 @@ def described(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("address", ADDRESSES)
+@pytest.mark.parametrize("address", URLS)
 @pytest.mark.parametrize("mode", GenerationMode)
 @settings(max_examples=examples(12), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(data=st.data())
-def test_whatever_is_asked_is_answered_as_described(described, address, mode, data):
-    case = data.draw(described[address]["GET"].as_strategy(generation_mode=mode))
+def test_responses_conform_to_the_description(api_schema, address, mode, data):
+    case = data.draw(api_schema[address]["GET"].as_strategy(generation_mode=mode))
 
-    case.call_and_validate(checks=AS_DESCRIBED)
+    case.call_and_validate(checks=CONFORMANCE_CHECKS)
 
 
-def test_what_is_described_is_all_that_is_answered(client, described):
-    """A few questions whose answers hold, together, every key there is, and no other."""
-    said = {
+def test_response_keys_match_the_description(client, api_schema):
+    """Together, these queries return every described key and no other."""
+    fields = {
         "url": "/chess/",
         "summary": "Chess for all.",
         "codes": {facet: frozenset({registry.vocabulary(facet)[0].code}) for facet in FACETS},
@@ -73,34 +73,39 @@ def test_what_is_described_is_all_that_is_answered(client, described):
         "occurrences": (datetime(2026, 11, 30, 10, tzinfo=UTC),),
         "confirmed_on": date(2026, 11, 1),
     }
-    club = SearchDocument("chess", "activity", title="Chess club", **said)
-    engine().put("test", [club, SearchDocument("decision:1", "decision", title="Chess strategy", **said)])
-    asked = (
+    club = SearchDocument("chess", "activity", title="Chess club", **fields)
+    engine().put("test", [club, SearchDocument("decision:1", "decision", title="Chess strategy", **fields)])
+    queries = (
         {"q": "chess"},
         {"q": "chess sunday near CV6 1AA"},
         {"q": "swiming", "age": "400"},
         {"q": "I want to kill myself"},
     )
 
-    answers = [described[JSON]["GET"].Case(query=each).call_and_validate(checks=AS_DESCRIBED).json() for each in asked]
+    responses = [
+        api_schema[JSON]["GET"].Case(query=query).call_and_validate(checks=CONFORMANCE_CHECKS).json()
+        for query in queries
+    ]
 
-    described.validate()
-    schemas = described.raw_schema["components"]["schemas"]
-    assert {name for answer in answers for name in _names(answer)} == {*_described(schemas["Answer"], schemas)}
+    api_schema.validate()
+    schemas = api_schema.raw_schema["components"]["schemas"]
+    assert {name for response in responses for name in _response_keys(response)} == {
+        *_schema_keys(schemas["Answer"], schemas)
+    }
 
 
-def test_listings_like_another_and_suggestions_are_answered_as_described(described):
+def test_similar_listings_and_suggestions_conform(api_schema):
     slug = Service.objects.get(name="Saturday swimming").slug
 
-    alike = described[LIKE]["GET"].Case(path_parameters={"slug": slug}).call_and_validate(checks=AS_DESCRIBED)
-    meant = described[SUGGESTIONS]["GET"].Case(query={"q": "swim"}).call_and_validate(checks=AS_DESCRIBED)
+    similar = api_schema[LIKE]["GET"].Case(path_parameters={"slug": slug}).call_and_validate(checks=CONFORMANCE_CHECKS)
+    suggestions = api_schema[SUGGESTIONS]["GET"].Case(query={"q": "swim"}).call_and_validate(checks=CONFORMANCE_CHECKS)
 
-    assert alike.json()["results"]
-    assert meant.json()["suggestions"]
+    assert similar.json()["results"]
+    assert suggestions.json()["suggestions"]
 
 
 def test_every_parameter_that_is_read_is_described(client):
-    class Read(QueryDict):
+    class RecordingQueryDict(QueryDict):
         names: set[str] = set()
 
         def get(self, name, default=None):
@@ -111,43 +116,43 @@ def test_every_parameter_that_is_read_is_described(client):
             self.names.add(name)
             return super().getlist(name, default)
 
-    read_parameters(Read("q=swimming"))
+    read_parameters(RecordingQueryDict("q=swimming"))
 
-    assert Read.names == {*client.get(OPENAPI).json()["components"]["parameters"]}
+    assert RecordingQueryDict.names == {*client.get(OPENAPI).json()["components"]["parameters"]}
 
 
 @request_cache_scope()
-def test_every_value_that_is_described_is_understood(client):
+def test_every_described_value_is_accepted(client):
     for name, parameter in client.get(OPENAPI).json()["components"]["parameters"].items():
         for value in _values(parameter["schema"]):
-            asked = QueryDict(mutable=True)
-            asked.setlist("near", ["CV6 1AA"])
-            asked.setlist(name, [str(value)])
-            assert read_parameters(asked).problems == (), (name, value)
+            query = QueryDict(mutable=True)
+            query.setlist("near", ["CV6 1AA"])
+            query.setlist(name, [str(value)])
+            assert read_parameters(query).problems == (), (name, value)
 
 
 def _values(schema: dict[str, Any]) -> list[Any]:
-    """Those that a schema names: its choices and its bounds."""
+    """Return a schema's enum values and bounds."""
     schema = schema.get("items", schema)
     return [*schema.get("enum", ()), *(schema[bound] for bound in ("minimum", "maximum") if bound in schema)]
 
 
-def _names(answer: Any, at: str = "") -> Iterator[str]:
-    """Every key of an answer, with those above it."""
-    if isinstance(answer, list):
-        for each in answer:
-            yield from _names(each, at)
-    elif isinstance(answer, dict):
-        for name, inner in answer.items():
-            yield f"{at}/{name}"
-            yield from _names(inner, f"{at}/{name}")
+def _response_keys(data: Any, path: str = "") -> Iterator[str]:
+    """Yield the path of every key in a response."""
+    if isinstance(data, list):
+        for item in data:
+            yield from _response_keys(item, path)
+    elif isinstance(data, dict):
+        for name, inner in data.items():
+            yield f"{path}/{name}"
+            yield from _response_keys(inner, f"{path}/{name}")
 
 
-def _described(schema: dict[str, Any], schemas: dict[str, Any], at: str = "") -> Iterator[str]:
-    """The same of a schema."""
+def _schema_keys(schema: dict[str, Any], schemas: dict[str, Any], path: str = "") -> Iterator[str]:
+    """Yield the path of every key in a schema."""
     schema = schemas[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
     if "items" in schema:
-        yield from _described(schema["items"], schemas, at)
+        yield from _schema_keys(schema["items"], schemas, path)
     for name, inner in schema.get("properties", {}).items():
-        yield f"{at}/{name}"
-        yield from _described(inner, schemas, f"{at}/{name}")
+        yield f"{path}/{name}"
+        yield from _schema_keys(inner, schemas, f"{path}/{name}")

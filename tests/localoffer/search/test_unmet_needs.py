@@ -1,4 +1,4 @@
-"""“I could not find what I needed”: one tap below the results, from nothing found to a count without a name."""
+"""The anonymous “I could not find what I needed” button, and help for searches with no results."""
 
 import pytest
 
@@ -13,19 +13,19 @@ from tests.localoffer.support.council import SEARCH, page, text
 pytestmark = pytest.mark.usefixtures("council")
 
 
-HERE = {"HTTP_ORIGIN": "http://testserver"}
+SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 
 
-def tap(client, **asked):
-    """Presses the button on a page of results, and gives the page one comes back to."""
-    soup = page(client, **asked)
+def tap(client, **parameters):
+    """Submit the button on a results page. Return the form, its fields and the response."""
+    soup = page(client, **parameters)
     form = soup.select_one("#could-not-find form")
     fields = {field["name"]: field["value"] for field in form.select("input")}
-    was = client.get(SEARCH, asked).wsgi_request.build_absolute_uri()
-    return form, fields, client.post(form["action"], fields, HTTP_REFERER=was, **HERE)
+    referer = client.get(SEARCH, parameters).wsgi_request.build_absolute_uri()
+    return form, fields, client.post(form["action"], fields, HTTP_REFERER=referer, **SAME_ORIGIN)
 
 
-def test_one_tap_counts_what_was_understood_and_says_so(client):
+def test_button_counts_the_parsed_filters(client):
     form, fields, response = tap(client, q="trampolining for girl 9 with autism on saturday near CV6 1AA")
 
     back = page(client, response["Location"].partition("#")[0])
@@ -40,13 +40,13 @@ def test_one_tap_counts_what_was_understood_and_says_so(client):
     assert ("need", "autism", "CV6", "5-10", 1) in rows
 
 
-def test_it_stands_below_an_empty_page_too(client):
+def test_button_is_shown_with_no_results(client):
     soup = page(client, q="zzzz", literal="1", day="sunday")
 
     assert soup.select_one("#could-not-find form")
 
 
-def test_no_word_that_was_typed_goes_with_it_or_is_kept(client):
+def test_query_text_is_not_sent_or_stored(client):
     _, fields, _ = tap(client, q="Aaliyah Smith 07700 900123 zither lessons")
 
     assert not any("aaliyah" in str(value).lower() for value in fields.values())
@@ -54,7 +54,7 @@ def test_no_word_that_was_typed_goes_with_it_or_is_kept(client):
         assert not {"aaliyah", "smith", "zither"} & set(str(row).lower().split())
 
 
-def test_whoever_speaks_of_danger_is_not_counted(client):
+def test_button_is_hidden_for_crisis_queries(client):
     soup = page(client, q="he says he wants to die")
 
     assert soup.select_one("#could-not-find") is None
@@ -63,26 +63,28 @@ def test_whoever_speaks_of_danger_is_not_counted(client):
 def test_the_same_form_counts_once(client):
     form, fields, _ = tap(client, q="swimming for autism")
 
-    client.post(form["action"], fields, **HERE)
+    client.post(form["action"], fields, **SAME_ORIGIN)
 
     assert UnmetNeed.objects.get(facet="").times == 1
 
 
-def test_who_is_not_counted_is_told_so(client, monkeypatch):
+def test_rate_limited_submission_is_explained(client, monkeypatch):
     monkeypatch.setattr(unmet_need_actions, "MOST_AN_HOUR", 1)
     tap(client, q="swimming for autism")
 
     _, _, response = tap(client, q="swimming for autism")
 
-    said = page(client, response["Location"].partition("#")[0]).select_one("#could-not-find [role=status]")
-    assert "We could not count that" in text(said)
+    status = page(client, response["Location"].partition("#")[0]).select_one("#could-not-find [role=status]")
+    assert "We could not count that" in text(status)
     assert UnmetNeed.objects.get(facet="").times == 1
 
 
-def test_a_form_that_is_not_ours_counts_nothing(client):
+def test_forged_or_cross_origin_form_is_not_counted(client):
     address = "/local-offer/search/could-not-find/"
 
-    forged = client.post(address, {"seal": "made up"}, HTTP_REFERER=f"http://testserver{SEARCH}?q=x&told=yes", **HERE)
+    forged = client.post(
+        address, {"seal": "made up"}, HTTP_REFERER=f"http://testserver{SEARCH}?q=x&told=yes", **SAME_ORIGIN
+    )
     from_elsewhere = client.post(address, {"seal": "made up"}, HTTP_ORIGIN="https://elsewhere.example")
 
     assert forged["Location"] == f"http://testserver{SEARCH}?q=x&told=again#could-not-find"
@@ -91,56 +93,56 @@ def test_a_form_that_is_not_ours_counts_nothing(client):
     assert not UnmetNeed.objects.exists()
 
 
-def test_nothing_found_leads_to_guides_about_it(client):
+def test_no_results_shows_related_guides(client):
     soup = page(client, q="swimming badge", literal="1", day="sunday", cost="free", access="hoist")
 
     heading = soup.find("h2", string="Guides that may help")
     assert "Apply for a swimming badge" in text(heading.find_next("ul"))
 
 
-def test_a_page_without_anything_else_shows_the_guides_that_most_families_need(client):
+def test_no_results_falls_back_to_common_guides(client):
     soup = page(client, q="zzzz", literal="1")
 
     assert not soup.select("#results .cards")
     assert soup.find("h2", string="Guides that may help").find_next("ul").select("a")
 
 
-def test_the_guides_that_most_families_need_are_looked_for_once_until_something_changes(client, monkeypatch):
-    looked_for = []
+def test_common_guides_are_cached_until_the_index_changes(client, monkeypatch):
+    queries = []
     search = EmbeddedEngine.search
 
-    def noted(self, request):
-        looked_for.append(request.words)
+    def record_search(self, request):
+        queries.append(request.words)
         return search(self, request)
 
     page(client, q="zzzz", literal="1")
-    monkeypatch.setattr(EmbeddedEngine, "search", noted)
+    monkeypatch.setattr(EmbeddedEngine, "search", record_search)
     page(client, q="zzzz", literal="1")
-    assert looked_for
-    assert set(looked_for).isdisjoint(COMMON_QUERIES)
+    assert queries
+    assert set(queries).isdisjoint(COMMON_QUERIES)
 
     engine().put("test", [SearchDocument(id="new", kind="guide", url="/new/", title="Short breaks: respite")])
     assert "Short breaks: respite" in text(page(client, q="zzzz", literal="1").select_one("#results"))
 
 
-def test_where_no_one_part_stands_in_the_way_two_are_left_out(client):
+def test_two_filters_are_dropped_if_one_is_not_enough(client):
     soup = page(client, q="swimming", need="downs-syndrome", access="hoist", kind="activity")
 
     steps = {text(step) for step in soup.select("#results ul a")}
     assert any(step.startswith("Without “Down's syndrome” and “Hoist”: ") for step in steps)
 
 
-def test_a_card_says_that_it_is_on_the_list(client):
+def test_card_shows_that_it_is_on_my_list(client):
     listing = page(client, q="swimming").select_one(".my-list-button button")["value"]
-    client.post("/local-offer/my-list/add/", {"ids": listing}, **HERE)
+    client.post("/local-offer/my-list/add/", {"ids": listing}, **SAME_ORIGIN)
 
     assert page(client, q="swimming").select_one(".my-list-button__button--on")["value"] == listing
 
 
-def test_what_is_on_soonest_stands_first(client):
-    answer = client.get("/local-offer/search.json", {"sort": "soonest"}).json()
+def test_sort_by_soonest(client):
+    data = client.get("/local-offer/search.json", {"sort": "soonest"}).json()
 
-    starts = [hit["next"] for hit in answer["results"] if "next" in hit]
+    starts = [hit["next"] for hit in data["results"] if "next" in hit]
     assert starts
     assert starts == sorted(starts)
-    assert "next" in answer["results"][0]
+    assert "next" in data["results"][0]

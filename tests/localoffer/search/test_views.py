@@ -1,4 +1,4 @@
-"""The search page and its JSON, as families and other programs meet them."""
+"""The search page and the search JSON API."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -53,7 +53,7 @@ CONTACT = {
     "additionalProperties": False,
     "properties": {key: {"type": "string"} for key in ("name", "phone", "text", "url", "hours")},
 }
-ANSWER = {
+RESPONSE_SCHEMA = {
     "type": "object",
     "required": ["query", "total", "page", "pages", "results", "facets"],
     "properties": {
@@ -88,8 +88,8 @@ ANSWER = {
 }
 
 
-def hostile() -> Iterator[dict[str, list[str]]]:
-    """Every hostile value in every parameter: first in what was typed, alone, then in all others at once, one further each time."""
+def hostile_parameters() -> Iterator[dict[str, list[str]]]:
+    """Yield each hostile value as the query alone, then rotate the values through all the other parameters."""
     yield from ({"q": [value, value]} for value in HOSTILE)
     others = [each for each in PARAMETERS if each != "q"]
     for turn in range(len(HOSTILE)):
@@ -98,42 +98,42 @@ def hostile() -> Iterator[dict[str, list[str]]]:
 
 
 @pytest.mark.slow
-def test_whatever_stands_in_a_parameter_the_page_is_a_normal_one(client):
-    for asked in hostile():
-        soup = page(client, **asked)
+def test_page_handles_hostile_parameters(client):
+    for parameters in hostile_parameters():
+        soup = page(client, **parameters)
 
-        assert len(soup.select("h1")) == 1, asked
-        assert not any("alert" in script.get_text() for script in soup.select("script")), asked
+        assert len(soup.select("h1")) == 1, parameters
+        assert not any("alert" in script.get_text() for script in soup.select("script")), parameters
 
 
 @pytest.mark.slow
-def test_whatever_stands_in_a_parameter_programs_get_the_shape_they_know(client):
-    for asked in hostile():
-        response = client.get(JSON, asked)
+def test_json_matches_schema_for_hostile_parameters(client):
+    for parameters in hostile_parameters():
+        response = client.get(JSON, parameters)
 
-        assert (response.status_code, response["Content-Type"]) == (200, "application/json"), asked
-        jsonschema.validate(response.json(), ANSWER, format_checker=jsonschema.FormatChecker())
+        assert (response.status_code, response["Content-Type"]) == (200, "application/json"), parameters
+        jsonschema.validate(response.json(), RESPONSE_SCHEMA, format_checker=jsonschema.FormatChecker())
 
 
-def test_bytes_that_are_no_text_are_no_error(client):
+def test_invalid_utf8_is_handled(client):
     assert client.get(f"{SEARCH}?q=%ff%fe&need=%ed%a0%80&page=%00").status_code == 200
 
 
-def test_programs_are_told_what_the_page_shows(client):
-    asked = {"q": "swimming", "near": "CV6 1AA", "need": "autism"}
+def test_json_matches_the_page(client):
+    parameters = {"q": "swimming", "near": "CV6 1AA", "need": "autism"}
 
-    answer = client.get(JSON, asked).json()
+    data = client.get(JSON, parameters).json()
 
-    assert (answer["query"], answer["total"]) == ("swimming", 2)
-    assert sorted(hit["title"] for hit in answer["results"]) == sorted(titles(page(client, **asked)))
-    swimming = next(hit for hit in answer["results"] if hit["title"] == "Saturday swimming")
+    assert (data["query"], data["total"]) == ("swimming", 2)
+    assert sorted(hit["title"] for hit in data["results"]) == sorted(titles(page(client, **parameters)))
+    swimming = next(hit for hit in data["results"] if hit["title"] == "Saturday swimming")
     assert swimming["distance_miles"] == 0
     assert swimming["next"] == "2026-11-28T10:00:00+00:00"
     assert swimming["confirmed_on"] == "2026-11-03"
-    assert {"value": "autism", "name": "Autism", "count": 2} in answer["facets"]["need"]
+    assert {"value": "autism", "name": "Autism", "count": 2} in data["facets"]["need"]
 
 
-def test_a_card_of_several_places_speaks_of_one_of_them(client):
+def test_card_with_several_venues_describes_one(client):
     near, far = at("CV6 1AA", 52.428, -1.508, "Near hall"), at("CV1 5LP", 52.35, -1.505, "Far hall")
     for place, day, number in ((near, "FR", "01632 960301"), (far, "WE", "01632 960302")):
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
@@ -149,7 +149,7 @@ def test_a_card_of_several_places_speaks_of_one_of_them(client):
     assert ("01632 960301" in from_home, "01632 960302" in from_nowhere) == (True, True)
 
 
-def test_where_a_place_has_no_dates_to_come_its_own_days_are_said(client):
+def test_venue_without_dates_shows_its_own_days(client):
     near, far = at("CV6 1AA", 52.428, -1.508, "Near hall"), at("CV1 5LP", 52.35, -1.505, "Far hall")
     near["schedules"] = [{"id": key("no time"), "freq": "WEEKLY", "byday": "MO"}]
     far["schedules"] = [{"id": key("with time"), "freq": "WEEKLY", "byday": "WE", "opens_at": "10:00"}]
@@ -162,7 +162,7 @@ def test_where_a_place_has_no_dates_to_come_its_own_days_are_said(client):
     assert "Wednesday" not in card
 
 
-def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(client):
+def test_card_shows_cancelled_dates_for_its_venue(client):
     near, far = at("CV6 1AA", 52.428, -1.508, "Near hall"), at("CV1 5LP", 52.35, -1.505, "Far hall")
     for place, day in ((near, "FR"), (far, "WE")):
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
@@ -192,7 +192,7 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
         ("yoga after 6pm", {"Yoga at dawn", "Yoga at noon"}),
     ],
 )
-def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, asked, counted):
+def test_finished_or_wrong_time_sessions_are_not_counted(client, monkeypatch, asked, counted):
     def yoga(when, *times):
         weekly = [
             {"freq": "WEEKLY", "byday": day, "opens_at": opens, "closes_at": closes} for day, opens, closes in times
@@ -210,16 +210,16 @@ def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, ask
     noon = dates.now().replace(hour=12)
     monkeypatch.setattr(dates, "now", lambda: noon)
 
-    answer = client.get(JSON, {"q": asked}).json()
+    data = client.get(JSON, {"q": asked}).json()
 
-    assert {each["title"] for each in answer["results"] if "lacks" not in each} == counted
-    assert answer["total"] == len(counted)
+    assert {each["title"] for each in data["results"] if "lacks" not in each} == counted
+    assert data["total"] == len(counted)
 
 
-def test_of_things_to_do_near_a_place_the_nearest_stands_first_whatever_it_is_called(client):
+def test_nearest_activity_ranks_first_regardless_of_title(client):
     def hall(name, latitude):
-        there = [at("CV6 1AA", latitude, -1.508, f"Hall for {name}")]
-        return a_service(name, service_at_locations=there, send={"kind": "activity"})
+        venues = [at("CV6 1AA", latitude, -1.508, f"Hall for {name}")]
+        return a_service(name, service_at_locations=venues, send={"kind": "activity"})
 
     import_services([hall("Fun activities and things to do", 52.46), hall("Drums", 52.428)], source="halls")
     search.indexing.actions.rebuild()
@@ -229,7 +229,7 @@ def test_of_things_to_do_near_a_place_the_nearest_stands_first_whatever_it_is_ca
     assert shown.index("Drums") < shown.index("Fun activities and things to do")
 
 
-def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, monkeypatch):
+def test_session_under_way_shows_its_times(client, monkeypatch):
     times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
     import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")
     search.indexing.actions.rebuild()
@@ -244,11 +244,11 @@ def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, mon
 
 
 @pytest.mark.parametrize(("asked", "chip"), [("tomorrow", "day:wednesday"), ("saturday", "day:saturday")])
-def test_to_take_the_only_chip_away_finds_everything(client, asked, chip):
+def test_removing_the_only_parsed_filter_finds_everything(client, asked, chip):
     assert client.get(JSON, {"q": asked, "without": chip}).json()["total"] == client.get(JSON).json()["total"]
 
 
-def test_what_says_a_word_in_another_way_shows_its_own(client):
+def test_synonym_match_shows_the_listings_own_word(client):
     search.bootstrap.set_up_synonyms()
     import_services([a_service("Lido", description="An open-air pool.")], source="lido")
     search.indexing.actions.rebuild()
@@ -258,20 +258,20 @@ def test_what_says_a_word_in_another_way_shows_its_own(client):
     assert why == ["pool"]
 
 
-def test_where_nothing_fits_what_a_wish_less_finds_stands_above_what_comes_close(client):
+def test_relaxed_search_is_offered_above_partial_matches(client):
     soup = page(client, q="swimming teachers this weekend")
 
     assert "Without “Saturday 28 November or Sunday 29 November”: 1" in text(soup.select_one("#results > p"))
 
 
-def test_what_is_not_counted_says_so_on_its_card(client):
+def test_partial_matches_are_labelled(client):
     soup, total = page(client, q="swimming teachers"), client.get(JSON, {"q": "swimming teachers"}).json()["total"]
 
     assert len(soup.select(".card")) > total
     assert len([card for card in soup.select(".card") if not card.select(".card__lacks")]) == total
 
 
-def test_a_next_date_on_a_public_holiday_is_said_with_doubt(client):
+def test_next_date_on_a_public_holiday_has_a_warning(client):
     times = {"freq": "WEEKLY", "byday": "FR", "opens_at": "10:00", "valid_from": "2026-12-25"}
     import_services([a_service("Yoga", schedules=[{"id": key("fridays")} | times])], source="yoga")
     search.indexing.actions.rebuild()
@@ -281,13 +281,13 @@ def test_a_next_date_on_a_public_holiday_is_said_with_doubt(client):
     assert "Next: Friday 25 December, 10am (public holiday: call to check)" in card
 
 
-def fully_fitting(client, question: str, named: str) -> set[str]:
-    """The titles, of those that begin with `named`, of what lacks nothing that was asked for."""
-    found = client.get(JSON, {"q": question}).json()["results"]
-    return {hit["title"] for hit in found if hit["title"].startswith(named) and "lacks" not in hit}
+def full_match_titles(client, query: str, prefix: str) -> set[str]:
+    """Return the titles of the full matches that start with `prefix`."""
+    results = client.get(JSON, {"q": query}).json()["results"]
+    return {hit["title"] for hit in results if hit["title"].startswith(prefix) and "lacks" not in hit}
 
 
-def test_what_is_asked_of_a_day_months_ahead_fits_what_still_goes_on_then(client):
+def test_distant_holiday_matches_listings_still_running_then(client):
     in_the_holidays = {"freq": "WEEKLY", "byday": "MO,TH", "opens_at": "10:00", "send": {"season": "school_holidays"}}
     at_christmas = in_the_holidays | {"valid_from": "2026-12-21", "valid_to": "2026-12-31"}
     in_term = in_the_holidays | {"send": {"season": "term_time"}}
@@ -300,13 +300,13 @@ def test_what_is_asked_of_a_day_months_ahead_fits_what_still_goes_on_then(client
     )
     search.indexing.actions.rebuild()
 
-    for question in ("easter football", "football in the summer holidays"):
-        assert fully_fitting(client, question, "Football") == {"Football always"}, question
+    for query in ("easter football", "football in the summer holidays"):
+        assert full_match_titles(client, query, "Football") == {"Football always"}, query
     first = client.get(JSON, {"q": "football in the summer holidays"}).json()["results"][0]
     assert first["next"].startswith("2027-07")
 
 
-def test_what_is_on_another_saturday_or_was_cancelled_is_not_on_this_one(client):
+def test_specific_date_excludes_other_and_cancelled_dates(client):
     days = {"this": "2026-11-28", "cancelled": "2026-11-28", "in June": "2027-06-12"}
     import_services(
         [
@@ -320,27 +320,27 @@ def test_what_is_on_another_saturday_or_was_cancelled_is_not_on_this_one(client)
     Schedule.objects.filter(service__name="Fair cancelled").update(except_dates=["2026-11-28"])
     search.indexing.actions.rebuild()
 
-    assert fully_fitting(client, "fair this saturday", "Fair") == {"Fair this"}
-    assert fully_fitting(client, "fair in june", "Fair") == {"Fair in June"}
+    assert full_match_titles(client, "fair this saturday", "Fair") == {"Fair this"}
+    assert full_match_titles(client, "fair in june", "Fair") == {"Fair in June"}
 
 
-def test_what_is_on_many_times_a_day_is_known_to_be_on_in_months(client):
+def test_frequent_sessions_are_indexed_months_ahead(client):
     sessions = [{"id": key(f"at {hour}"), "freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR,SA,SU", "opens_at": f"{hour}:00"} for hour in range(10, 15)]  # fmt: skip
     import_services([a_service("Wave pool", schedules=sessions)], source="pool")
     search.indexing.actions.rebuild()
 
-    assert fully_fitting(client, "wave pool february half term", "Wave") == {"Wave pool"}
+    assert full_match_titles(client, "wave pool february half term", "Wave") == {"Wave pool"}
 
 
-def test_needs_are_called_what_families_call_them(client):
+def test_needs_use_plain_names(client):
     listing = a_service("Talking club", attributes=needs("Speech, language and communication"))
     import_services([listing], source="talking")
     search.indexing.actions.rebuild()
-    asked = {"q": "talking club", "need": "speech-language-and-communication"}
+    parameters = {"q": "talking club", "need": "speech-language-and-communication"}
 
-    soup = page(client, **asked)
+    soup = page(client, **parameters)
 
-    facet = client.get(JSON, asked).json()["facets"]["need"]
+    facet = client.get(JSON, parameters).json()["facets"]["need"]
     assert {"value": "speech-language-and-communication", "name": "Speech and language", "count": 1} in facet
     assert "Speech and language" in [
         text(each).removeprefix("Remove: ").rstrip(" ✕") for each in soup.select(".results-chosen .chip")
@@ -348,7 +348,7 @@ def test_needs_are_called_what_families_call_them(client):
     assert "Speech, language and communication" not in text(soup)
 
 
-def test_an_empty_page_of_results_offers_needs_to_begin_with(client):
+def test_no_results_offers_needs_to_browse(client):
     soup = page(client, q="zzzz", literal="1", day="sunday")
 
     chips = soup.select("#results [aria-labelledby=by-need] .chip")
@@ -356,14 +356,14 @@ def test_an_empty_page_of_results_offers_needs_to_begin_with(client):
     assert (chips[-1].get_text(), chips[-1]["href"]) == ("All needs", SEARCH)
 
 
-def test_what_was_understood_can_be_taken_away_a_place_too(client):
-    asked = {"q": "swimming near cv6 on saturday"}
+def test_parsed_filters_can_be_removed(client):
+    parameters = {"q": "swimming near cv6 on saturday"}
 
-    soup = page(client, **asked)
+    soup = page(client, **parameters)
 
     chips = soup.select("[aria-labelledby=understood] .chip")
     assert [text(chip).removeprefix("Remove: ").rstrip(" ✕") for chip in chips] == ["Near CV6", "Saturday"]
-    understood = client.get(JSON, asked).json()["understood"]
+    understood = client.get(JSON, parameters).json()["understood"]
     assert [(part["filter"], part["without"]) for part in understood] == [
         ("near", chips[0]["href"]),
         ("day", chips[1]["href"]),
@@ -372,7 +372,7 @@ def test_what_was_understood_can_be_taken_away_a_place_too(client):
     assert "Near CV6" not in text(anywhere.select_one("[aria-labelledby=understood]"))
 
 
-def test_a_slip_of_the_pen_is_mended_said_and_can_be_undone(client):
+def test_typo_is_corrected_and_can_be_undone(client):
     import_services([a_service(f"Dyslexia tutor {number}") for number in range(20)], source="tutors")
     search.indexing.actions.rebuild()
 
@@ -393,71 +393,70 @@ def test_the_words_can_be_searched_for_exactly(client):
     assert not page(client, exactly).select("[aria-labelledby=understood]")
 
 
-def sent(soup, **typed):
-    """What the search form sends once this was typed into it."""
+def form_data(soup, **typed):
+    """Return the data that the search form would submit with these changes."""
     fields = soup.select("form.search-box input[name]")
     return {field["name"]: field.get("value", "") for field in fields} | typed
 
 
-def test_exactly_these_words_is_about_these_words_and_can_be_left(client):
+def test_literal_mode_applies_to_one_query_and_can_be_removed(client):
     literal = page(client, q="swimming saturday", literal="1")
 
-    nearer = page(client, **sent(literal, near="CV6 1AA"))
+    nearer = page(client, **form_data(literal, near="CV6 1AA"))
     assert not nearer.select("#understood")
-    assert page(client, **sent(literal, q="swimming on saturday")).select("#understood")
+    assert page(client, **form_data(literal, q="swimming on saturday")).select("#understood")
     leaving = next(chip for chip in nearer.select(".chip") if "Exactly these words" in text(chip))
     assert page(client, leaving["href"]).select("#understood")
 
 
-def test_what_was_taken_away_stays_away_from_this_question_alone(client):
+def test_removed_filter_applies_to_one_query(client):
     without = page(client, q="swimming saturday", without="day:saturday")
 
-    assert "Saturday" not in understood(page(client, **sent(without, near="CV6 1AA")))
-    assert "Saturday" in understood(page(client, **sent(without, q="yoga saturday")))
+    assert "Saturday" not in parsed_filter_text(page(client, **form_data(without, near="CV6 1AA")))
+    assert "Saturday" in parsed_filter_text(page(client, **form_data(without, q="yoga saturday")))
 
 
-def test_the_address_of_a_question_holds_nothing_of_the_one_before(client):
+def test_url_has_nothing_from_the_previous_query(client):
     before = page(client, q="sleep near CV6 1AA", without="near:CV6 1AA")
 
-    answer = client.get(SEARCH, sent(before, q="swimming"), follow=True)
+    response = client.get(SEARCH, form_data(before, q="swimming"), follow=True)
 
-    assert "swimming" in answer.request["QUERY_STRING"]
-    assert not any(said in answer.request["QUERY_STRING"] for said in ("sleep", "1AA"))
+    assert "swimming" in response.request["QUERY_STRING"]
+    assert not any(word in response.request["QUERY_STRING"] for word in ("sleep", "1AA"))
 
 
-def understood(soup):
-    """The chips of what was understood."""
+def parsed_filter_text(soup):
     return " ".join(text(chip) for chip in soup.select("[aria-labelledby=understood] .chip"))
 
 
-def test_what_has_a_word_only_far_down_its_page_says_that_it_mentions_it(client):
+def test_match_in_the_body_is_explained(client):
     import_services([a_service("Minibus", description="Door to door.", fees="Half price to the zoo.")], source="bus")
     search.indexing.actions.rebuild()
 
     assert "Why it is here: mentions zoo" in text(page(client, q="zoo").select_one(".card"))
 
 
-def test_a_result_says_why_it_is_here_and_what_it_lacks(client):
+def test_card_explains_matches_and_mismatches(client):
     soup = page(client, q="swimming on saturday")
 
-    said = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
-    assert "Why it is here: swimming, Saturday" in said["Saturday swimming"]
-    assert "It may not fit. You asked for: Saturday" in said["Swimming teachers"]
+    cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
+    assert "Why it is here: swimming, Saturday" in cards["Saturday swimming"]
+    assert "It may not fit. You asked for: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
 
-def test_only_reading_is_allowed(client):
+def test_post_is_not_allowed(client):
     assert client.post(SEARCH).status_code == 405
     assert client.post(JSON).status_code == 405
 
 
-def test_a_card_says_what_decides(client):
+def test_card_shows_key_details(client):
     card = page(client, q="saturday").select_one(".card")
 
-    said = text(card)
+    content = text(card)
     assert card.select_one("a")["href"] == "/local-offer/services/saturday-swimming/"
-    for words in (
+    for expected in (
         "Activity",
         "Swimming for disabled children.",
         "Next: Saturday 28 November, 10am",
@@ -469,29 +468,29 @@ def test_a_card_says_what_decides(client):
         "A parent or carer stays.",
         "Details confirmed by the provider 3 weeks ago",
     ):
-        assert words in said
+        assert expected in content
 
 
-def test_a_card_never_says_that_anyone_checked_what_nobody_confirmed(client):
+def test_unconfirmed_listing_is_labelled(client):
     soup = page(client, q="advice line")
 
     assert "Not confirmed by a person yet" in text(soup.select_one(".card"))
 
 
-def test_closed_is_said_plainly_and_so_is_far_away(client):
-    said = text(page(client, q="mended").select_one(".card"))
+def test_closed_and_out_of_area_are_labelled(client):
+    content = text(page(client, q="mended").select_one(".card"))
 
-    assert "Closed for now" in said
-    assert "Outside Coventry" in said
+    assert "Closed for now" in content
+    assert "Outside Coventry" in content
 
 
-def test_how_far_is_said_when_we_know_where_the_family_is(client):
+def test_distance_is_shown_with_a_location(client):
     soup = page(client, q="lessons", near="CV6 1AA")
 
     assert "1.3 miles, CV1" in text(soup.select_one(".card"))
 
 
-def test_what_has_no_place_is_never_hidden_by_one(client):
+def test_location_filter_keeps_remote_services(client):
     soup = page(client, q="swimming", near="CV6 1AA", miles="1")
 
     group = soup.find("h2", string="Reaches you anywhere")
@@ -501,8 +500,8 @@ def test_what_has_no_place_is_never_hidden_by_one(client):
     assert "Apply for a swimming badge" in titles(soup)
 
 
-def test_what_is_given_far_away_reaches_nobody_at_home(client):
-    """We hold the postcodes of our own area alone, and how far every other district is."""
+def test_distant_venue_is_not_treated_as_remote(client):
+    """Only local postcodes are stored. Other districts have a centre point."""
     school = at("B13 8AA", None, None, "Far school")
     import_services([a_service("Chess school", service_at_locations=[school])], source="chess")
     search.indexing.actions.rebuild()
@@ -511,7 +510,7 @@ def test_what_is_given_far_away_reaches_nobody_at_home(client):
     assert "16 miles, B13" in text(page(client, q="chess", near="CV6 1AA").select_one(".card"))
 
 
-def test_a_place_that_nobody_can_find_on_a_map_is_not_said_to_reach_anywhere(client):
+def test_unlocated_venue_is_not_treated_as_remote(client):
     hall = at("", None, None, "Village hall")
     by_phone = a_service("Chess by phone", send={"delivery": ["phone"]})
     import_services([a_service("Chess club", service_at_locations=[hall]), by_phone], source="chess")
@@ -525,8 +524,8 @@ def test_a_place_that_nobody_can_find_on_a_map_is_not_said_to_reach_anywhere(cli
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess by phone"]
 
 
-def test_what_names_no_place_reaches_anywhere_unless_it_is_given_in_person(client):
-    """Most feeds of others have no word for how something is given."""
+def test_listing_without_a_venue_is_remote_unless_in_person(client):
+    """Most imported feeds do not state a delivery method."""
     helpline = a_service("Chess helpline", phones=[{"number": "01632 960111"}])
     in_person = a_service("Chess mornings", send={"delivery": ["in_person"]})
     import_services([helpline, in_person], source="chess")
@@ -540,11 +539,11 @@ def test_what_names_no_place_reaches_anywhere_unless_it_is_given_in_person(clien
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess mornings"]
 
 
-def test_without_a_place_nothing_stands_apart(client):
+def test_no_remote_group_without_a_location(client):
     assert page(client, q="swimming").find("h2", string="Reaches you anywhere") is None
 
 
-def test_those_with_some_of_the_words_come_under_a_line_that_says_so(client):
+def test_partial_matches_have_their_own_heading(client):
     soup = page(client, q="swimming lessons", literal="1")
 
     line = soup.find("h2", string="More that may help")
@@ -559,7 +558,7 @@ def test_those_with_some_of_the_words_come_under_a_line_that_says_so(client):
         ("swimming lessons on sunday", "0 results, but some come close", "These come closest"),
     ],
 )
-def test_the_heading_counts_what_programs_are_told_and_says_when_more_is_shown(client, asked, heading, first_line):
+def test_heading_count_matches_json_total(client, asked, heading, first_line):
     soup, total = page(client, q=asked), client.get(JSON, {"q": asked}).json()["total"]
 
     assert soup.h1.get_text().startswith(f"{asked}: {heading}")
@@ -575,7 +574,7 @@ def test_nearest_is_offered_only_with_a_place(client):
     assert parse_qs(urlsplit(nearest["href"]).query) == {"near": ["cv6"], "sort": ["near"]}
 
 
-def test_a_place_we_do_not_know_is_said_and_the_rest_still_works(client):
+def test_unknown_place_is_reported_and_ignored(client):
     soup = page(client, q="swimming", near="Atlantis", miles="3")
 
     assert "We do not know the place “Atlantis”. Check the postcode" in text(soup.select_one(".search-problems"))
@@ -584,20 +583,20 @@ def test_a_place_we_do_not_know_is_said_and_the_rest_still_works(client):
 
 
 @pytest.mark.parametrize(("parameter", "value"), [("age", "seven"), ("age", "-3"), ("miles", "far"), ("miles", "-1")])
-def test_a_number_that_made_no_sense_is_said(client, parameter, value):
+def test_invalid_number_is_reported(client, parameter, value):
     soup = page(client, q="swimming", near="cv6", **{parameter: value})
 
     assert value in text(soup.select_one(".search-problems"))
     assert titles(soup)
 
 
-def test_a_distance_that_is_not_on_the_list_is_kept(client):
+def test_custom_distance_stays_selected(client):
     chosen = page(client, near="cv6", miles="7").select_one("#miles option[selected]")
 
     assert (chosen["value"], text(chosen)) == ("7", "within 7 miles")
 
 
-def test_an_age_finds_what_covers_it(client):
+def test_age_filter(client):
     assert "Saturday swimming" in titles(page(client, q="swimming", age="7"))
     assert "Saturday swimming" not in titles(page(client, q="swimming", age="17"))
 
@@ -615,7 +614,7 @@ def test_a_filter_is_a_link_that_toggles(client):
     assert titles(again) == titles(soup)
 
 
-def test_choices_of_one_filter_are_alternatives_and_each_can_be_taken_away(client):
+def test_each_selected_filter_value_can_be_removed(client):
     soup = page(client, q="swimming", need=["autism", "adhd"], cost="free")
 
     chips = {text(chip).removesuffix(" ✕"): chip["href"] for chip in soup.select(".results-chosen .chip")}
@@ -624,7 +623,7 @@ def test_choices_of_one_filter_are_alternatives_and_each_can_be_taken_away(clien
 
 
 @pytest.mark.slow
-def test_a_filters_count_is_what_choosing_it_gives(client):
+def test_facet_counts_match_results(client):
     soup = page(client)
     for link in soup.select(".facet__option"):
         count = int(link.select_one(".facet__count").find(string=True))
@@ -651,7 +650,7 @@ def test_a_form_keeps_the_filters_and_starts_at_the_first_page(client):
     assert (form["method"], form["action"]) == ("get", SEARCH)
 
 
-def test_labels_can_be_seen(client):
+def test_search_fields_have_labels(client):
     soup = page(client)
 
     assert text(soup.find("label", attrs={"for": "q"})) == "What do you need?"
@@ -659,7 +658,7 @@ def test_labels_can_be_seen(client):
         assert text(soup.find("label", attrs={"for": field}))
 
 
-def test_how_to_get_it_is_asked_in_plain_words(client):
+def test_referral_facet_labels(client):
     import_services([a_service("Therapy", send={"referral": ["self", "gp"]})], source="more")
     search.indexing.actions.rebuild()
 
@@ -672,26 +671,26 @@ def test_the_title_names_the_search_and_the_page(client):
     assert page(client).title.string.startswith("Everything in the Local Offer: 7 results, page 1 of 1 - ")
 
 
-def test_a_long_question_leaves_the_results_in_sight(client):
-    asked = "he cannot settle in his new class and the teacher says there is nobody to help him"
+def test_long_query_is_truncated_in_the_heading(client):
+    query = "he cannot settle in his new class and the teacher says there is nobody to help him"
 
-    heading = text(page(client, q=asked).h1)
+    heading = text(page(client, q=query).h1)
 
     assert heading.startswith("he cannot settle in his new class and the…: ")
 
 
-def test_no_title_holds_a_postcode(client):
+def test_title_has_no_full_postcode(client):
     title = page(client, q="swimming near cv61aa", near="CV6 1AA").title.string
 
     assert "1AA" not in title.upper()
     assert title.startswith("swimming near CV6:")
 
 
-def test_nothing_found_is_never_the_end(client):
+def test_no_results_offers_next_steps(client):
     soup = page(client, q="zzzz", near="cv6", miles="1", need="autism", age="7", literal="1")
 
-    ways = {text(link): link["href"] for link in soup.select("#results a")}
-    for way in (
+    links = {text(link): link["href"] for link in soup.select("#results a")}
+    for label in (
         "Within 2 miles",
         "Any distance",
         "Any age",
@@ -699,12 +698,12 @@ def test_nothing_found_is_never_the_end(client):
         "Our guides",
         "Everything in the Local Offer",
     ):
-        assert way in ways
-    assert "need" not in parse_qs(urlsplit(ways["Without “Autism”"]).query)
+        assert label in links
+    assert "need" not in parse_qs(urlsplit(links["Without “Autism”"]).query)
     assert "Talk to a person" in text(soup.select_one("#results"))
 
 
-def test_who_is_in_danger_sees_real_contacts_before_anything_else(client):
+def test_crisis_query_shows_contacts_first(client):
     soup = page(client, q="I want to kill myself")
 
     panel = soup.select_one("main section.urgent")
@@ -717,7 +716,7 @@ def test_who_is_in_danger_sees_real_contacts_before_anything_else(client):
     assert soup.select_one(".govuk-exit-this-page") is not None
 
 
-def test_what_one_wish_less_would_find_is_said_also_where_much_was_found(client):
+def test_relaxed_search_is_offered_with_many_results(client):
     clubs = [
         a_service(f"Chess {day} {number}", schedules=[{"id": key(f"{day} {number}"), "freq": "WEEKLY", "byday": day}])
         for day, times in (("SA", 12), ("MO", 5))
@@ -733,7 +732,7 @@ def test_what_one_wish_less_would_find_is_said_also_where_much_was_found(client)
     assert "17 results" in text(page(client, wider["href"]).h1)
 
 
-def test_a_search_can_be_given_away_without_the_full_postcode(client):
+def test_search_can_be_shared_without_the_full_postcode(client):
     sharing = "open it without your full postcode"
     soup = page(client, q="swimming near CV6 1AA", near="CV6 1AA", need="autism")
 
@@ -744,26 +743,26 @@ def test_a_search_can_be_given_away_without_the_full_postcode(client):
     assert not shared.find("a", string=sharing)
 
 
-def test_when_the_cluster_is_gone_families_and_programs_find_all_the_same_and_are_told(client, settings):
+def test_cluster_outage_falls_back_with_a_notice(client, settings):
     settings.SEARCH_URL = ["http://127.0.0.1:1"]
 
-    soup, answer = page(client, q="swimming"), client.get(JSON, {"q": "swimming"}).json()
+    soup, data = page(client, q="swimming"), client.get(JSON, {"q": "swimming"}).json()
 
     assert "Saturday swimming" in titles(soup)
     assert "may be a little out of date" in text(soup.select_one(".search-problems"))
-    assert any("may be a little out of date" in problem for problem in answer["problems"])
+    assert any("may be a little out of date" in problem for problem in data["problems"])
 
 
-def test_who_is_in_danger_and_who_worries_are_each_told_what_to_do_next(client):
+def test_crisis_panel_links_to_advice_for_each_audience(client):
     panel = page(client, q="she wants to kill herself").select_one(".urgent")
 
-    for says in ("I am a young person", "I am worried about someone"):
-        address, _, part = panel.find("a", string=says)["href"].partition("#")
-        assert page(client, address).find(id=part)
+    for label in ("I am a young person", "I am worried about someone"):
+        url, _, part = panel.find("a", string=label)["href"].partition("#")
+        assert page(client, url).find(id=part)
 
 
 @pytest.mark.slow
-def test_danger_is_heard_at_the_end_of_a_message_too_long_to_look_for(client):
+def test_crisis_is_detected_at_the_end_of_a_long_query(client):
     message = "He likes the swimming club. " * 400 + "I want to die"
 
     soup = page(client, q=message)
@@ -774,26 +773,26 @@ def test_danger_is_heard_at_the_end_of_a_message_too_long_to_look_for(client):
     assert not [box for box in soup.select("#q, #q ~ *") if box.has_attr("maxlength")]
     one_step_on = page(client, soup.select_one(".facet__option a")["href"])
     assert one_step_on.select_one(".urgent")
-    assert page(client, **sent(one_step_on, near="CV6 1AA")).select_one(".urgent")
-    assert not page(client, **sent(one_step_on, q="swimming")).select_one(".urgent")
+    assert page(client, **form_data(one_step_on, near="CV6 1AA")).select_one(".urgent")
+    assert not page(client, **form_data(one_step_on, q="swimming")).select_one(".urgent")
     assert "urgent" in client.get(JSON, {"q": message}).json()
     assert "116 123" in client.get("/local-offer/search.atom", {"q": message}).content.decode()
 
 
-def test_a_long_message_of_danger_is_answered_where_it_is(client):
+def test_long_crisis_query_is_not_redirected(client):
     soup = page(client, q="He likes the swimming club. " * 150 + "I want to die")
 
-    assert client.get(SEARCH, sent(soup, near="CV6 1AA")).status_code == 200
+    assert client.get(SEARCH, form_data(soup, near="CV6 1AA")).status_code == 200
 
 
 @pytest.mark.slow
-def test_the_links_of_a_page_hold_no_more_of_a_message_than_is_looked_for(client):
+def test_links_truncate_a_long_query(client):
     soup = page(client, q="He likes the swimming club. " * 400)
 
     assert max(len(link["href"]) for link in soup.select("a[href]")) < 2_000
 
 
-def test_the_words_of_who_is_in_danger_stay_out_of_the_browsers_history(client):
+def test_crisis_query_is_not_in_the_title(client):
     soup = page(client, q="I want to kill myself")
 
     assert soup.title.string.startswith("Search: ")
@@ -801,13 +800,13 @@ def test_the_words_of_who_is_in_danger_stay_out_of_the_browsers_history(client):
     assert "fewer words" not in text(soup)
 
 
-def test_programs_are_given_the_same_contacts(client):
+def test_json_includes_crisis_contacts(client):
     urgent = client.get(JSON, {"q": "I want to kill myself"}).json()["urgent"]
 
     assert {"Samaritans", "Childline"} <= {contact["name"] for contact in urgent["contacts"]}
 
 
-def test_decisions_stand_collapsed_at_the_end(client):
+def test_decisions_are_collapsed_at_the_end(client):
     engine().put(
         "decision", [SearchDocument("decision:1", "decision", "/decisions/1/", "The swimming strategy", "Agreed.")]
     )
@@ -821,7 +820,7 @@ def test_decisions_stand_collapsed_at_the_end(client):
     assert "5 results" in text(soup.h1)
 
 
-def test_pages_keep_the_question(client):
+def test_pagination_keeps_the_query(client):
     import_services([a_service(f"Zither {number}", attributes=[]) for number in range(50)], source="many")
     search.indexing.actions.rebuild()
 
@@ -833,7 +832,7 @@ def test_pages_keep_the_question(client):
     assert len(titles(page(client, q="zither", page="999"))) == 10
 
 
-def test_no_record_is_read_for_a_result(client, django_assert_max_num_queries):
+def test_results_need_no_listing_queries(client, django_assert_max_num_queries):
     import_services([a_service(f"Chess {number}", attributes=[]) for number in range(50)], source="many")
     search.indexing.actions.rebuild()
     page(client)
@@ -845,12 +844,12 @@ def test_no_record_is_read_for_a_result(client, django_assert_max_num_queries):
     with django_assert_max_num_queries(25) as second:
         page(client, q="chess club near CV6 1AA", page="2")
 
-    assert len(second) <= len(few) + 1  # the postcode; what one wish less would find is asked for the first page alone
-    asked = [*first.captured_queries, *second.captured_queries]
-    assert not any("localoffer_service" in query["sql"] for query in asked)
+    assert len(second) <= len(few) + 1  # one for the postcode; relaxed searches run only on page 1
+    queries = [*first.captured_queries, *second.captured_queries]
+    assert not any("localoffer_service" in query["sql"] for query in queries)
 
 
-def test_a_visit_sets_no_cookie_and_asks_nobody_else(client):
+def test_page_sets_no_cookie_and_loads_nothing_external(client):
     response = client.get(SEARCH, {"q": "swimming", "near": "CV6 1AA"})
 
     assert not response.cookies
@@ -868,7 +867,7 @@ def option(soup, name):
     )
 
 
-def test_near_duplicates_are_folded_under_the_best_and_still_counted(client):
+def test_near_duplicates_are_grouped_and_still_counted(client):
     def document(number, organisation):
         return SearchDocument(
             id=f"chess-{number}", kind="activity", url=f"/chess-{number}/", title="Zugzwang chess",
@@ -883,11 +882,11 @@ def test_near_duplicates_are_folded_under_the_best_and_still_counted(client):
     assert "and 2 more like this" in text(folded.select_one("summary"))
     assert len(folded.select(".cards > li")) == 2
     assert len(shown.select("#results > ul.cards > li")) == 2
-    answer = client.get(JSON, {"q": "zugzwang"}).json()
-    assert (answer["total"], len(answer["results"])) == (4, 4)
+    data = client.get(JSON, {"q": "zugzwang"}).json()
+    assert (data["total"], len(data["results"])) == (4, 4)
 
 
-def test_one_club_from_two_sources_is_shown_once_whichever_of_them_lacks_what_was_asked(client):
+def test_duplicates_are_grouped_across_full_and_partial_matches(client):
     known = SearchDocument(
         id="known", kind="activity", url="/known/", title="Zugzwang chess", codes={"day": frozenset({"saturday"})},
         card={"organisation": "Rooks"}, signs=frozenset({"CV61AA"}),
@@ -904,17 +903,17 @@ def test_one_club_from_two_sources_is_shown_once_whichever_of_them_lacks_what_wa
     assert "and 1 more like this" in text(shown.select_one("#results > ul.cards > li details summary"))
 
 
-def test_a_club_near_home_is_not_hidden_under_a_copy_that_tells_no_place(client):
+def test_duplicate_with_a_venue_is_shown_on_top(client):
     bare = SearchDocument(
         id="bare", kind="activity", url="/bare/", title="Zugzwang chess", card={"organisation": "Rooks"}
     )
     at_home = DocumentPlace(Point(52.43, -1.51), label="Foleshill")
     placed = replace(bare, id="placed", url="/placed/", title="Zugzwang chess club", places=(at_home,))
     engine().put("test", [bare, placed])
-    asked = {"q": "zugzwang", "near": "CV6 1AA"}
-    assert [hit["id"] for hit in client.get(JSON, asked).json()["results"]] == ["bare", "placed"]
+    parameters = {"q": "zugzwang", "near": "CV6 1AA"}
+    assert [hit["id"] for hit in client.get(JSON, parameters).json()["results"]] == ["bare", "placed"]
 
-    shown = page(client, **asked)
+    shown = page(client, **parameters)
 
     [card] = shown.select("#results > ul.cards > li")
     assert card.select_one("h2 a, h3 a")["href"].startswith("/placed/")
@@ -922,7 +921,7 @@ def test_a_club_near_home_is_not_hidden_under_a_copy_that_tells_no_place(client)
     assert shown.find("h2", string="Reaches you anywhere") is None
 
 
-def test_what_another_program_sent_back_stands_among_the_filters_and_can_be_taken_away(client):
+def test_negated_and_range_parameters_are_shown_as_filters(client):
     soup = page(client, q="swimming", day="not-sunday", age="5-9")
 
     chosen = {text(link): link["href"] for link in soup.select("a") if "day=not-sunday" not in link["href"]}

@@ -1,4 +1,4 @@
-"""A family's own list: a cookie that is set only when something is added, and a page to print and to share."""
+"""My list: its cookie, page, sharing and offline copy."""
 
 from datetime import date
 from uuid import uuid4
@@ -17,7 +17,7 @@ from tests.localoffer.support.council import SEARCH, TODAY, page, text
 pytestmark = pytest.mark.usefixtures("council")
 
 MY_LIST = "/local-offer/my-list/"
-HERE = {"HTTP_ORIGIN": "http://testserver"}
+SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 LISTING = "/local-offer/services/saturday-swimming/"
 
 
@@ -26,8 +26,8 @@ def listing(name: str) -> str:
 
 
 def press(client: Client, what: str, ids: str = "", back: str = SEARCH, **data: str):
-    """Presses a button of the list on the page `back`."""
-    return client.post(f"{MY_LIST}{what}/", {"ids": ids} | data, HTTP_REFERER=f"http://testserver{back}", **HERE)
+    """Submit a My list button from the page `back`."""
+    return client.post(f"{MY_LIST}{what}/", {"ids": ids} | data, HTTP_REFERER=f"http://testserver{back}", **SAME_ORIGIN)
 
 
 def names(soup) -> list[str]:
@@ -35,11 +35,11 @@ def names(soup) -> list[str]:
 
 
 @pytest.mark.parametrize("address", [SEARCH, LISTING, MY_LIST, "/local-offer/whats-on/"])
-def test_looking_around_sets_no_cookie(client: Client, address: str) -> None:
+def test_browsing_sets_no_cookie(client: Client, address: str) -> None:
     assert not client.get(address).cookies
 
 
-def test_what_is_added_is_on_the_list_and_counted_in_the_header(client: Client) -> None:
+def test_added_listings_are_listed_and_counted(client: Client) -> None:
     press(client, "add", listing("Saturday swimming"))
     press(client, "add", listing("Sleep clinic"))
 
@@ -49,7 +49,7 @@ def test_what_is_added_is_on_the_list_and_counted_in_the_header(client: Client) 
     assert text(soup.select_one(f'header a[href="{MY_LIST}"]')) == "My list (2)"
 
 
-def test_the_cookie_lasts_thirty_days_and_is_no_script_s_business(client: Client, settings) -> None:
+def test_cookie_attributes(client: Client, settings) -> None:
     settings.IS_HTTPS = True
 
     cookie = press(client, "add", listing("Sleep clinic")).cookies[COOKIE]
@@ -59,7 +59,7 @@ def test_the_cookie_lasts_thirty_days_and_is_no_script_s_business(client: Client
     assert cookie["secure"]
 
 
-def test_one_returns_to_the_listing_one_was_at(client: Client) -> None:
+def test_add_redirects_back_to_the_listing(client: Client) -> None:
     key = listing("Saturday swimming")
 
     response = press(client, "add", key, back=f"{SEARCH}?q=swimming&near=CV6+1AA")
@@ -67,7 +67,7 @@ def test_one_returns_to_the_listing_one_was_at(client: Client) -> None:
     assert response.headers["Location"] == f"http://testserver{SEARCH}?q=swimming&near=CV6+1AA#added-{key}"
 
 
-def test_who_adds_to_a_full_list_reads_that_it_is_full(client: Client) -> None:
+def test_adding_to_a_full_list_is_explained(client: Client) -> None:
     client.cookies[COOKIE] = MyList.of(uuid4() for _ in range(MAX_ITEMS - 1)).text
     press(client, "add", listing("Saturday swimming"))
 
@@ -85,11 +85,11 @@ def test_a_search_result_has_the_button_with_its_name(client: Client) -> None:
     assert text(button) == "+ Add Sleep clinic to My list"
 
 
-def test_a_listing_on_the_list_offers_to_take_it_off(client: Client) -> None:
+def test_saved_listing_has_a_remove_button(client: Client) -> None:
     press(client, "add", listing("Saturday swimming"))
 
     form = page(client, LISTING).select_one(".my-list-button")
-    client.post(form["action"], {"ids": form.button["value"]}, **HERE)
+    client.post(form["action"], {"ids": form.button["value"]}, **SAME_ORIGIN)
 
     assert names(page(client, MY_LIST)) == []
     assert text(page(client, LISTING).select_one(".my-list-button button")) == "+ Add Saturday swimming to My list"
@@ -106,7 +106,7 @@ def test_a_listing_on_the_list_offers_to_take_it_off(client: Client) -> None:
     ],
 )
 @pytest.mark.parametrize("what", ["add", "remove", "forget"])
-def test_another_site_s_form_changes_nothing(headers: dict[str, str], what: str) -> None:
+def test_cross_origin_post_is_rejected(headers: dict[str, str], what: str) -> None:
     client = Client(enforce_csrf_checks=True)
     press(client, "add", listing("Sleep clinic"))
 
@@ -120,24 +120,24 @@ def test_another_site_s_form_changes_nothing(headers: dict[str, str], what: str)
     "referer",
     ["https://elsewhere.example/", "//elsewhere.example/", "javascript:alert(1)", "", "http://testserver.evil/"],
 )
-def test_the_way_back_is_never_another_site(client: Client, referer: str) -> None:
-    response = client.post(f"{MY_LIST}add/", {"ids": listing("Sleep clinic")}, HTTP_REFERER=referer, **HERE)
+def test_external_referer_is_not_used_for_redirect(client: Client, referer: str) -> None:
+    response = client.post(f"{MY_LIST}add/", {"ids": listing("Sleep clinic")}, HTTP_REFERER=referer, **SAME_ORIGIN)
 
     assert response.headers["Location"].startswith(MY_LIST)
 
 
-def test_a_path_that_looks_like_another_site_stays_here(client: Client) -> None:
+def test_double_slash_path_stays_on_this_site(client: Client) -> None:
     response = press(client, "add", listing("Sleep clinic"), back="//elsewhere.example/")
 
     assert response.headers["Location"].startswith("http://testserver//elsewhere.example/")
 
 
 @pytest.mark.parametrize("what", ["add", "remove", "forget"])
-def test_a_link_alone_changes_nothing(client: Client, what: str) -> None:
+def test_get_is_not_allowed(client: Client, what: str) -> None:
     assert client.get(f"{MY_LIST}{what}/").status_code == 405
 
 
-def test_forgetting_leaves_no_cookie(client: Client) -> None:
+def test_clearing_deletes_the_cookie(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
 
     cookie = press(client, "forget").cookies[COOKIE]
@@ -146,36 +146,36 @@ def test_forgetting_leaves_no_cookie(client: Client) -> None:
     assert "Nothing is on your list yet" in text(page(client, MY_LIST).main)
 
 
-def test_the_last_one_taken_off_leaves_no_cookie(client: Client) -> None:
+def test_removing_the_last_listing_deletes_the_cookie(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
 
     assert press(client, "remove", listing("Sleep clinic")).cookies[COOKIE]["max-age"] == 0
 
 
-def test_what_we_do_not_know_is_not_added(client: Client) -> None:
+def test_unknown_ids_are_not_added(client: Client) -> None:
     press(client, "add", "00000000-0000-0000-0000-000000000000 rubbish <script>")
 
     assert COOKIE not in client.cookies or not client.cookies[COOKIE].value
 
 
-def test_a_copy_can_be_shared_and_is_kept_only_when_asked(client: Client) -> None:
-    kept = MyList.read(f"{listing('Sleep clinic')},{listing('Saturday swimming')}")
+def test_shared_list_is_saved_only_on_request(client: Client) -> None:
+    shortlist = MyList.read(f"{listing('Sleep clinic')},{listing('Saturday swimming')}")
 
-    soup = page(client, kept.href)
+    soup = page(client, shortlist.href)
 
     assert names(soup) == ["Sleep clinic", "Saturday swimming"]
     assert COOKIE not in client.cookies
     form = soup.select_one('form[action$="/add/"]')
-    client.post(form["action"], {each["name"]: each["value"] for each in form.select("input")}, **HERE)
+    client.post(form["action"], {each["name"]: each["value"] for each in form.select("input")}, **SAME_ORIGIN)
     assert names(page(client, MY_LIST)) == ["Sleep clinic", "Saturday swimming"]
 
 
 @pytest.mark.parametrize("ids", ["", "rubbish", "\x00", "00000000-0000-0000-0000-000000000000", "a" * 10_000])
-def test_a_copy_of_nothing_we_know_is_an_ordinary_page(client: Client, ids: str) -> None:
+def test_shared_list_with_unknown_ids_is_a_normal_page(client: Client, ids: str) -> None:
     assert "There is nothing we know on this list" in text(page(client, MY_LIST, ids=ids).main)
 
 
-def test_what_vanished_is_said_in_words_with_a_way_on(client: Client) -> None:
+def test_unpublished_listing_links_to_alternatives(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
     press(client, "add", listing("Saturday swimming"))
     Service.objects.filter(name="Sleep clinic").update(status="defunct")
@@ -188,7 +188,7 @@ def test_what_vanished_is_said_in_words_with_a_way_on(client: Client) -> None:
     assert "not available" not in text(page(client, MY_LIST).main)
 
 
-def test_of_what_was_deleted_no_way_leads_to_a_page_that_is_not_there(client: Client) -> None:
+def test_deleted_listing_has_no_link(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
     Service.objects.get(name="Sleep clinic").delete()
 
@@ -206,31 +206,31 @@ def test_every_number_is_on_the_page(client: Client) -> None:
     Phone.objects.create(service_at_location=at_the_pool, number="07700 900456", type="text")
     press(client, "add", str(service.pk))
 
-    said = text(page(client, MY_LIST).select_one(".card"))
+    content = text(page(client, MY_LIST).select_one(".card"))
 
-    assert "Call 01632 960123" in said
-    assert "Text 07700 900456" in said
+    assert "Call 01632 960123" in content
+    assert "Text 07700 900456" in content
 
 
 @pytest.mark.parametrize("address", ["/local-offer/my-list/", "/local-offer/print/?age=8"])
-def test_nobody_travels_for_what_is_cancelled_or_may_be_wrong(client: Client, address: str) -> None:
+def test_cancellations_and_warnings_are_shown(client: Client, address: str) -> None:
     Schedule.objects.filter(opens_at="10:00").update(except_dates=["2026-11-28"])
     Service.objects.filter(name="Saturday swimming").update(flagged_on=TODAY)
     press(client, "add", listing("Saturday swimming"))
-    its_own_page = text(page(client, LISTING).main)
+    listing_page = text(page(client, LISTING).main)
 
     shown = text(page(client, address).main)
 
-    for said in (
+    for expected in (
         "Not on: Saturday 28 November",
         "We have been told that something here may be wrong. We are finding out. Call before you go.",
         "Details confirmed by the provider (manager) 3 weeks ago. But something may be wrong now, so call first",
     ):
-        assert said in its_own_page
-        assert said in shown
+        assert expected in listing_page
+        assert expected in shown
 
 
-def test_the_copy_for_no_connection_holds_numbers_and_no_help_for_somebody_in_danger(client: Client) -> None:
+def test_offline_copy_has_phone_numbers_and_no_crisis_services(client: Client) -> None:
     Phone.objects.create(service=Service.objects.get(name="Sleep clinic"), number="01632 960123")
     Service.objects.filter(name="Closed pool").update(name="Harbour women's refuge")
     press(client, "add", listing("Harbour women's refuge"))
@@ -244,7 +244,7 @@ def test_the_copy_for_no_connection_holds_numbers_and_no_help_for_somebody_in_da
     assert "Call 01632 960123" in text(copy.main)
 
 
-def test_a_refuge_with_any_name_can_be_left_at_once_and_is_not_kept_on_the_phone(client: Client) -> None:
+def test_crisis_listing_has_exit_button_and_no_offline_copy(client: Client) -> None:
     lantern = Service.objects.filter(pk=listing("Closed pool"))
     lantern.update(name="Lantern House", description="Rooms for women whose partner is violent.")
     press(client, "add", listing("Lantern House"))
@@ -260,7 +260,7 @@ def test_a_refuge_with_any_name_can_be_left_at_once_and_is_not_kept_on_the_phone
 
 
 @pytest.mark.parametrize("address", ["/local-offer/my-list/", "/local-offer/print/?age=8"])
-def test_what_happens_once_says_on_which_day(client: Client, address: str) -> None:
+def test_one_off_event_shows_its_date(client: Client, address: str) -> None:
     day = date(2026, 12, 5)
     Schedule.objects.filter(opens_at="10:00").update(freq="", byday="", valid_from=day, valid_to=day)
     press(client, "add", listing("Saturday swimming"))
@@ -268,23 +268,23 @@ def test_what_happens_once_says_on_which_day(client: Client, address: str) -> No
     assert "Saturday 5 December, 10am to midday" in text(page(client, address).main)
 
 
-def test_the_letter_to_oneself_holds_the_address_of_the_copy(client: Client, settings) -> None:
+def test_email_link_contains_the_shared_url(client: Client, settings) -> None:
     settings.SITE_URL = "https://signpost.example"
     press(client, "add", listing("Sleep clinic"))
 
-    letter = page(client, MY_LIST).select_one('a[href^="mailto:?"]')["href"]
+    mailto = page(client, MY_LIST).select_one('a[href^="mailto:?"]')["href"]
 
-    kept = Service.objects.get(name="Sleep clinic").pk.hex
-    assert letter.endswith(f"body=https%3A//signpost.example{MY_LIST}%3Fids%3D{kept}")
+    listing_id = Service.objects.get(name="Sleep clinic").pk.hex
+    assert mailto.endswith(f"body=https%3A//signpost.example{MY_LIST}%3Fids%3D{listing_id}")
 
 
-def test_nobody_else_keeps_a_page_with_a_list_in_its_header(client: Client) -> None:
+def test_pages_are_private_once_a_list_exists(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
 
     assert client.get(SEARCH).headers["Cache-Control"] == "private, no-cache"
 
 
-def test_a_long_list_asks_the_database_no_more_than_a_short_one(client: Client) -> None:
+def test_query_count_does_not_grow_with_the_list(client: Client) -> None:
     press(client, "add", listing("Sleep clinic"))
     with CaptureQueriesContext(connection) as short:
         page(client, MY_LIST)
@@ -293,16 +293,16 @@ def test_a_long_list_asks_the_database_no_more_than_a_short_one(client: Client) 
     with CaptureQueriesContext(connection) as long:
         page(client, MY_LIST)
 
-    assert len(long) <= len(short) + 8  # parts that a listing without a place does not have
+    assert len(long) <= len(short) + 8  # related rows that a listing without a venue does not have
 
 
 @given(st.lists(st.uuids(), max_size=MAX_ITEMS + 20))
-def test_a_list_comes_back_as_it_was_kept_and_fits_a_cookie(ids) -> None:
-    kept = MyList.of(ids)
+def test_list_round_trips_and_fits_in_a_cookie(ids) -> None:
+    shortlist = MyList.of(ids)
 
-    assert MyList.read(kept.text) == kept
-    assert len(kept) <= MAX_ITEMS
-    assert len(kept.text) < 4000
+    assert MyList.read(shortlist.text) == shortlist
+    assert len(shortlist) <= MAX_ITEMS
+    assert len(shortlist.text) < 4000
 
 
 @given(st.text())

@@ -1,4 +1,4 @@
-"""What is on, by date and for whom, as a page and as a calendar file, and this weekend on the site's first page."""
+"""The What's on page, calendar files, and the home page's weekend section."""
 
 from datetime import UTC, date, datetime, timedelta
 from unittest.mock import patch
@@ -21,7 +21,7 @@ from localoffer.whats_on.presenters import PAGE_SIZE
 from search.lib.dates import LONDON
 from search.pipeline.parameters import Asked
 from search.query import SearchRequest
-from tests.localoffer.support.council import TODAY, at, key, page, text, topics, access_term
+from tests.localoffer.support.council import TODAY, access_term, at, key, page, text, topics
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -30,7 +30,7 @@ WHATS_ON = "/local-offer/whats-on/"
 
 
 def on(day: int, hour: int = 0) -> datetime:
-    """A moment of November 2026; the 24th is a Tuesday."""
+    """Return a time in November 2026. The 24th is a Tuesday."""
     return datetime(2026, 11, day, hour, tzinfo=LONDON)
 
 
@@ -55,7 +55,7 @@ def titles(sessions) -> list[str]:
 
 
 def calendar_of(client: Client, address: str = WHATS_ON + "calendar.ics", **parameters: object):
-    """The calendar file, as a second library reads it."""
+    """Fetch a calendar file and parse it with an independent library."""
     response = client.get(address, parameters)
     assert (response.status_code, response["Content-Type"]) == (200, "text/calendar; charset=utf-8")
     return vobject.readOne(response.content.decode())
@@ -65,7 +65,7 @@ def sessions(soup) -> list[str]:
     return [text(each) for each in soup.select(".session__title")]
 
 
-def test_a_family_sees_the_week_to_come_soonest_first(client: Client) -> None:
+def test_default_is_next_seven_days_in_order(client: Client) -> None:
     import_services([club("Friday club", "FR"), club("Chess", "FR", "09:00", "10:00")], source="clubs")
 
     soup = page(client, WHATS_ON)
@@ -79,7 +79,7 @@ def test_a_family_sees_the_week_to_come_soonest_first(client: Client) -> None:
     assert text(soup.select_one("[aria-current=page].chip")) == "Next 7 days"
 
 
-def test_what_may_be_wrong_says_so_beside_its_dates(client: Client) -> None:
+def test_flagged_listing_has_a_warning(client: Client) -> None:
     flag(service=Service.objects.get(name="Saturday swimming"), reason=Flag.Reason.CHANGED)
 
     assert "may be wrong now. Call first" in text(page(client, WHATS_ON).select_one(".session"))
@@ -102,7 +102,7 @@ def test_what_may_be_wrong_says_so_beside_its_dates(client: Client) -> None:
         ({"near": "CV6 1AA"}, ["Friday club", "Saturday swimming"]),
     ],
 )
-def test_days_and_what_fits_narrow_the_list(client: Client, asked: dict[str, str], found: list[str]) -> None:
+def test_date_and_search_filters(client: Client, asked: dict[str, str], found: list[str]) -> None:
     place = at("CV4 7AL", 52.384, -1.56, "Far hall")
     place["schedules"] = [{"id": key("fridays"), "freq": "WEEKLY", "byday": "FR", "opens_at": "10:00"}]
     import_services(
@@ -113,7 +113,7 @@ def test_days_and_what_fits_narrow_the_list(client: Client, asked: dict[str, str
     assert sessions(page(client, WHATS_ON, **asked)) == found
 
 
-def test_access_that_was_granted_is_asked_for(client: Client) -> None:
+def test_access_filter(client: Client) -> None:
     import_services([club("Friday club", "FR")], source="clubs")
     hall, pool = (Location.objects.get(name=name) for name in ("Friday club hall", "Quill Pool"))
     AccessFact.objects.create(location=hall, point=access_term("hoist"), answer=Answer.PARTLY)
@@ -122,7 +122,7 @@ def test_access_that_was_granted_is_asked_for(client: Client) -> None:
     assert sessions(page(client, WHATS_ON, access="hoist")) == ["Friday club"]
 
 
-def test_a_half_term_is_asked_for_by_its_name(client: Client) -> None:
+def test_half_term_can_be_selected_by_name(client: Client) -> None:
     half_term = next(each for each in school_breaks() if each.first.month == 2 and each.first.year == 2027)
     holiday_club = club("Holiday club", "MO")
     holiday_club["service_at_locations"][0]["schedules"][0]["send"] = {"season": "school_holidays"}
@@ -151,7 +151,7 @@ def test_a_half_term_is_asked_for_by_its_name(client: Client) -> None:
         ({"need": "rubbish"}, "We do not know the need"),
     ],
 )
-def test_what_we_could_not_use_is_said_on_an_ordinary_page(client: Client, asked: dict[str, str], said: str) -> None:
+def test_invalid_parameters_are_explained(client: Client, asked: dict[str, str], said: str) -> None:
     soup = page(client, WHATS_ON, **asked)
 
     assert said in text(soup.select_one(".search-problems"))
@@ -162,18 +162,18 @@ def test_what_we_could_not_use_is_said_on_an_ordinary_page(client: Client, asked
     st.dictionaries(st.sampled_from(["when", "from", "to", "page"]), st.text(max_size=12) | st.dates().map(str)),
     st.dates(date(2020, 1, 1), date(2040, 1, 1)),
 )
-def test_whatever_is_asked_the_days_are_to_come_in_order_and_not_endless(asked: dict[str, str], today: date) -> None:
+def test_date_range_is_always_future_ordered_and_bounded(asked: dict[str, str], today: date) -> None:
     parameters = QueryDict(mutable=True)
     parameters.update(asked)
 
     with patch("localoffer.whats_on.filters.read_parameters", return_value=Asked(SearchRequest())):
-        read = parse_selection(parameters, today=today, breaks=())
+        parsed = parse_selection(parameters, today=today, breaks=())
 
-    assert today <= read.span.first <= read.span.last < read.span.first + timedelta(days=MAX_DAYS)
+    assert today <= parsed.span.first <= parsed.span.last < parsed.span.first + timedelta(days=MAX_DAYS)
 
 
 @pytest.mark.slow
-def test_many_dates_are_turned_over_a_page_at_a_time(client: Client) -> None:
+def test_pagination(client: Client) -> None:
     import_services([club(f"Club {number}", "MO,TU,WE,TH,FR") for number in range(10)], source="clubs")
 
     first, second = page(client, WHATS_ON), page(client, WHATS_ON, page="2")
@@ -183,7 +183,7 @@ def test_many_dates_are_turned_over_a_page_at_a_time(client: Client) -> None:
     assert sessions(page(client, WHATS_ON, page="1000000000")) == sessions(second)
 
 
-def test_where_nothing_is_on_the_nearest_ways_out_say_how_much_they_find(client: Client) -> None:
+def test_no_results_offers_broader_selections_with_counts(client: Client) -> None:
     soup = page(client, WHATS_ON, when="weekend", need="autism", age="15")
 
     [link] = soup.main.select("ul.govuk-list--spaced a")
@@ -191,7 +191,7 @@ def test_where_nothing_is_on_the_nearest_ways_out_say_how_much_they_find(client:
     assert sessions(page(client, link["href"])) == ["Saturday swimming"]
 
 
-def test_the_calendar_file_holds_what_the_page_shows(client: Client) -> None:
+def test_calendar_file_matches_the_page(client: Client) -> None:
     calendar = calendar_of(client, near="CV6 1AA", when="weekend")
 
     [entry] = calendar.vevent_list
@@ -202,7 +202,7 @@ def test_the_calendar_file_holds_what_the_page_shows(client: Client) -> None:
     assert "Free" in entry.description.value
 
 
-def test_the_calendar_address_cuts_a_postcode_to_its_district(client: Client) -> None:
+def test_calendar_url_reduces_postcode_to_district(client: Client) -> None:
     links = page(client, WHATS_ON, near="CV6 1AA").select('a[href*="calendar.ics"]')
 
     assert {link["href"].removeprefix("webcal://testserver") for link in links} == {f"{WHATS_ON}calendar.ics?near=CV6"}
@@ -219,16 +219,16 @@ def test_wall_clock_times_stay_the_same_across_the_clock_change(client: Client, 
     assert {entry.dtstart.value.astimezone(LONDON).hour for entry in entries} == {10}
 
 
-def test_a_session_keeps_its_name_in_a_calendar_and_each_has_its_own(client: Client) -> None:
-    asked = {"from": "2026-11-24", "to": "2026-12-31"}
+def test_calendar_uids_are_unique_and_stable(client: Client) -> None:
+    parameters = {"from": "2026-11-24", "to": "2026-12-31"}
 
-    names = [entry.uid.value for entry in calendar_of(client, **asked).vevent_list]
+    uids = [entry.uid.value for entry in calendar_of(client, **parameters).vevent_list]
 
-    assert len(names) == len(set(names)) == 5
-    assert names == [entry.uid.value for entry in calendar_of(client, **asked).vevent_list]
+    assert len(uids) == len(set(uids)) == 5
+    assert uids == [entry.uid.value for entry in calendar_of(client, **parameters).vevent_list]
 
 
-def test_a_calendar_file_has_short_lines_and_escaped_words(client: Client) -> None:
+def test_calendar_lines_are_folded_and_escaped(client: Client) -> None:
     """RFC 5545, 3.1 and 3.3.11."""
     name = "Comma, semicolon; backslash \\ and naïve " * 5
     import_services([club(name.strip(), "FR")], source="clubs")
@@ -241,7 +241,7 @@ def test_a_calendar_file_has_short_lines_and_escaped_words(client: Client) -> No
     assert vobject.readOne(response.content.decode()).vevent_list[0].summary.value == name.strip()
 
 
-def test_a_phone_follows_the_dates_of_a_listing_or_takes_them_once_as_a_file(client: Client) -> None:
+def test_listing_has_subscribe_and_download_links(client: Client) -> None:
     import_services([club("Friday club", "FR", kind="service")], source="clubs")
 
     follow, file = page(client, "/local-offer/services/friday-club/").select('a[href$="calendar.ics"]')
@@ -251,7 +251,7 @@ def test_a_phone_follows_the_dates_of_a_listing_or_takes_them_once_as_a_file(cli
 
 
 @pytest.mark.parametrize("address", ["/local-offer/services/saturday-swimming/calendar.ics", f"{WHATS_ON}calendar.ics"])
-def test_a_phone_that_has_a_date_hears_that_it_was_cancelled(client: Client, address: str) -> None:
+def test_cancellation_updates_the_calendar_event(client: Client, address: str) -> None:
     before = calendar_of(client, address).vevent_list[0]
     Schedule.objects.update(except_dates=["2026-11-28"])
 
@@ -264,7 +264,7 @@ def test_a_phone_that_has_a_date_hears_that_it_was_cancelled(client: Client, add
     assert int(after.sequence.value) > int(before.sequence.value)
 
 
-def test_a_session_put_in_the_place_of_a_cancelled_one_is_on(client: Client) -> None:
+def test_replacement_session_overrides_a_cancelled_one(client: Client) -> None:
     longer = club("Friday club", "FR")
     [times] = longer["service_at_locations"][0]["schedules"]
     only = {"valid_from": "2026-11-27", "valid_to": "2026-11-27", "opens_at": "10:00", "closes_at": "15:00"}
@@ -280,7 +280,7 @@ def test_a_session_put_in_the_place_of_a_cancelled_one_is_on(client: Client) -> 
     assert second.dtstart.value.date() == date(2026, 12, 4)
 
 
-def test_a_date_in_a_phone_says_too_that_it_is_a_public_holiday(client: Client) -> None:
+def test_calendar_event_warns_of_public_holiday(client: Client) -> None:
     import_services([club("Friday club", "FR")], source="clubs")
 
     entries = calendar_of(client, "/local-offer/services/friday-club/calendar.ics").vevent_list
@@ -289,7 +289,7 @@ def test_a_date_in_a_phone_says_too_that_it_is_a_public_holiday(client: Client) 
     assert warned == [date(2026, 12, 25), date(2027, 1, 1)]
 
 
-def test_the_calendar_of_a_listing_that_is_not_public_is_empty_so_that_a_phone_forgets_its_dates(
+def test_unpublished_listing_has_an_empty_calendar(
     client: Client,
 ) -> None:
     address = "/local-offer/services/saturday-swimming/calendar.ics"
@@ -303,7 +303,7 @@ def test_the_calendar_of_a_listing_that_is_not_public_is_empty_so_that_a_phone_f
     assert b"swimming" not in response.content
 
 
-def test_a_week_without_dates_leads_on_to_all_there_is_to_do(client: Client) -> None:
+def test_empty_week_links_to_all_things_to_do(client: Client) -> None:
     Schedule.objects.all().delete()
 
     soup = page(client, WHATS_ON)
@@ -312,7 +312,7 @@ def test_a_week_without_dates_leads_on_to_all_there_is_to_do(client: Client) -> 
     assert soup.select_one('a[href="/local-offer/search/?topic=things-to-do"]')
 
 
-def test_what_is_cancelled_closed_outside_or_only_help_is_not_on() -> None:
+def test_cancelled_closed_distant_and_non_activity_listings_are_excluded() -> None:
     cancelled = club("Cancelled", "SA")
     cancelled["service_at_locations"][0]["schedules"][0]["send"] = {"except": ["2026-11-28"]}
     listings = [
@@ -326,7 +326,7 @@ def test_what_is_cancelled_closed_outside_or_only_help_is_not_on() -> None:
     assert titles(this_weekend(on(24))) == ["Saturday swimming"]
 
 
-def test_a_weekend_is_what_is_left_of_it_and_each_listing_stands_once() -> None:
+def test_weekend_lists_remaining_sessions_once_per_listing() -> None:
     import_services([club("Both days", "SA,SU", "14:00", "15:00")], source="clubs")
 
     assert titles(this_weekend(on(24))) == ["Saturday swimming", "Both days"]
@@ -335,13 +335,13 @@ def test_a_weekend_is_what_is_left_of_it_and_each_listing_stands_once() -> None:
     assert titles(this_weekend(on(29, hour=16))) == []
 
 
-def test_a_public_holiday_is_said_to_be_one(client: Client) -> None:
+def test_public_holidays_are_marked(client: Client) -> None:
     import_services([club("Friday club", "FR,SA")], source="clubs")
     soup = page(client, WHATS_ON, **{"from": "2026-12-18", "to": "2026-12-26"})
     listing = page(client, Service.objects.get(name="Friday club").get_absolute_url())
 
-    said = "This is a public holiday. Many places are closed: call before you go."
-    assert [text(each.find_previous("h3")) for each in soup.find_all("p", string=said)] == [
+    warning = "This is a public holiday. Many places are closed: call before you go."
+    assert [text(each.find_previous("h3")) for each in soup.find_all("p", string=warning)] == [
         "Friday 25 December",
         "Saturday 26 December",  # the bank holiday is the Monday after it
     ]
@@ -353,17 +353,17 @@ def test_a_public_holiday_is_said_to_be_one(client: Client) -> None:
     ]
 
 
-def test_the_first_page_says_which_day_of_the_weekend_is_a_public_holiday(client: Client, settings) -> None:
+def test_home_page_marks_a_weekend_public_holiday(client: Client, settings) -> None:
     import_services([club("Saturday club", "SA")], source="clubs")
-    said = "is a public holiday. Many places are closed: call before you go."
+    warning = "is a public holiday. Many places are closed: call before you go."
 
     settings.TODAY = date(2026, 12, 21)
-    assert f"Saturday 26 December {said}" in text(page(client, "/"))
+    assert f"Saturday 26 December {warning}" in text(page(client, "/"))
     settings.TODAY = date(2026, 11, 24)
-    assert said not in text(page(client, "/"))
+    assert warning not in text(page(client, "/"))
 
 
-def test_what_is_going_on_now_is_not_over() -> None:
+def test_session_under_way_is_included() -> None:
     assert titles(this_weekend(on(28, hour=11))) == ["Saturday swimming"]
 
 
@@ -375,7 +375,7 @@ def test_a_week_is_today_and_the_six_days_after_it() -> None:
     assert [day.on for day in days] == [date(2026, 11, day) for day in range(24, 31)]
 
 
-def test_the_first_page_counts_what_is_on_and_shows_the_weekend(client: Client, settings) -> None:
+def test_home_page_counts_sessions_and_shows_the_weekend(client: Client, settings) -> None:
     settings.TODAY = TODAY
     import_services(
         [club(f"Club {number}", "SU", f"1{number}:00", f"1{number}:30") for number in range(8)], source="clubs"
@@ -393,14 +393,14 @@ def test_the_first_page_counts_what_is_on_and_shows_the_weekend(client: Client, 
     )
 
 
-def test_a_weekend_of_many_clubs_asks_the_database_little(client: Client, django_assert_max_num_queries) -> None:
+def test_weekend_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:
     import_services([club(f"Club {number}", "SU") for number in range(40)], source="clubs")
 
     with django_assert_max_num_queries(13):
         this_weekend(on(24))
 
 
-def test_the_page_reads_each_list_of_choices_once(client: Client, django_assert_max_num_queries) -> None:
+def test_page_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:
     page(client, WHATS_ON)
 
     with django_assert_max_num_queries(28):
