@@ -1,4 +1,4 @@
-"""On which day an adopted edition comes into force, and whose place it takes then."""
+"""An adopted edition's effective date, and which edition it supersedes."""
 
 from datetime import date, timedelta
 
@@ -35,7 +35,7 @@ def module_data(module_db):
     return {"send": board("SEND Board"), "wellbeing": board("Health and Wellbeing Board")}
 
 
-def test_it_waits_for_the_day_that_the_route_says(send_board, wellbeing):
+def test_edition_waits_for_route_effective_date(send_board, wellbeing):
     edition = adopted(send_board, wellbeing, after_days=14)
 
     assert edition.state == EditionState.ADOPTED
@@ -44,7 +44,7 @@ def test_it_waits_for_the_day_that_the_route_says(send_board, wellbeing):
         adopt.bring_into_force(edition=edition, by=Command("tests"))
 
 
-def test_on_its_day_it_replaces_the_edition_before_it(send_board, wellbeing):
+def test_edition_supersedes_previous_on_effective_date(send_board, wellbeing):
     before = adopted(send_board, wellbeing, slug="2023", after_days=14)
     with clock(timezone.now() + timedelta(days=14)):
         adopt.bring_due_into_force(by=Command("tests"))
@@ -60,7 +60,7 @@ def test_on_its_day_it_replaces_the_edition_before_it(send_board, wellbeing):
 
 
 @pytest.mark.slow
-def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
+def test_delayed_edition_does_not_supersede_newer_one(db, client):
     executive = cabinet()
     along = route(executive)
     older, newer = (draft(executive, slug=slug) for slug in ("2026", "2027"))
@@ -83,7 +83,7 @@ def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
 
 
 @pytest.mark.slow
-def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nobody_s_place(send_board, client):
+def test_backdated_edition_keeps_its_date_and_supersedes_nothing(send_board, client):
     newer = adopted(send_board, slug="2026")
     older = draft(send_board, "Every child was heard.", slug="2025")
 
@@ -100,7 +100,7 @@ def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nob
 
 
 @pytest.mark.slow
-def test_nobody_brings_back_what_was_replaced(send_board):
+def test_superseded_edition_cannot_be_brought_back(send_board):
     before, after = adopted(send_board, slug="2025"), adopted(send_board)
     decided = Decision.objects.get(submission__passage__edition=after)
     rescinding = {"kind": Decision.Kind.RESCISSION, "concerns": decided, "reasons": "The figures were wrong."}
@@ -113,7 +113,7 @@ def test_nobody_brings_back_what_was_replaced(send_board):
 
 
 @pytest.mark.slow
-def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_newer(send_board, wellbeing):
+def test_importing_old_decision_does_not_change_edition_order(send_board, wellbeing):
     before = historic.import_edition(
         document=draft(send_board, slug="2020").document,
         slug="2019",
@@ -136,16 +136,14 @@ def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_new
         assert adopt.bring_due_into_force(by=BY) == [after]
 
 
-def decide_long_ago(before, submission):
-    """As the clerk enters what a meeting of last year decided."""
-    return settle(before, record(before, item(before, submission, days_ago=300)))
+def decide_long_ago(deciding_board, submission):
+    """Record and confirm a decision from a meeting 300 days ago."""
+    return settle(deciding_board, record(deciding_board, item(deciding_board, submission, days_ago=300)))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("names_its_day", [False, True])
-def test_a_newer_edition_that_is_in_force_first_is_replaced_only_on_a_day_that_was_named(
-    send_board, wellbeing, names_its_day
-):
+def test_older_edition_supersedes_newer_only_with_explicit_date(send_board, wellbeing, names_its_day):
     older, newer = (draft(send_board, slug=slug) for slug in ("2026", "2027"))
     submit(older, route(wellbeing, effective_after_days=30), send_board)
     decide(wellbeing, older, effective_on=timezone.localdate() + timedelta(days=30) if names_its_day else None)

@@ -1,5 +1,4 @@
-"""A text changes on its way: what a body changed in its meeting, what is agreed to be minor, a slip corrected. Nothing
-else stands for the text that was accepted."""
+"""Amendments in a meeting, minor changes and clerical corrections. Nothing else can replace an approved text."""
 
 from copy import deepcopy
 
@@ -44,7 +43,7 @@ def module_data(submitted_edition_data):
 
 
 def referred_back(send, wellbeing, edition):
-    """The second body refers the edition back, and the lead officer writes what it asked for."""
+    """Have the second body refer the edition back, then revise it."""
     decide(send, edition)
     referral = decide(wellbeing, edition, Outcome.REFERRED_BACK)
     write(edition, AMENDED, author=send.lead)
@@ -56,7 +55,7 @@ def resubmitted(send, edition):
 
 
 def amend(send, before, edition, words=AMENDED, outcome=Outcome.APPROVED):
-    """The body meets, changes the wording and decides on what it changed."""
+    """Amend the text in a meeting and confirm the decision on it."""
     agenda_item = item(before, waiting(edition))
     write(edition, words, author=send.lead)
     amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
@@ -78,13 +77,13 @@ class TestMinorAndMaterial:
     def referral(self, initial_data):
         return initial_data["referral"]
 
-    def test_a_minor_change_goes_on_where_it_was_referred_back(self, send_board, wellbeing, edition, submission, referral):
+    def test_minor_change_resumes_at_referring_body(self, send_board, wellbeing, edition, submission, referral):
         again = resubmitted(send_board, edition)
 
         assert (again.body, again.stage, again.passage.change) == (wellbeing.body, 2, Passage.Change.MINOR)
         assert (again.pin.amends, again.pin.amended_under) == (submission.pin, referral)
 
-    def test_until_the_clerk_agrees_nobody_decides_on_it(self, send_board, wellbeing, edition, submission):
+    def test_no_decision_until_clerk_agrees(self, send_board, wellbeing, edition, submission):
         agenda_item = item(wellbeing, resubmitted(send_board, edition))
         to_judge = f"Decide whether the change to {edition} is minor ({wellbeing.body})"
 
@@ -96,7 +95,7 @@ class TestMinorAndMaterial:
         assert why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk) == []
         assert to_judge not in [each.sentence for each in todo.get_tasks(wellbeing.clerk)]
 
-    def test_the_bodies_before_keep_their_decisions(self, send_board, wellbeing, edition, submission):
+    def test_earlier_approvals_remain_valid(self, send_board, wellbeing, edition, submission):
         again = resubmitted(send_board, edition)
         amend_actions.agree_minor(passage=again.passage, by=wellbeing.clerk)
         edition.refresh_from_db()
@@ -111,26 +110,30 @@ class TestMinorAndMaterial:
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_a_clerk_who_finds_it_material_starts_it_at_the_first_body(self, send_board, wellbeing, edition, submission):
+    def test_material_change_restarts_at_first_body(self, send_board, wellbeing, edition, submission):
         again = resubmitted(send_board, edition)
 
         material = amend_actions.mark_as_material(passage=again.passage, reason="A new duty.", by=wellbeing.clerk)
 
         again.refresh_from_db()
         assert again.state == SubmissionState.WITHDRAWN
-        assert (material.body, material.pin, material.passage.change) == (send_board.body, again.pin, Passage.Change.MATERIAL)
+        assert (material.body, material.pin, material.passage.change) == (
+            send_board.body,
+            again.pin,
+            Passage.Change.MATERIAL,
+        )
         decide(send_board, edition)
         decide(wellbeing, edition)
         assert approval_status.adopted_pin(edition) == again.pin
 
     @pytest.mark.parametrize("post", ["lead", "chair"])
-    def test_only_the_clerk_of_the_body_that_referred_it_judges(self, send_board, wellbeing, edition, submission, post):
+    def test_only_referring_clerk_assesses_change(self, send_board, wellbeing, edition, submission, post):
         passage = resubmitted(send_board, edition).passage
 
         refused("not_clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
         refused("not_clerk", amend_actions.agree_minor, passage=passage, by=send_board.clerk)
 
-    def test_only_the_lead_officer_says_that_it_is_minor(self, send_board, wellbeing, edition, submission):
+    def test_only_lead_officer_resubmits_with_a_reason(self, send_board, wellbeing, edition, submission):
         refused(
             "not_lead_officer",
             amend_actions.resubmit_as_minor,
@@ -140,10 +143,12 @@ class TestMinorAndMaterial:
         )
         refused("reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send_board.lead)
 
-    def test_a_first_draft_is_no_minor_change(self, send_board):
+    def test_first_draft_cannot_be_a_minor_change(self, send_board):
         first = draft(send_board, slug="2030")
 
-        refused("not_referred_back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send_board.lead)
+        refused(
+            "not_referred_back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send_board.lead
+        )
 
     @pytest.mark.slow
     def test_a_second_minor_change_follows_the_first(self, send_board, wellbeing, edition, submission):
@@ -161,32 +166,31 @@ class TestMinorAndMaterial:
 
 
 @pytest.mark.slow
-def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(send_board, wellbeing, edition, submission):
-    """What only claims to be a minor amendment is honoured by nothing."""
+def test_unauthorised_amendment_is_not_adopted(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     write(edition, "Something nobody has seen.", author=send_board.lead)
     claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
-    asked = waiting(edition)
-    asked.pin = claimed
-    chain.save_with_entry(asked, action="submission.forged", by=BY)
+    pending = waiting(edition)
+    pending.pin = claimed
+    chain.save_with_entry(pending, action="submission.forged", by=BY)
 
-    agenda_item = item(wellbeing, asked)
+    agenda_item = item(wellbeing, pending)
     decision = record(wellbeing, agenda_item)
     refused(
         "different_versions_approved",
-        settle_or_refuse,
+        confirm_for_board,
         before=wellbeing,
         decision=decision,
     )
     assert approval_status.adopted_pin(edition) is None
 
 
-def settle_or_refuse(*, before, decision):
+def confirm_for_board(*, before, decision):
     settle(before, decision)
 
 
 class TestInTheMeeting:
-    def test_the_body_decides_on_the_text_as_it_changed_it(self, send_board, wellbeing, edition, submission):
+    def test_decision_is_on_amended_text(self, send_board, wellbeing, edition, submission):
         decision = amend(send_board, send_board, edition)
 
         assert decision.pin != submission.pin
@@ -194,7 +198,7 @@ class TestInTheMeeting:
         assert waiting(edition).pin == decision.pin
 
     @pytest.mark.slow
-    def test_the_bodies_before_it_are_asked_again_and_it_is_not(self, send_board, wellbeing, edition, submission):
+    def test_only_earlier_bodies_must_concur(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         decision = amend(send_board, wellbeing, edition)
 
@@ -208,13 +212,17 @@ class TestInTheMeeting:
         assert Decision.objects.filter(body=wellbeing.body).count() == 1
 
     @pytest.mark.slow
-    def test_minutes_corrected_meanwhile_leave_the_edition_where_it_is(self, send_board, wellbeing, edition, submission):
+    def test_correcting_minutes_does_not_move_edition(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         amend(send_board, wellbeing, edition)
         asked = waiting(edition)
 
         correction = record(
-            send_board, item(send_board), kind=Decision.Kind.CORRECTION, concerns=first, reasons="A name was spelt wrong."
+            send_board,
+            item(send_board),
+            kind=Decision.Kind.CORRECTION,
+            concerns=first,
+            reasons="A name was spelt wrong.",
         )
         settle(send_board, correction)
 
@@ -225,17 +233,22 @@ class TestInTheMeeting:
 
     @pytest.mark.slow
     @pytest.mark.parametrize("is_decided", [False, True])
-    def test_the_body_that_is_asked_again_corrects_only_the_record_of_what_it_decided_first(
+    def test_correcting_superseded_decision_keeps_amended_text(
         self, send_board, wellbeing, edition, submission, is_decided
     ):
-        """Else the text that both left behind would be before them again."""
+        """Otherwise the superseded text would be resubmitted."""
         first = decide(send_board, edition)
         amended = amend(send_board, wellbeing, edition).pin
         if is_decided:
             decide(send_board, edition)
 
         correction = record(
-            send_board, item(send_board), Outcome.DEFERRED, kind=Decision.Kind.CORRECTION, concerns=first, reasons="It was put off."
+            send_board,
+            item(send_board),
+            Outcome.DEFERRED,
+            kind=Decision.Kind.CORRECTION,
+            concerns=first,
+            reasons="It was put off.",
         )
         settle(send_board, correction)
 
@@ -246,9 +259,7 @@ class TestInTheMeeting:
             assert (waiting(edition).body, waiting(edition).pin) == (send_board.body, amended)
 
     @pytest.mark.slow
-    def test_who_is_asked_again_may_change_it_again_and_then_the_other_looks(
-        self, send_board, wellbeing, edition, submission
-    ):
+    def test_second_amendment_goes_back_to_other_body(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         amend(send_board, wellbeing, edition)
         last = amend(send_board, send_board, edition, words="Every child and every parent is heard.")
@@ -258,7 +269,7 @@ class TestInTheMeeting:
         assert approval_status.adopted_pin(edition) == last.pin
 
     @pytest.mark.slow
-    def test_where_the_route_lets_it_the_amendment_stands_alone(self, send_board, wellbeing):
+    def test_route_can_allow_amendment_without_concurrence(self, send_board, wellbeing):
         edition = draft(send_board, slug="2030")
         submit(edition, route(send_board, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send_board)
         decide(send_board, edition)
@@ -268,7 +279,7 @@ class TestInTheMeeting:
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.adopted_pin(edition) == decision.pin
 
-    def test_where_the_route_does_not_it_refers_back(self, send_board, wellbeing):
+    def test_route_can_forbid_amendment(self, send_board, wellbeing):
         edition = draft(send_board, slug="2030")
         submit(edition, route(send_board, wellbeing, amending=RouteStage.Amending.NO, named="As it is"), send_board)
         agenda_item = item(send_board, waiting(edition))
@@ -286,15 +297,15 @@ class TestInTheMeeting:
             by=send_board.lead,
         )
 
-    def test_the_clerk_does_not_record_on_another_text(self, send_board, wellbeing, route, edition, submission):
+    def test_unrelated_snapshot_is_rejected(self, send_board, wellbeing, route, edition, submission):
         agenda_item = item(send_board, submission)
-        stranger = snapshots.pin_edition(edition=edition, by=BY)
+        unrelated = snapshots.pin_edition(edition=edition, by=BY)
 
-        found = why_not_recorded(agenda_item=agenda_item, by=send_board.clerk, amended=stranger)
+        errors = why_not_recorded(agenda_item=agenda_item, by=send_board.clerk, amended=unrelated)
 
-        assert error_codes(found) == ["amendment_of_other_version"]
+        assert error_codes(errors) == ["amendment_of_other_version"]
 
-    def test_who_wrote_the_amended_words_does_not_record_them(self, send_board, edition, submission):
+    def test_amendment_author_cannot_record_decision(self, send_board, edition, submission):
         agenda_item = item(send_board, submission)
         write(edition, AMENDED, author=send_board.clerk)
         amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
@@ -304,7 +315,7 @@ class TestInTheMeeting:
         ]
 
 
-class TestASlip:
+class TestClericalCorrection:
     @pytest.fixture(scope="class")
     @classmethod
     def module_data(cls, module_data):
@@ -330,7 +341,7 @@ class TestASlip:
         }
         return amend_actions.correct_text(**usual | changed)
 
-    def test_corrected_under_authority_it_stands_for_the_old_text(self, send_board, wellbeing, edition, submission, approved):
+    def test_confirmed_correction_replaces_public_text(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
         decision = self.corrected(wellbeing, approved, amended)
@@ -343,9 +354,7 @@ class TestASlip:
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_it_stands_when_the_minutes_of_that_body_are_corrected(
-        self, send_board, wellbeing, edition, submission, approved
-    ):
+    def test_correction_survives_correcting_the_minutes(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
         settle(wellbeing, self.corrected(wellbeing, approved, amended))
@@ -355,25 +364,25 @@ class TestASlip:
 
         assert approval_status.public_pin(edition) == amended
 
-    def test_two_are_corrected_in_the_same_words_and_neither_is_recorded_anew_without_its_text(
+    def test_identical_corrections_are_allowed_but_not_rerecorded_directly(
         self, send_board, wellbeing, edition, submission, approved
     ):
-        for words in ("Every child is heard!", "Every child is heard?"):
-            write(edition, words, author=send_board.lead)
-            decision = self.corrected(wellbeing, approved, amend_actions.amend_under(decision=approved, by=send_board.lead))
+        for text in ("Every child is heard!", "Every child is heard?"):
+            write(edition, text, author=send_board.lead)
+            decision = self.corrected(
+                wellbeing, approved, amend_actions.amend_under(decision=approved, by=send_board.lead)
+            )
 
-        refusals = delegated.validate_rerecord(replaces=decision, by=wellbeing.clerk)
+        errors = delegated.validate_rerecord(replaces=decision, by=wellbeing.clerk)
 
-        assert error_codes(refusals) == ["concerns_other_decision"]
+        assert error_codes(errors) == ["concerns_other_decision"]
 
     @pytest.mark.slow
-    def test_recorded_otherwise_than_it_was_decided_it_is_put_right_until_it_is_confirmed(
-        self, send_board, wellbeing, edition, submission, approved
-    ):
+    def test_can_be_rerecorded_until_confirmed(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
         mistaken = self.corrected(wellbeing, approved, amended)
-        said = {
+        kwargs = {
             "amended": amended,
             "wording": "The text stays.",
             "reasons": "It was no slip.",
@@ -381,28 +390,30 @@ class TestASlip:
             "decided_by": wellbeing.chair,
         }
 
-        anew = amend_actions.rerecord_correction(
-            replaces=mistaken, outcome=Outcome.REJECTED, by=wellbeing.clerk, **said
+        replacement = amend_actions.rerecord_correction(
+            replaces=mistaken, outcome=Outcome.REJECTED, by=wellbeing.clerk, **kwargs
         )
-        settle(wellbeing, anew)
+        settle(wellbeing, replacement)
 
         assert approval_status.public_pin(edition) == submission.pin
         assert not Decision.objects.unconfirmed().exists()
-        refused("decision_confirmed", amend_actions.rerecord_correction, replaces=anew, by=wellbeing.clerk, **said)
+        refused(
+            "decision_confirmed", amend_actions.rerecord_correction, replaces=replacement, by=wellbeing.clerk, **kwargs
+        )
 
-    def test_a_draft_that_nobody_decided_on_is_never_shown(self, send_board, edition, submission, approved):
+    def test_undecided_amendment_is_not_public(self, send_board, edition, submission, approved):
         write(edition, "Every chlid is heard.", author=send_board.lead)
         amend_actions.amend_under(decision=approved, by=send_board.lead)
 
         assert approval_status.public_pin(edition) == submission.pin
 
-    def test_only_the_last_body_lets_it_be_corrected(self, send_board, edition, submission, approved):
+    def test_only_last_decision_authorises_correction(self, send_board, edition, submission, approved):
         first = Decision.objects.get(body=send_board.body)
         write(edition, "Every child is heard!", author=send_board.lead)
 
         refused("later_stage_reached", amend_actions.amend_under, decision=first, by=send_board.lead)
 
-    def test_who_wrote_it_does_not_decide_on_it(self, send_board, wellbeing, edition, submission, approved):
+    def test_author_cannot_approve_correction(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
 
@@ -416,7 +427,7 @@ class TestASlip:
         )
 
     @pytest.mark.slow
-    def test_two_slips_follow_each_other(self, send_board, wellbeing, edition, submission, approved):
+    def test_corrections_are_chained(self, send_board, wellbeing, edition, submission, approved):
         pins = []
         for words in ("Every child is heard!", "Every child is heard?"):
             write(edition, words, author=send_board.lead)
@@ -427,7 +438,7 @@ class TestASlip:
         assert approval_status.public_pin(edition) == pins[1]
 
 
-def test_the_page_can_be_written_only_when_its_body_has_met(send_board, edition, submission):
+def test_submitted_page_is_editable_only_between_meeting_and_decision(send_board, edition, submission):
     page = edition.page
     assert approval_status.is_locked_for_approval(page)
 
@@ -438,7 +449,9 @@ def test_the_page_can_be_written_only_when_its_body_has_met(send_board, edition,
     assert approval_status.is_locked_for_approval(page)
 
 
-def test_a_board_that_is_no_body_of_the_route_lets_nothing_be_changed(send_board, edition, submission):
+def test_other_boards_lead_officer_cannot_amend(send_board, edition, submission):
     stranger = board("Another board")
 
-    refused("not_lead_officer", amend_actions.amend_in_meeting, agenda_item=item(send_board, submission), by=stranger.lead)
+    refused(
+        "not_lead_officer", amend_actions.amend_in_meeting, agenda_item=item(send_board, submission), by=stranger.lead
+    )

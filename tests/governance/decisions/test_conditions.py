@@ -1,4 +1,4 @@
-"""Conditions: written down with the approval, met by who may say so, holding up what must wait."""
+"""Recording and discharging conditions, and the effect of suspensive ones."""
 
 from datetime import timedelta
 
@@ -43,14 +43,14 @@ def module_data(submitted_edition_data):
 
 
 def approved_with(send, edition, **changed):
-    """The board approves the edition with one condition; the condition as it is recorded."""
+    """Approve the edition with one condition and return the condition."""
     decision = decide(send, edition, CONDITIONS, conditions=[condition(**changed)])
     return decision.conditions.get()
 
 
-def meet(send, owed, **changed):
-    """The chair says that the condition is met, and confirms what the clerk recorded of it."""
-    usual = {
+def discharge(send, owed, **changed):
+    """Record that the chair discharged the condition, and confirm it."""
+    defaults = {
         "condition": owed,
         "wording": "The condition is met.",
         "decided_on": timezone.localdate(),
@@ -58,10 +58,10 @@ def meet(send, owed, **changed):
         "decided_by": send.chair,
         "by": send.clerk,
     }
-    return settle(send, conditions.discharge_condition(**usual | changed))
+    return settle(send, conditions.discharge_condition(**defaults | changed))
 
 
-def test_an_approval_with_conditions_names_them(send_board, item):
+def test_conditional_approval_requires_conditions(send_board, item):
     refused(
         "conditions_required",
         record_decision,
@@ -73,7 +73,7 @@ def test_an_approval_with_conditions_names_them(send_board, item):
     )
 
 
-def test_conditions_hang_on_nothing_else(send_board, item):
+def test_conditions_are_not_allowed_on_a_rejection(send_board, item):
     with_one = {"conditions": [condition()]}
 
     assert any(
@@ -93,8 +93,8 @@ def test_conditions_hang_on_nothing_else(send_board, item):
         ({"discharging": Condition.Discharging.OFFICER}, "choose the officer"),
     ],
 )
-def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send_board, item, changed, because):
-    found = why_not_recorded(
+def test_condition_fields_are_validated(send_board, item, changed, because):
+    errors = why_not_recorded(
         agenda_item=item,
         by=send_board.clerk,
         outcome=CONDITIONS,
@@ -102,30 +102,30 @@ def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send_board, 
         conditions=[condition(**changed)],
     )
 
-    assert len(found) == 1
-    assert because in found[0]
+    assert len(errors) == 1
+    assert because in errors[0]
 
 
-def test_a_suspensive_condition_holds_the_edition_up_until_it_is_met(send_board, wellbeing, edition, submission):
+def test_suspensive_condition_blocks_edition_until_met(send_board, wellbeing, edition, submission):
     owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
     assert approval_status.acceptances(submission.passage) == {}
 
-    decision = meet(send_board, owed)
+    decision = discharge(send_board, owed)
 
     owed.refresh_from_db()
     assert (owed.state, owed.discharge, decision.kind) == (ConditionState.MET, decision, Decision.Kind.DISCHARGE)
     assert waiting(edition).body == wellbeing.body
 
 
-def test_any_other_condition_lets_it_go_on(send_board, wellbeing, edition, submission):
+def test_non_suspensive_condition_does_not_block(send_board, wellbeing, edition, submission):
     approved_with(send_board, edition, suspensive=False)
 
     assert waiting(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
-def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_there(send_board, edition, submission):
+def test_edition_page_links_to_blocking_condition(send_board, edition, submission):
     owed = approved_with(send_board, edition, suspensive=True)
 
     page = reverse("governance_admin:edition", args=[edition.pk])
@@ -143,15 +143,15 @@ def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, editi
     one = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send_board, edition, CONDITIONS, conditions=[one, one])
 
-    meet(send_board, decision.conditions.get(number=1))
+    discharge(send_board, decision.conditions.get(number=1))
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
 
-    meet(send_board, decision.conditions.get(number=2))
+    discharge(send_board, decision.conditions.get(number=2))
     assert waiting(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
-def test_at_the_last_stage_it_holds_up_the_adoption(send_board, wellbeing, edition, submission):
+def test_suspensive_condition_at_last_stage_blocks_adoption(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert edition.state == EditionState.IN_GOVERNANCE
@@ -159,14 +159,14 @@ def test_at_the_last_stage_it_holds_up_the_adoption(send_board, wellbeing, editi
     assert error.code == "stage_not_approved"
     assert "Health and Wellbeing Board" in error
 
-    meet(wellbeing, owed)
+    discharge(wellbeing, owed)
 
     edition.refresh_from_db()
     assert edition.state == EditionState.IN_FORCE
     assert approval_status.public_pin(edition) == submission.pin
 
 
-def test_its_owner_neither_says_nor_records_that_it_is_met(send_board, edition, submission):
+def test_owner_cannot_discharge_without_override(send_board, edition, submission):
     owed = approved_with(send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.CHAIR)
     recording = {
         "condition": owed,
@@ -179,16 +179,24 @@ def test_its_owner_neither_says_nor_records_that_it_is_met(send_board, edition, 
 
     refused("owner_conflict", conditions.discharge_condition, **recording)
 
-    override(owed.decision.agenda_item, send_board.chair, Override.Duty.DISCHARGE, asked_by=send_board.lead, by=send_board.clerk)
+    override(
+        owed.decision.agenda_item,
+        send_board.chair,
+        Override.Duty.DISCHARGE,
+        asked_by=send_board.lead,
+        by=send_board.clerk,
+    )
     assert conditions.discharge_condition(**recording)
 
 
-def test_its_owner_does_not_confirm_what_a_named_officer_said(
+def test_owner_cannot_confirm_discharge(
     send_board, edition, submission, mailoutbox, django_capture_on_commit_callbacks
 ):
-    """Else the text would go on at the word of the one person who had to see to it."""
+    """Otherwise the edition could advance on the sign-off of the condition's own owner."""
     finance = person("Finance officer", signs_in=True)
-    owed = approved_with(send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.OFFICER, discharger=finance)
+    owed = approved_with(
+        send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.OFFICER, discharger=finance
+    )
     with django_capture_on_commit_callbacks(execute=True):
         met = conditions.discharge_condition(
             condition=owed,
@@ -204,7 +212,7 @@ def test_its_owner_does_not_confirm_what_a_named_officer_said(
     assert confirm.confirm_decision(decision=met, by=finance)
 
 
-def test_the_named_officer_says_it(send_board, edition, submission):
+def test_named_officer_discharges_condition(send_board, edition, submission):
     finance = person("Finance officer")
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
 
@@ -218,10 +226,10 @@ def test_the_named_officer_says_it(send_board, edition, submission):
         decided_by=send_board.chair,
         by=send_board.clerk,
     )
-    assert meet(send_board, owed, decided_by=finance).decided_by == finance
+    assert discharge(send_board, owed, decided_by=finance).decided_by == finance
 
 
-def test_the_body_says_it_at_a_meeting(send_board, edition, submission):
+def test_body_discharges_condition_at_meeting(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.BODY)
     recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send_board.clerk}
 
@@ -240,12 +248,12 @@ def test_the_body_says_it_at_a_meeting(send_board, edition, submission):
     assert owed.state == ConditionState.MET
 
 
-def test_the_body_says_it_itself_when_the_named_officer_has_left(send_board, edition, submission):
+def test_body_can_discharge_instead_of_named_officer(send_board, edition, submission):
     officer = person("Finance officer")
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=officer)
     agenda_item = item(send_board)
-    address = reverse("governance_admin:act", args=["condition", owed.pk, "discharge"])
-    typed = {
+    url = reverse("governance_admin:act", args=["condition", owed.pk, "discharge"])
+    data = {
         "is_met": "approved",
         "wording": "The condition is met.",
         "evidence": "The accounts.",
@@ -254,7 +262,7 @@ def test_the_body_says_it_itself_when_the_named_officer_has_left(send_board, edi
         "shortfall_reason": "The papers were sent to members by email.",
     }
 
-    officers.signed_in(send_board.clerk, role="Governance officer").post(address, typed)
+    officers.signed_in(send_board.clerk, role="Governance officer").post(url, data)
 
     owed.refresh_from_db()
     settle(send_board, owed.discharge)
@@ -262,7 +270,7 @@ def test_the_body_says_it_itself_when_the_named_officer_has_left(send_board, edi
     assert (owed.state, owed.discharge.agenda_item) == (ConditionState.MET, agenda_item)
 
 
-def test_it_needs_evidence_words_or_a_file(send_board, edition, submission):
+def test_discharge_requires_evidence_text_or_file(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
     refused(
@@ -275,12 +283,12 @@ def test_it_needs_evidence_words_or_a_file(send_board, edition, submission):
         by=send_board.clerk,
     )
     letter = file_actions.store_file(name="letter.txt", data=b"We agree to the costs.", by=send_board.clerk)
-    meet(send_board, owed, evidence="", evidence_file=letter, reasons="See the letter.")
+    discharge(send_board, owed, evidence="", evidence_file=letter, reasons="See the letter.")
     owed.refresh_from_db()
     assert owed.evidence_file == letter
 
 
-def test_it_is_met_once_and_not_before_it_is_confirmed(send_board, edition, submission):
+def test_condition_is_met_once_on_confirmation(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
     recording = {
         "condition": owed,
@@ -301,25 +309,25 @@ def test_it_is_met_once_and_not_before_it_is_confirmed(send_board, edition, subm
 
 
 @pytest.mark.slow
-def test_evidence_that_does_not_do_leaves_it_open_for_another(send_board, edition, submission):
+def test_rejected_evidence_leaves_condition_open(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
-    meet(send_board, owed, outcome=Outcome.REJECTED)
+    discharge(send_board, owed, outcome=Outcome.REJECTED)
     owed.refresh_from_db()
     assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
 
-    meet(send_board, owed)
+    discharge(send_board, owed)
     owed.refresh_from_db()
     assert owed.state == ConditionState.MET
 
 
 @pytest.mark.slow
-def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send_board, wellbeing, edition, submission):
+def test_text_amended_for_condition_replaces_original(send_board, wellbeing, edition, submission):
     owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
     amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
 
-    meet(send_board, owed, amended=amended)
+    discharge(send_board, owed, amended=amended)
     asked = waiting(edition)
     decide(wellbeing, edition)
 
@@ -329,14 +337,14 @@ def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send_board, w
 
 
 @pytest.mark.slow
-def test_once_another_body_has_the_text_it_no_longer_changes(send_board, wellbeing, edition, submission):
+def test_cannot_amend_after_next_stage_is_reached(send_board, wellbeing, edition, submission):
     owed = approved_with(send_board, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
 
     refused("later_stage_reached", amend.amend_under, decision=owed.decision, by=send_board.lead)
 
 
-def test_the_register_says_what_is_due_and_what_is_late(send_board, edition, submission):
+def test_register_lists_due_and_overdue_conditions(send_board, edition, submission):
     today = timezone.localdate()
     owed = approved_with(send_board, edition, due_on=today + timedelta(days=5), discharging=Condition.Discharging.CHAIR)
 
@@ -345,13 +353,13 @@ def test_the_register_says_what_is_due_and_what_is_late(send_board, edition, sub
     assert [each.is_overdue for each in decision_selectors.conditions_due(within=timedelta(days=5))] == [False]
     late = decision_selectors.conditions_due(on=today + timedelta(days=6))
     assert [(each.condition, each.is_overdue) for each in late] == [(owed, True)]
-    meet(send_board, owed)
+    discharge(send_board, owed)
     assert decision_selectors.conditions() == []
 
 
 @pytest.mark.slow
-def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send_board, edition, submission):
-    """Nor does who owned them stay in the record for their sake."""
+def test_withdrawn_edition_has_no_open_conditions(send_board, edition, submission):
+    """They no longer block erasing their owner either."""
     treasurer = person("The treasurer")
     approved_with(send_board, edition, owner=treasurer)
     assert decision_selectors.conditions()
@@ -364,9 +372,7 @@ def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send_board, e
 
 
 @pytest.mark.slow
-def test_conditions_of_a_text_that_set_out_anew_in_other_words_are_no_longer_owed(
-    send_board, wellbeing, route, edition, submission
-):
+def test_material_resubmission_drops_open_conditions(send_board, wellbeing, route, edition, submission):
     approved_with(send_board, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
     assert decision_selectors.conditions()
@@ -378,7 +384,7 @@ def test_conditions_of_a_text_that_set_out_anew_in_other_words_are_no_longer_owe
 
 
 @pytest.mark.slow
-def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send_board, item):
+def test_rerecording_lapses_conditions(send_board, item):
     first = record(send_board, item, CONDITIONS)
 
     settle(send_board, record(send_board, item, Outcome.APPROVED, replaces=first))
@@ -389,12 +395,15 @@ def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send_board, ite
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [Decision.Kind.RESCISSION, Decision.Kind.CORRECTION])
-def test_a_condition_that_was_not_met_after_all_is_owed_again(send_board, edition, submission, kind):
+def test_reversing_discharge_reopens_condition(send_board, edition, submission, kind):
     owed = approved_with(send_board, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
-    found_met = meet(send_board, owed)
+    found_met = discharge(send_board, owed)
     outcome = Outcome.APPROVED if kind == Decision.Kind.RESCISSION else Outcome.REJECTED
 
-    settle(send_board, record(send_board, item(send_board), outcome, kind=kind, concerns=found_met, reasons="It was another letter."))
+    settle(
+        send_board,
+        record(send_board, item(send_board), outcome, kind=kind, concerns=found_met, reasons="It was another letter."),
+    )
 
     owed.refresh_from_db()
     assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
@@ -403,13 +412,13 @@ def test_a_condition_that_was_not_met_after_all_is_owed_again(send_board, editio
 
 
 @pytest.mark.slow
-def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_right(send_board, wellbeing, submission):
+def test_correcting_discharge_keeps_amended_text(send_board, wellbeing, submission):
     edition = submission.passage.edition
     decide(send_board, edition)
     owed = approved_with(wellbeing, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
     amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
-    found_met = meet(wellbeing, owed, amended=amended)
+    found_met = discharge(wellbeing, owed, amended=amended)
 
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": found_met, "reasons": "A slip in the date."}
     settle(wellbeing, record(wellbeing, item(wellbeing), **correction))
@@ -418,16 +427,19 @@ def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_ri
 
 
 @pytest.mark.slow
-def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send_board, edition, submission):
+def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, edition, submission):
     owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
-    taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": meet(send_board, owed), "reasons": "It was another letter."}
+    taking_back = {
+        "kind": Decision.Kind.RESCISSION,
+        "concerns": discharge(send_board, owed),
+        "reasons": "It was another letter.",
+    }
 
     refused("condition_cannot_reopen", record, before=send_board, agenda_item=item(send_board), **taking_back)
 
 
 @pytest.mark.slow
-def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_erasure(send_board, route, edition, submission):
-    """Nobody can meet it any more."""
+def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, route, edition, submission):
     owed = approved_with(send_board, edition, suspensive=True)
     assert owed.text in " ".join(blockers.get_blockers(edition))
     assert erasure_scope.still_needed_errors(owed.decision) == ["A condition of the decision is still open."]

@@ -1,5 +1,4 @@
-"""How a decision is confirmed: the chair signs in, uses a link that works once, or a second officer compares it with
-the signed sheet. As the body's terms say, and never by who recorded it."""
+"""Confirming a decision: signed in, by one-time link or against the signed sheet."""
 
 import re
 from datetime import timedelta
@@ -65,8 +64,8 @@ def by_sheet(db):
     return board("Sheet Board", confirming=Terms.Confirming.SHEET)
 
 
-def test_the_chair_signs_in_where_no_terms_are_entered(db):
-    """Else nothing that a new board decided would ever count."""
+def test_chair_signs_in_when_body_has_no_terms(db):
+    """Otherwise a new board's decisions could never be confirmed."""
     body = registers.save_record(row=Body(name="New Board", slug="new-board"), by=BY)
     clerk, chair = person("The clerk"), person("The chair")
     for holder, post in ((clerk, Post.CLERK), (chair, Post.CHAIR)):
@@ -78,7 +77,7 @@ def test_the_chair_signs_in_where_no_terms_are_entered(db):
 
 @pytest.fixture
 def sent(by_link, django_capture_on_commit_callbacks):
-    """A decision whose chair was sent a link, the address in the mail and what is typed there."""
+    """A decision whose chair was sent a link, with the link's URL and the form data."""
     decision = record(by_link, item(by_link))
     with django_capture_on_commit_callbacks(execute=True):
         confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
@@ -86,41 +85,41 @@ def sent(by_link, django_capture_on_commit_callbacks):
 
 
 def last_mail():
-    """The address in it, and what is typed there."""
+    """Return the confirmation URL and form data from the last email."""
     text = mail.outbox[-1].body
-    address = re.search(r"/decisions/confirm/\d+/", text).group()
+    url = re.search(r"/decisions/confirm/\d+/", text).group()
     code = re.search(r"^[0-9A-Z]{4}(-[0-9A-Z]{4}){3}$", text, re.MULTILINE).group()
-    return address, {"code": code}
+    return url, {"code": code}
 
 
 CONFIRMS = {"confirms": "yes"}
 
 
 @pytest.fixture(autouse=True)
-def no_wrong_codes_before():
+def clear_throttle():
     cache.clear()
 
 
 class TestByLink:
-    def test_it_is_mailed_to_the_chair_and_says_nothing_of_the_decision(self, by_link, sent):
+    def test_email_goes_to_chair_without_decision_details(self, by_link, sent):
         (message,) = mail.outbox
 
         assert message.to == [by_link.chair.user.email]
         assert "The strategy" not in message.subject + message.body
 
-    def test_its_code_stands_in_the_mail_and_nowhere_else(self, sent):
-        _, address, typed = sent
-        code = typed["code"].replace("-", "")
+    def test_code_is_only_in_the_email(self, sent):
+        _, url, data = sent
+        code = data["code"].replace("-", "")
 
-        assert code not in address
+        assert code not in url
         assert code not in str(list(ConfirmationLink.objects.values()))
         assert not LedgerPayload.objects.filter(canonical__contains=code).exists()
 
-    def test_opening_it_changes_nothing_and_says_nothing_of_the_decision(self, client, sent):
-        decision, address, _ = sent
+    def test_get_changes_and_reveals_nothing(self, client, sent):
+        decision, url, _ = sent
         entries = LedgerEntry.objects.count()
 
-        page = client.get(address)
+        page = client.get(url)
 
         assert page.status_code == 200
         assert "Code from your email" in page.content.decode()
@@ -128,20 +127,18 @@ class TestByLink:
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert LedgerEntry.objects.count() == entries
 
-    def test_the_code_shows_the_decision_and_confirms_nothing_yet(self, client, sent):
-        decision, address, typed = sent
+    def test_code_shows_decision_without_confirming(self, client, sent):
+        decision, url, data = sent
 
-        page = client.post(address, {"code": typed["code"].lower().replace("-", " ")})
+        page = client.post(url, {"code": data["code"].lower().replace("-", " ")})
 
         assert "Confirm decision" in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
 
     @pytest.mark.slow
-    def test_a_correction_of_the_minutes_is_not_shown_as_a_decision_of_its_own(
-        self, client, by_link, sent, django_capture_on_commit_callbacks
-    ):
-        first, address, typed = sent
-        client.post(address, typed | CONFIRMS)
+    def test_correction_is_labelled_as_a_correction(self, client, by_link, sent, django_capture_on_commit_callbacks):
+        first, url, data = sent
+        client.post(url, data | CONFIRMS)
         corrected = record(
             by_link, item(by_link), kind=Decision.Kind.CORRECTION, concerns=first, reasons="One was counted twice."
         )
@@ -154,53 +151,51 @@ class TestByLink:
         assert f"This relates to the decision taken on {first.decided_on:%-d %B %Y}: {first.title}, approved." in shown
 
     @pytest.mark.parametrize("typed", ["", "ABCD-EFGH-JKLM-NPQR", "\x00"])
-    def test_without_its_code_nothing_is_shown_or_confirmed(self, client, sent, typed):
-        decision, address, _ = sent
+    def test_wrong_code_shows_and_confirms_nothing(self, client, sent, typed):
+        decision, url, _ = sent
 
-        page = client.post(address, {"code": typed} | CONFIRMS)
+        page = client.post(url, {"code": typed} | CONFIRMS)
 
         assert page.status_code == 403
         assert decision.title not in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
 
-    def test_the_code_of_one_link_opens_no_other(self, client, by_link, sent):
-        _, _, typed = sent
+    def test_code_only_works_for_its_own_link(self, client, by_link, sent):
+        _, _, data = sent
         other = confirm.send_link(decision=record(by_link, item(by_link)), person=by_link.chair, by=by_link.clerk)
 
-        assert client.post(reverse("governance:decision-confirm", args=[other.pk]), typed).status_code == 403
+        assert client.post(reverse("governance:decision-confirm", args=[other.pk]), data).status_code == 403
 
-    def test_after_a_few_wrong_codes_that_connection_rests_and_is_told_until_when(self, client, sent):
-        decision, address, typed = sent
+    def test_wrong_codes_lock_out_ip_address(self, client, sent):
+        decision, url, data = sent
         now = timezone.now()
         with clock(now):
             for _ in range(throttling.MAX_ATTEMPTS):
-                assert client.post(address, {"code": "wrong"}).status_code == 403
+                assert client.post(url, {"code": "wrong"}).status_code == 403
 
-            resting = client.post(address, typed | CONFIRMS)
-            elsewhere = Client(REMOTE_ADDR="198.51.100.7").post(address, typed)
+            locked_out = client.post(url, data | CONFIRMS)
+            elsewhere = Client(REMOTE_ADDR="198.51.100.7").post(url, data)
 
-        assert resting.status_code == 429
+        assert locked_out.status_code == 429
         until = timezone.localtime(now + throttling.LOCKOUT_DURATION)
-        assert f"Wait until {until:%H:%M}, then copy and paste the code" in officers.text(resting)
+        assert f"Wait until {until:%H:%M}, then copy and paste the code" in officers.text(locked_out)
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert elsewhere.status_code == 200
         with clock(now + throttling.LOCKOUT_DURATION):
-            assert client.post(address, typed | CONFIRMS).status_code == 200
+            assert client.post(url, data | CONFIRMS).status_code == 200
 
     @pytest.mark.slow
-    def test_wrong_codes_at_many_links_are_counted_together_and_a_right_one_clears_them(self, client, sent):
-        _, address, typed = sent
+    def test_failures_are_counted_across_links_and_reset_on_success(self, client, sent):
+        _, url, data = sent
         others = [reverse("governance:decision-confirm", args=[number]) for number in range(10**6, 10**6 + 4)]
-        for each in others:
-            client.post(each, {"code": "wrong"})
-        assert client.post(address, typed).status_code == 200
+        for other_url in others:
+            client.post(other_url, {"code": "wrong"})
+        assert client.post(url, data).status_code == 200
 
         client.post(others[0], {"code": "wrong"})
-        assert client.post(address, typed).status_code == 200
+        assert client.post(url, data).status_code == 200
 
-    def test_it_shows_how_it_was_agreed_which_the_chair_says_is_right(
-        self, client, by_link, django_capture_on_commit_callbacks
-    ):
+    def test_page_shows_the_vote(self, client, by_link, django_capture_on_commit_callbacks):
         mover = member(by_link.body, Seat.COUNCILLOR, "Moira Mover")
         agenda_item = item(by_link)
         attend(agenda_item, by_link.clerk, mover)
@@ -213,11 +208,11 @@ class TestByLink:
         assert f"Moved by {mover.public_name}. 1 for, 0 against, 0 abstained." in shown
         assert "an accurate record of the decision, its conditions, the attendance" in shown
 
-    def test_its_button_confirms_once(self, client, by_link, sent):
-        decision, address, typed = sent
+    def test_link_works_once(self, client, by_link, sent):
+        decision, url, data = sent
 
-        page = client.post(address, typed | CONFIRMS)
-        again = client.post(address, typed | CONFIRMS)
+        page = client.post(url, data | CONFIRMS)
+        again = client.post(url, data | CONFIRMS)
 
         confirmation = Confirmation.objects.get(decision=decision)
         assert (confirmation.confirmed_by, confirmation.manner) == (by_link.chair, Terms.Confirming.LINK)
@@ -225,30 +220,30 @@ class TestByLink:
         assert again.status_code == 409
         assert "This link was used" in again.content.decode()
 
-    def test_without_its_token_the_button_does_nothing(self, sent):
-        decision, address, typed = sent
+    def test_csrf_token_is_required(self, sent):
+        decision, url, data = sent
 
-        assert Client(enforce_csrf_checks=True).post(address, typed | CONFIRMS).status_code == 403
+        assert Client(enforce_csrf_checks=True).post(url, data | CONFIRMS).status_code == 403
         assert not Confirmation.objects.filter(decision=decision).exists()
 
-    def test_it_ends(self, client, sent):
-        _, address, typed = sent
+    def test_link_expires(self, client, sent):
+        _, url, data = sent
 
         with clock(timezone.now() + timedelta(days=7, minutes=1)):
-            assert client.post(address, typed | CONFIRMS).status_code == 403
+            assert client.post(url, data | CONFIRMS).status_code == 403
 
-    def test_another_link_ends_the_first(self, client, by_link, sent):
-        decision, address, typed = sent
+    def test_new_link_expires_previous_one(self, client, by_link, sent):
+        decision, url, data = sent
 
         confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
 
-        assert client.post(address, typed | CONFIRMS).status_code == 403
+        assert client.post(url, data | CONFIRMS).status_code == 403
 
-    def test_no_such_link_looks_like_any_other(self, client, db):
-        address = reverse("governance:decision-confirm", args=[10**6])
+    def test_unknown_link_looks_like_a_real_one(self, client, db):
+        url = reverse("governance:decision-confirm", args=[10**6])
 
-        assert client.get(address).status_code == 200
-        assert client.post(address, {"code": "guessed"}).status_code == 403
+        assert client.get(url).status_code == 200
+        assert client.post(url, {"code": "guessed"}).status_code == 403
 
     def test_the_chair_does_not_sign_in_instead(self, by_link):
         refused(
@@ -258,12 +253,12 @@ class TestByLink:
             by=by_link.chair,
         )
 
-    def test_a_chair_who_is_no_longer_one_cannot_use_it(self, client, by_link, sent):
-        decision, address, typed = sent
+    def test_former_chair_cannot_use_link(self, client, by_link, sent):
+        decision, url, data = sent
         yesterday = timezone.localdate() - timedelta(days=1)
         appointments.end(dated=by_link.chair.appointments.get(), on=yesterday, by=BY)
 
-        assert client.post(address, typed | CONFIRMS).status_code == 409
+        assert client.post(url, data | CONFIRMS).status_code == 409
         assert not Confirmation.objects.filter(decision=decision).exists()
 
     def test_only_the_clerk_sends_it_and_only_to_a_chair_with_an_account(self, by_link, send_board):
@@ -274,7 +269,7 @@ class TestByLink:
         refused("not_chair", confirm.send_link, person=send_board.chair, **sending)
         refused("no_email_address", confirm.send_link, person=person("A guest"), **sending)
 
-    def test_where_the_chair_signs_in_no_link_is_sent(self, send_board):
+    def test_link_requires_link_method(self, send_board):
         decision = record(send_board, item(send_board))
 
         refused(
@@ -301,7 +296,7 @@ class TestBySheet:
         assert (confirmation.manner, confirmation.sheet) == (Terms.Confirming.SHEET, sheet)
         assert Decision.objects.get(pk=decision.pk).is_settled
 
-    def test_not_who_recorded_it(self, by_sheet, decision, sheet):
+    def test_recorder_cannot_confirm(self, by_sheet, decision, sheet):
         refused(
             "confirmer_is_recorder",
             confirm.confirm_against_sheet,
@@ -310,7 +305,7 @@ class TestBySheet:
             by=by_sheet.clerk,
         )
 
-    def test_not_who_wrote_the_text(self, by_sheet):
+    def test_author_cannot_confirm(self, by_sheet):
         decision = record(by_sheet, item(by_sheet, submit(draft(by_sheet), route(by_sheet), by_sheet)))
         sheet = file_actions.store_file(name="other.pdf", data=pdf("other"), by=by_sheet.lead)
 
@@ -322,7 +317,7 @@ class TestBySheet:
             by=by_sheet.lead,
         )
 
-    def test_not_an_officer_of_another_body(self, send_board, decision, sheet):
+    def test_other_bodys_officer_cannot_confirm(self, send_board, decision, sheet):
         refused(
             "not_an_officer",
             confirm.confirm_against_sheet,
@@ -331,7 +326,7 @@ class TestBySheet:
             by=send_board.clerk,
         )
 
-    def test_not_where_the_chair_signs_in(self, send_board, sheet):
+    def test_sheet_requires_sheet_method(self, send_board, sheet):
         refused(
             "wrong_confirmation_method",
             confirm.confirm_against_sheet,
@@ -348,19 +343,19 @@ class TestBySheet:
             by=by_sheet.chair,
         )
 
-    def test_its_fingerprint_is_entered_with_the_confirmation(self, by_sheet, decision, sheet):
+    def test_sheet_hash_is_written_to_ledger(self, by_sheet, decision, sheet):
         confirmation = confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=by_sheet.lead)
 
         entered = LedgerEntry.objects.get(subject=f"confirmation:{confirmation.pk}")
         assert confirmation.sheet_sha256 == sheet.sha256
         assert sheet.sha256 in entered.payload.canonical
 
-    def test_a_text_is_no_scan(self, by_sheet, decision):
+    def test_text_file_is_rejected(self, by_sheet, decision):
         text = file_actions.store_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
 
         refused("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
 
-    def test_a_file_from_before_the_decision_was_not_signed_for_it(self, by_sheet, decision, sheet):
+    def test_sheet_older_than_decision_is_rejected(self, by_sheet, decision, sheet):
         later = record(by_sheet, item(by_sheet))
 
         refused(
@@ -371,7 +366,7 @@ class TestBySheet:
             by=by_sheet.lead,
         )
 
-    def test_the_sheet_of_another_meeting_confirms_nothing(self, by_sheet, decision, sheet):
+    def test_sheet_from_another_meeting_is_rejected(self, by_sheet, decision, sheet):
         confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=by_sheet.lead)
         later = record(by_sheet, item(by_sheet))
         same = file_actions.store_file(name="again.pdf", data=pdf("signed"), by=by_sheet.lead)
@@ -391,14 +386,14 @@ class TestBySheet:
         refused("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
 
 
-class TestWhoWasThere:
-    """What is confirmed is what was recorded of the persons, not only of how many they were."""
+class TestAttendanceChanges:
+    """Confirmation checks who was present, not just how many."""
 
     @pytest.fixture
     def three(self, db):
         return board("Board of three", seats=(Seat.COUNCILLOR, Seat.NHS, Seat.VOLUNTARY))
 
-    def test_another_person_in_the_place_of_one_is_said_by_name(self, three):
+    def test_swapped_attendees_are_named(self, three):
         first, second, third = three.members
         agenda_item = item(three)
         attend(agenda_item, three.clerk, first, second)
@@ -414,7 +409,7 @@ class TestWhoWasThere:
         assert f"Now counted as present: {third.person.name}." in sentence
         assert sentence.code == "attendance_changed"
 
-    def test_recorded_again_it_can_be_confirmed(self, three):
+    def test_rerecorded_decision_can_be_confirmed(self, three):
         first, second, _ = three.members
         agenda_item = item(three)
         attend(agenda_item, three.clerk, first)
@@ -426,8 +421,8 @@ class TestWhoWasThere:
         assert confirm.confirm_decision(decision=again, by=three.chair)
 
 
-class TestWhoeverConfirmsReadsAllThatItMakesFinal:
-    """An approval with a condition, a day of effect and a power to decide between meetings."""
+class TestConfirmationSummary:
+    """Uses an approval with a condition, an effective date and a delegation."""
 
     @pytest.fixture
     def recorded(self):
@@ -445,7 +440,7 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
         return by
 
     @staticmethod
-    def says_all(shown: str) -> bool:
+    def shows_full_summary(shown: str) -> bool:
         today = timezone.localdate()
         parts = [
             "Approved with conditions",
@@ -464,16 +459,16 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
         with django_capture_on_commit_callbacks(execute=True):
             confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
 
-        assert self.says_all(officers.words(client.post(*last_mail())))
+        assert self.shows_full_summary(officers.words(client.post(*last_mail())))
 
     def test_signed_in_on_the_confirmation_page(self, send_board, recorded):
         decision, chair = recorded(send_board), officers.signed_in(send_board.chair, role="Chair")
         of_its_own = reverse("governance_admin:act", args=["decision", decision.pk, "confirm"])
 
-        assert self.says_all(officers.words(chair.get(of_its_own)))
+        assert self.shows_full_summary(officers.words(chair.get(of_its_own)))
 
 
-def test_what_nobody_confirmed_in_time_is_in_a_register(send_board):
+def test_overdue_confirmations_are_listed(send_board):
     decision = record(send_board, item(send_board))
     today = timezone.localdate()
 
@@ -484,7 +479,7 @@ def test_what_nobody_confirmed_in_time_is_in_a_register(send_board):
     assert list(decision_selectors.confirmations_overdue(on=today + timedelta(days=15))) == []
 
 
-def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send_board):
+def test_monitoring_officer_can_confirm_any_bodys_sheet(by_sheet, send_board):
     officer = send_board.lead
     appointments.appoint(person=officer, body=None, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO, by=BY)
     decision = record(by_sheet, item(by_sheet))
@@ -493,15 +488,15 @@ def test_the_monitoring_officer_compares_sheets_of_every_body(by_sheet, send_boa
     assert confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=officer)
 
 
-def test_the_public_reads_how_it_was_confirmed(send_board, by_sheet):
+def test_public_record_shows_confirmation_method(send_board, by_sheet):
     signed = record(send_board, item(send_board))
     compared = record(by_sheet, item(by_sheet))
     sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=by_sheet.lead)
     confirm.confirm_decision(decision=signed, by=send_board.chair)
     confirm.confirm_against_sheet(decision=compared, sheet=sheet, by=by_sheet.lead)
 
-    def said(decision):
+    def status_text(decision):
         return " ".join(public_selectors.public_record(Decision.objects.get(pk=decision.pk))["since"])
 
-    assert said(signed).startswith("The chair confirmed it on ")
-    assert said(compared).startswith("A second officer compared it with the signed sheet on ")
+    assert status_text(signed).startswith("The chair confirmed it on ")
+    assert status_text(compared).startswith("A second officer compared it with the signed sheet on ")

@@ -1,4 +1,4 @@
-"""The clerk records, the chair confirms, the authors do neither; each refusal beside what is let through."""
+"""Recording and confirming a decision at a meeting, including separation of duties."""
 
 from datetime import date, time, timedelta
 
@@ -52,25 +52,28 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-def recording(send, item, **changed):
-    usual = {
+def record_kwargs(send, item, **changed):
+    defaults = {
         "agenda_item": item,
         "outcome": Outcome.APPROVED,
         "wording": "Resolved.",
         "decided_on": timezone.localdate(item.meeting.starts_at),
         "by": send.clerk,
     }
-    return usual | changed
+    return defaults | changed
 
 
 def test_the_clerk_records_what_was_resolved(send_board, item, submission):
-    decision = record_decision(**recording(send_board, item, submission=submission, reasons="It is good."))
+    decision = record_decision(**record_kwargs(send_board, item, submission=submission, reasons="It is good."))
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
     assert (decision.pin, decision.recorded_by, decision.title) == (submission.pin, send_board.clerk, item.title)
     assert decision.quorum["sentences"][-1] == "The terms of reference set no quorum."
-    assert LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", actor=f"person:{send_board.clerk.pk}").count() == 1
+    assert (
+        LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", actor=f"person:{send_board.clerk.pk}").count()
+        == 1
+    )
 
 
 def test_an_item_without_an_edition_is_decided_too(send_board):
@@ -82,7 +85,7 @@ def test_an_item_without_an_edition_is_decided_too(send_board):
     assert decision.pin is None
 
 
-def test_recorded_at_is_the_clock(send_board, item):
+def test_recorded_at_is_current_time(send_board, item):
     before = timezone.now()
 
     assert before <= record(send_board, item).recorded_at <= timezone.now()
@@ -91,90 +94,92 @@ def test_recorded_at_is_the_clock(send_board, item):
 def test_nothing_is_recorded_before_the_meeting_was_held(send_board, submission):
     item = on_the_agenda(send_board, submission, held=False)
 
-    refused("meeting_not_held", record_decision, **recording(send_board, item))
+    refused("meeting_not_held", record_decision, **record_kwargs(send_board, item))
 
     schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     assert why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send_board.clerk) == []
 
 
-def test_a_cancelled_meeting_decided_nothing(send_board, submission):
+def test_cancelled_meeting_cannot_have_decision(send_board, submission):
     item = on_the_agenda(send_board, submission, held=False)
     schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send_board.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
 
-    refused("meeting_called_off", record_decision, **recording(send_board, item))
+    refused("meeting_called_off", record_decision, **record_kwargs(send_board, item))
 
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
 def test_only_the_clerk_records(send_board, item, post):
-    refused("not_clerk", record_decision, **recording(send_board, item, by=getattr(send_board, post)))
+    refused("not_clerk", record_decision, **record_kwargs(send_board, item, by=getattr(send_board, post)))
 
 
 def test_the_clerk_of_another_board_does_not_record(send_board, wellbeing, item):
-    refused("not_clerk", record_decision, **recording(send_board, item, by=wellbeing.clerk))
+    refused("not_clerk", record_decision, **record_kwargs(send_board, item, by=wellbeing.clerk))
 
 
 def test_a_clerk_whose_appointment_has_ended_does_not_record(send_board, item):
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=send_board.clerk.appointments.get(), on=yesterday, by=BY)
 
-    refused("not_clerk", record_decision, **recording(send_board, item))
+    refused("not_clerk", record_decision, **record_kwargs(send_board, item))
 
 
-def test_who_wrote_some_of_the_text_does_not_record(send_board, route):
+def test_author_cannot_record(send_board, route):
     author = send_board.clerk
     edition = draft(send_board, slug="2030", author=author)
     item = on_the_agenda(send_board, submit(edition, route, send_board))
 
-    refused("author_conflict", record_decision, **recording(send_board, item))
+    refused("author_conflict", record_decision, **record_kwargs(send_board, item))
 
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
     assert record(send_board, item, by=deputy).recorded_by == deputy
 
 
-def test_who_declared_an_interest_does_not_record(send_board, item):
+def test_clerk_with_interest_cannot_record(send_board, item):
     seat = appointments.seat_member(
         person=send_board.clerk, body=send_board.body, seat=Seat.COUNCIL_OFFICER, valid_from=LONG_AGO, by=BY
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
-    refused("interest_conflict", record_decision, **recording(send_board, item))
+    refused("interest_conflict", record_decision, **record_kwargs(send_board, item))
 
 
-def test_a_second_recorder_is_told_what_was_recorded(send_board, item):
+def test_second_recording_reports_existing_decision(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
-        record_decision(**recording(send_board, item))
+        record_decision(**record_kwargs(send_board, item))
         assert "14:02: approved" in refused(
             "already_recorded",
             record_decision,
-            **recording(send_board, item, outcome=Outcome.REJECTED),
+            **record_kwargs(send_board, item, outcome=Outcome.REJECTED),
         )
 
     assert Decision.objects.get().outcome == Outcome.APPROVED
 
 
 @pytest.mark.parametrize("days", [-1, 1])
-def test_a_meeting_decides_on_its_own_day(send_board, item, days):
+def test_decision_date_must_be_meeting_date(send_board, item, days):
     day = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
 
-    refused("not_meeting_date", record_decision, **recording(send_board, item, decided_on=day))
+    refused("not_meeting_date", record_decision, **record_kwargs(send_board, item, decided_on=day))
 
 
 def test_the_wording_is_needed(send_board, item):
-    refused("wording_required", record_decision, **recording(send_board, item, wording=" "))
+    refused("wording_required", record_decision, **record_kwargs(send_board, item, wording=" "))
 
 
-def test_another_edition_is_not_what_the_item_is_about(send_board, route, item):
+def test_submission_must_match_item(send_board, route, item):
     other = submit(draft(send_board, slug="other"), route, send_board)
 
-    refused("edition_not_for_item", record_decision, **recording(send_board, item, submission=other))
+    refused("edition_not_for_item", record_decision, **record_kwargs(send_board, item, submission=other))
 
 
-def test_who_is_asked_to_endorse_cannot_approve(send_board):
-    asked = on_the_agenda(send_board, submit(draft(send_board, slug="2030"), along(send_board, accepts=[Outcome.ENDORSED]), send_board))
+def test_endorsing_body_cannot_approve(send_board):
+    asked = on_the_agenda(
+        send_board, submit(draft(send_board, slug="2030"), along(send_board, accepts=[Outcome.ENDORSED]), send_board)
+    )
 
-    refused("cannot resolve “approved”", record_decision, **recording(send_board, asked, outcome=Outcome.APPROVED))
+    refused("cannot resolve “approved”", record_decision, **record_kwargs(send_board, asked, outcome=Outcome.APPROVED))
 
     assert record(send_board, asked, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
 
@@ -185,7 +190,7 @@ def test_a_board_short_of_its_quorum_cannot_decide(send_board, outcome):
     item = on_the_agenda(short, submit(draft(send_board, slug="2030"), along(short), send_board))
     attend(item, short.clerk, short.members[0])
 
-    refused("inquorate", record_decision, **recording(short, item, outcome=outcome))
+    refused("inquorate", record_decision, **record_kwargs(short, item, outcome=outcome))
     item.submission.refresh_from_db()
     assert item.submission.state == SubmissionState.SCHEDULED
 
@@ -209,7 +214,7 @@ def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send
 
 
 @pytest.mark.slow
-def test_what_was_recommended_is_not_what_too_few_noted(client, db):
+def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     short = board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL))
     meeting = on_the_agenda(short, held=False).meeting
     listed = agenda.list_item(meeting=meeting, title="A grant", recommendation="That it be granted.", by=short.clerk)
@@ -223,7 +228,7 @@ def test_what_was_recommended_is_not_what_too_few_noted(client, db):
     refused(
         "inquorate_recommendation",
         record_decision,
-        **recording(short, listed, outcome=Outcome.NOTED, wording="That it be granted. "),
+        **record_kwargs(short, listed, outcome=Outcome.NOTED, wording="That it be granted. "),
     )
     decision = record(short, listed, Outcome.NOTED, wording="The report was noted.")
     page = client.get(decision.get_absolute_url()).content.decode()
@@ -232,7 +237,7 @@ def test_what_was_recommended_is_not_what_too_few_noted(client, db):
     assert "Agreed by the partnership" not in page
 
 
-def test_what_was_rejected_is_headed_as_what_was_proposed(client, send_board):
+def test_rejected_motion_is_headed_as_proposal(client, send_board):
     decision = record(send_board, on_the_agenda(send_board), Outcome.REJECTED, wording="That it be granted.")
 
     page = client.get(decision.get_absolute_url()).content.decode()
@@ -243,7 +248,7 @@ def test_what_was_rejected_is_headed_as_what_was_proposed(client, send_board):
     assert "(rejected). What was proposed" in minutes
 
 
-def test_a_replaced_attachment_in_the_store_stops_the_decision(send_board, item, submission):
+def test_altered_attachment_blocks_recording(send_board, item, submission):
     sha256 = storage.store(b"the plan")
     chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
@@ -253,13 +258,13 @@ def test_a_replaced_attachment_in_the_store_stops_the_decision(send_board, item,
     storage.path(sha256).chmod(0o644)
     storage.path(sha256).write_bytes(b"another plan")
 
-    refused("snapshot_file_changed", record_decision, **recording(send_board, item))
+    refused("snapshot_file_changed", record_decision, **record_kwargs(send_board, item))
 
     storage.store(b"the plan")
     assert record(send_board, item).pin == submission.pin
 
 
-def test_until_it_is_confirmed_the_recorder_replaces_an_entry_and_both_stay(send_board, item):
+def test_rerecording_keeps_both_records(send_board, item):
     first = record(send_board, item, Outcome.REJECTED)
 
     second = record(send_board, item, Outcome.APPROVED, replaces=first)
@@ -288,20 +293,20 @@ def test_only_its_recorder_replaces_an_entry_and_only_the_last(send_board, item)
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
 
-    refused("not_the_recorder", record_decision, **recording(send_board, item, by=deputy, replaces=first))
+    refused("not_the_recorder", record_decision, **record_kwargs(send_board, item, by=deputy, replaces=first))
 
     record(send_board, item, Outcome.DEFERRED, replaces=first)
-    refused("decision_re_recorded", record_decision, **recording(send_board, item, replaces=first))
+    refused("decision_re_recorded", record_decision, **record_kwargs(send_board, item, replaces=first))
 
 
-def test_what_is_confirmed_stands(send_board, item):
+def test_confirmed_decision_cannot_be_rerecorded(send_board, item):
     decision = record(send_board, item)
     confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     refused(
         "decision_confirmed",
         record_decision,
-        **recording(send_board, item, replaces=decision, outcome=Outcome.REJECTED),
+        **record_kwargs(send_board, item, replaces=decision, outcome=Outcome.REJECTED),
     )
 
 
@@ -349,7 +354,9 @@ def test_an_author_does_not_confirm_even_as_chair(send_board, route):
 
 
 def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
-    seat = appointments.seat_member(person=send_board.chair, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY)
+    seat = appointments.seat_member(
+        person=send_board.chair, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
+    )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
     refused("interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair)
@@ -362,7 +369,7 @@ def test_it_is_confirmed_once(send_board, item):
     refused("already_confirmed", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
 
-def test_who_sat_there_stands_once_the_chair_has_confirmed(send_board, item):
+def test_attendance_is_locked_after_confirmation(send_board, item):
     seat = member(send_board.body, Seat.NHS, "A late entry")
     attend(item, send_board.clerk, seat)
     confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
@@ -377,7 +384,7 @@ def test_who_sat_there_stands_once_the_chair_has_confirmed(send_board, item):
     )
 
 
-def test_what_the_chair_confirms_is_what_was_counted(send_board, item):
+def test_attendance_change_blocks_confirmation(send_board, item):
     seat = member(send_board.body, Seat.NHS, "A member")
     attend(item, send_board.clerk, seat)
     decision = record(send_board, item)
@@ -390,7 +397,7 @@ def test_what_the_chair_confirms_is_what_was_counted(send_board, item):
     assert confirm.confirm_decision(decision=again, by=send_board.chair).decision.quorum["present"] == 0
 
 
-def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(send_board, item, submission):
+def test_missing_attachment_blocks_confirmation(send_board, item, submission):
     sha256 = storage.store(b"the plan of the day")
     chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
@@ -406,7 +413,7 @@ def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(se
     assert confirm.confirm_decision(decision=decision, by=send_board.chair)
 
 
-def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_item(send_board, edition, submission):
+def test_warns_if_snapshot_is_later_than_item(send_board, edition, submission):
     late = on_the_agenda(send_board, submission, days_ago=3)
     other = on_the_agenda(send_board)
 
@@ -415,7 +422,7 @@ def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_i
     assert record_actions.find_warnings(agenda_item=other) == []
 
 
-def test_t02_a_workshop_on_a_draft_moves_nothing(send_board):
+def test_workshop_meeting_does_not_advance_draft(send_board):
     edition = draft(send_board, slug="2030")
     workshop = board("Workshop", kind=LegalKind.WORKSHOP)
 
@@ -426,7 +433,7 @@ def test_t02_a_workshop_on_a_draft_moves_nothing(send_board):
     assert not edition.passages.exists()
 
 
-def test_t03_what_goes_on_is_the_draft_as_pinned(send_board):
+def test_submission_is_a_snapshot_of_the_draft(send_board):
     edition = draft(send_board, slug="2030")
     write(edition, "What families said is in it.", author=send_board.lead)
 
@@ -438,8 +445,8 @@ def test_t03_what_goes_on_is_the_draft_as_pinned(send_board):
 
 
 @pytest.mark.slow
-def test_who_leaves_after_a_confirmed_item_is_still_written_down(send_board, submission):
-    """The chair confirms the first item while the meeting goes on; somebody leaves before the next."""
+def test_departure_after_confirmed_item_can_be_recorded(send_board, submission):
+    """The chair confirms the first item during the meeting, and a member leaves before the next."""
     item = on_the_agenda(send_board, submission, days_ago=1)
     nurse, head = member(send_board.body, Seat.NHS, "A nurse"), member(send_board.body, Seat.SCHOOL, "A head")
     attend(item, send_board.clerk, nurse, head)
@@ -455,7 +462,7 @@ def test_who_leaves_after_a_confirmed_item_is_still_written_down(send_board, sub
 
 
 @pytest.mark.slow
-def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send_board, item):
+def test_attendee_cannot_be_added_to_confirmed_item(send_board, item):
     nurse, head = member(send_board.body, Seat.NHS, "A nurse"), member(send_board.body, Seat.SCHOOL, "A head")
     attend(item, send_board.clerk, nurse)
     confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
@@ -471,7 +478,7 @@ def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send_board, i
 
 
 @pytest.mark.parametrize("days", [366 * 11, 366 * 8000])
-def test_a_slip_in_the_year_of_its_effect_is_refused(send_board, item, days):
+def test_implausible_effective_year_is_rejected(send_board, item, days):
     day = min(date(9999, 12, 31), timezone.localdate() + timedelta(days=min(days, 2_900_000)))
 
     assert "Check the year" in " ".join(why_not_recorded(agenda_item=item, by=send_board.clerk, effective_on=day))

@@ -1,4 +1,4 @@
-"""What a body takes back or puts right in its record is a new decision; the first stays to be read."""
+"""Rescissions and corrections are new decisions. The original stays readable."""
 
 from datetime import timedelta
 
@@ -51,19 +51,19 @@ def module_data(submitted_edition_data):
 
 
 def adopt(send, wellbeing, edition, after_days=0):
-    """Both boards approve it; what the second decided."""
+    """Approve at both boards and return the second decision."""
     decide(send, edition)
     day = {"effective_on": timezone.localdate() + timedelta(days=after_days)} if after_days else {}
     return decide(wellbeing, edition, **day)
 
 
-def later(before, concerns, kind, outcome=Outcome.APPROVED, **changed):
-    """The body resolves at a later meeting on what it decided, and its chair confirms."""
-    usual = {"kind": kind, "concerns": concerns, "reasons": "The figures were wrong."}
-    return settle(before, record(before, item(before), outcome, **usual | changed))
+def revisit(before, concerns, kind, outcome=Outcome.APPROVED, **changed):
+    """Record and confirm a rescission or correction at a later meeting."""
+    defaults = {"kind": kind, "concerns": concerns, "reasons": "The figures were wrong."}
+    return settle(before, record(before, item(before), outcome, **defaults | changed))
 
 
-def recording(before, **changed):
+def record_kwargs(before, **changed):
     agenda_item = item(before)
     return {
         "agenda_item": agenda_item,
@@ -75,7 +75,7 @@ def recording(before, **changed):
     } | changed
 
 
-def about(first, kind=CORRECTION):
+def concerning(first, kind=CORRECTION):
     return {"kind": kind, "concerns": first, "reasons": "The figures were wrong."}
 
 
@@ -84,19 +84,21 @@ CORRECTING = Outcome.APPROVED
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
-def test_who_reads_what_no_longer_holds_is_led_to_what_was_decided_then(client, send_board, kind):
+def test_superseded_decision_links_to_later_one(client, send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))
-    then = later(send_board, first, kind)
+    then = revisit(send_board, first, kind)
 
     assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url()).content.decode()
 
 
 @pytest.mark.slow
-def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_nothing(send_board, edition, submission):
+def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edition, submission):
     first = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(discharging="chair")])
     met = record_met(send_board, first.conditions.get())
-    again, corrected = (record(send_board, item(send_board), **about(first, kind)) for kind in (RESCISSION, CORRECTION))
-    later(send_board, first, RESCISSION)
+    again, corrected = (
+        record(send_board, item(send_board), **concerning(first, kind)) for kind in (RESCISSION, CORRECTION)
+    )
+    revisit(send_board, first, RESCISSION)
 
     for waits in (met, again, corrected):
         refused("earlier_decision_not_in_effect", confirm.confirm_decision, decision=waits, by=send_board.chair)
@@ -108,12 +110,10 @@ def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_no
 
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
-def test_what_the_next_body_decided_moves_nothing_once_the_first_took_its_decision_back(
-    send_board, wellbeing, edition, submission, outcome
-):
+def test_next_bodys_decision_has_no_effect_after_rescission(send_board, wellbeing, edition, submission, outcome):
     first = decide(send_board, edition)
     waits = record(wellbeing, item(wellbeing, waiting(edition)), outcome)
-    later(send_board, first, RESCISSION)
+    revisit(send_board, first, RESCISSION)
 
     settle(wellbeing, waits)
 
@@ -124,59 +124,59 @@ def test_what_the_next_body_decided_moves_nothing_once_the_first_took_its_decisi
 
 @pytest.fixture
 def three(db):
-    """A board of three, two of whom are its quorum."""
+    """A board of three with a quorum of two."""
     return board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER))
 
 
 @pytest.fixture
 def quorate():
-    """An item of a meeting held, to which so many came."""
+    """A factory for an item at a held meeting with a given number of attendees."""
 
-    def of(before, came):
-        found = item(before)
+    def make_item(before, came):
+        agenda_item = item(before)
         for membership in before.members[:came]:
-            attend(found, before.clerk, membership)
-        return found
+            attend(agenda_item, before.clerk, membership)
+        return agenda_item
 
-    return of
+    return make_item
 
 
 def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
     first = settle(three, record(three, quorate(three, 2)))
-    recorded = recording(three, agenda_item=quorate(three, 0))
+    recorded = record_kwargs(three, agenda_item=quorate(three, 0))
 
     for kind in (RESCISSION, CORRECTION):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
-            without_quorum = recorded | {"outcome": outcome, **about(first, kind)}
+            without_quorum = recorded | {"outcome": outcome, **concerning(first, kind)}
             refused("inquorate", record_decision, **without_quorum)
     assert Decision.objects.write_lock().get(pk=first.pk)
 
 
-def test_to_note_a_motion_to_rescind_takes_nothing_back(send_board):
+def test_rescission_cannot_be_noted(send_board):
     first = settle(send_board, record(send_board, item(send_board)))
 
     refused(
         "rescission_outcome_invalid",
         record_decision,
-        **recording(send_board, outcome=Outcome.NOTED, **about(first, RESCISSION)),
+        **record_kwargs(send_board, outcome=Outcome.NOTED, **concerning(first, RESCISSION)),
     )
 
 
 @pytest.mark.slow
-def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confirmed(three, quorate, monkeypatch):
+def test_legacy_inquorate_rescission_cannot_be_confirmed(three, quorate, monkeypatch):
     first = settle(three, record(three, quorate(three, 2)))
-    with monkeypatch.context() as before:
-        before.setattr(record_actions, "validate_kind_quorum", lambda *_: [])
-        before.setattr(resolutions, "validate_rescission_outcome", lambda *_: [])
-        old = record(three, quorate(three, 0), Outcome.NOTED, **about(first, RESCISSION))
+    with monkeypatch.context() as patch:
+        patch.setattr(record_actions, "validate_kind_quorum", lambda *_: [])
+        patch.setattr(resolutions, "validate_rescission_outcome", lambda *_: [])
+        old = record(three, quorate(three, 0), Outcome.NOTED, **concerning(first, RESCISSION))
 
-    found = confirm.validate_confirmation(decision=old, by=three.chair)
+    errors = confirm.validate_confirmation(decision=old, by=three.chair)
 
-    assert error_codes(found) == ["rescission_outcome_invalid", "inquorate"]
+    assert error_codes(errors) == ["rescission_outcome_invalid", "inquorate"]
 
 
 @pytest.mark.slow
-def test_too_few_are_not_offered_to_rescind_or_correct(three, quorate):
+def test_inquorate_form_omits_rescind_and_correct(three, quorate):
     settle(three, record(three, quorate(three, 2)))
 
     assert "kind" in agenda_item_panel.build_forms(quorate(three, 2), three.clerk).decision.fields
@@ -184,20 +184,20 @@ def test_too_few_are_not_offered_to_rescind_or_correct(three, quorate):
 
 
 class TestRescission:
-    def test_both_stay_to_be_read(self, send_board):
+    def test_both_decisions_stay_readable(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
 
-        second = later(send_board, first, RESCISSION)
+        second = revisit(send_board, first, RESCISSION)
 
         assert list(Decision.objects.standing().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
-        found = follow_up.for_decision(first)
-        assert (found.rescinded_by, found.is_struck_through) == (second, True)
-        assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(found))
+        status = follow_up.for_decision(first)
+        assert (status.rescinded_by, status.is_struck_through) == (second, True)
+        assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(status))
 
-    def test_while_another_body_has_the_edition_it_goes_back_to_its_authors(self, send_board, wellbeing, edition, submission):
+    def test_edition_in_progress_returns_to_draft(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
 
-        later(send_board, first, RESCISSION)
+        revisit(send_board, first, RESCISSION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
@@ -207,20 +207,20 @@ class TestRescission:
         }
 
     @pytest.mark.slow
-    def test_before_its_day_the_adoption_falls(self, send_board, wellbeing, edition):
+    def test_adopted_edition_returns_to_draft(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition, after_days=14)
 
-        later(wellbeing, adoption, RESCISSION)
+        revisit(wellbeing, adoption, RESCISSION)
 
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.DRAFTING, None)
         assert approval_status.adopted_pin(edition) is None
 
-    def test_in_force_it_lapses_and_stays_at_its_address(self, send_board, wellbeing, edition):
+    def test_edition_in_force_lapses_and_stays_public(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
         pin = approval_status.public_pin(edition)
 
-        later(wellbeing, adoption, RESCISSION)
+        revisit(wellbeing, adoption, RESCISSION)
 
         edition.refresh_from_db()
         public = document_selectors.public_edition(edition)
@@ -231,8 +231,8 @@ class TestRescission:
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_after_it_went_back_a_new_passage_can_begin(self, send_board, wellbeing, route, edition, submission):
-        later(send_board, decide(send_board, edition), RESCISSION)
+    def test_edition_can_be_resubmitted(self, send_board, wellbeing, route, edition, submission):
+        revisit(send_board, decide(send_board, edition), RESCISSION)
         edition.refresh_from_db()
         write(edition, "Every child is heard this year.", author=send_board.lead)
 
@@ -240,54 +240,54 @@ class TestRescission:
 
     @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.REJECTED, Outcome.WITHDRAWN])
-    def test_what_the_body_ended_its_authors_submit_again_once_it_rescinds_that(
+    def test_rescinding_rejection_or_withdrawal_allows_resubmission(
         self, send_board, route, edition, submission, outcome
     ):
         ended = decide(send_board, edition, outcome)
 
-        later(send_board, ended, RESCISSION)
+        revisit(send_board, ended, RESCISSION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
         assert submit(edition, route, send_board).passage.number == 2
 
     @pytest.mark.slow
-    def test_what_another_body_rejected_since_stays_rejected(self, send_board, wellbeing, edition, submission):
+    def test_edition_rejected_by_another_body_stays_rejected(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         decide(wellbeing, edition, Outcome.REJECTED)
 
-        later(send_board, first, RESCISSION)
+        revisit(send_board, first, RESCISSION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.REJECTED
 
     @pytest.mark.slow
-    def test_refused_nothing_follows(self, send_board, wellbeing, edition):
+    def test_rejected_rescission_has_no_effect(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
 
-        later(wellbeing, adoption, RESCISSION, outcome=Outcome.REJECTED)
+        revisit(wellbeing, adoption, RESCISSION, outcome=Outcome.REJECTED)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_FORCE
 
     @pytest.mark.slow
-    def test_its_conditions_are_no_longer_owed(self, send_board, wellbeing, edition, submission):
+    def test_conditions_lapse(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
 
-        later(send_board, first, RESCISSION)
+        revisit(send_board, first, RESCISSION)
 
         assert decision_selectors.conditions() == []
 
-    def test_a_resolution_that_names_an_earlier_decision_says_what_it_does_to_it(self, send_board):
-        """Else a clerk who chose the decision and not the kind would believe that it is rescinded."""
+    def test_earlier_decision_requires_kind(self, send_board):
+        """Otherwise a clerk who selected the decision but not the kind would think it was rescinded."""
         first = settle(send_board, record(send_board, item(send_board)))
 
-        refused("decision_kind_required", record_decision, **recording(send_board, concerns=first))
+        refused("decision_kind_required", record_decision, **record_kwargs(send_board, concerns=first))
 
-    def test_only_the_same_body_and_only_what_is_confirmed(self, send_board, wellbeing):
+    def test_requires_confirmed_decision_of_same_body(self, send_board, wellbeing):
         unconfirmed = record(send_board, item(send_board))
         confirmed = settle(send_board, record(send_board, item(send_board)))
-        of_send, of_wellbeing = recording(send_board), recording(wellbeing)
+        of_send, of_wellbeing = record_kwargs(send_board), record_kwargs(wellbeing)
 
         for kind in ({"kind": RESCISSION}, {"kind": CORRECTION}):
             refused("earlier_decision_unconfirmed", record_decision, **of_send | kind, concerns=unconfirmed)
@@ -296,22 +296,24 @@ class TestRescission:
             refused("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
     @pytest.mark.slow
-    def test_what_no_longer_holds_is_not_taken_back_again(self, send_board):
+    def test_cannot_rescind_twice(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
-        later(send_board, first, RESCISSION)
+        revisit(send_board, first, RESCISSION)
 
-        refused("earlier_decision_superseded", record_decision, **recording(send_board, kind=RESCISSION, concerns=first))
+        refused(
+            "earlier_decision_superseded", record_decision, **record_kwargs(send_board, kind=RESCISSION, concerns=first)
+        )
 
     @pytest.mark.slow
-    def test_what_was_corrected_is_rescinded_as_it_was_corrected(self, client, send_board, edition, submission):
-        """Also where both were resolved in one evening, and the correction was confirmed first."""
+    def test_corrected_decision_is_rescinded_via_its_correction(self, client, send_board, edition, submission):
+        """This also applies if both were resolved at one meeting and the correction was confirmed first."""
         first = decide(send_board, edition)
-        rescinded = record(send_board, item(send_board), **about(first, RESCISSION))
-        corrected = later(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
+        rescinded = record(send_board, item(send_board), **concerning(first, RESCISSION))
+        corrected = revisit(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
         refused("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair)
         assert "Re-record the rescission against the corrected decision" in todo.get_tasks(send_board.clerk)[0].sentence
 
-        again = record(send_board, rescinded.agenda_item, replaces=rescinded, **about(corrected, RESCISSION))
+        again = record(send_board, rescinded.agenda_item, replaces=rescinded, **concerning(corrected, RESCISSION))
         settle(send_board, again)
 
         edition.refresh_from_db()
@@ -322,25 +324,21 @@ class TestRescission:
 
 
 class TestCorrection:
-    def test_the_wrong_outcome_is_put_right_and_the_first_stays_struck_through(
-        self, send_board, wellbeing, edition, submission
-    ):
+    def test_original_is_struck_through(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition)
 
-        right = later(send_board, wrong, CORRECTION, Outcome.REJECTED)
+        right = revisit(send_board, wrong, CORRECTION, Outcome.REJECTED)
 
-        found = follow_up.for_decision(wrong)
-        assert (found.corrected_by, found.is_struck_through) == (right, True)
+        status = follow_up.for_decision(wrong)
+        assert (status.corrected_by, status.is_struck_through) == (right, True)
         assert approval_status.acceptances(submission.passage) == {}
 
     @pytest.mark.slow
-    def test_what_was_deferred_and_recorded_as_approved_waits_for_that_body_again(
-        self, send_board, wellbeing, edition, submission
-    ):
+    def test_approval_corrected_to_deferral_returns_to_body(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition)
         item(wellbeing, waiting(edition), held=False)
 
-        later(send_board, wrong, CORRECTION, Outcome.DEFERRED)
+        revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
         edition.refresh_from_db()
         asked = waiting(edition)
@@ -351,86 +349,80 @@ class TestCorrection:
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_what_was_approved_and_recorded_on_a_condition_waits_for_it_no_more(
-        self, send_board, wellbeing, edition, submission
-    ):
+    def test_removing_condition_advances_edition(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(suspensive=True)])
 
-        later(send_board, wrong, CORRECTION)
+        revisit(send_board, wrong, CORRECTION)
 
         assert waiting(edition).body == wellbeing.body
         assert decision_selectors.conditions() == []
 
     @pytest.mark.slow
     @pytest.mark.parametrize("others", [[], [condition(text="That it is printed.", suspensive=True)]])
-    def test_a_condition_that_the_edition_need_not_wait_for_holds_it_up_no_more(
-        self, send_board, wellbeing, edition, submission, others
-    ):
+    def test_making_condition_non_suspensive_advances_edition(self, send_board, wellbeing, edition, submission, others):
         conditional = Outcome.APPROVED_WITH_CONDITIONS
         wrong = decide(send_board, edition, conditional, conditions=[condition(suspensive=True), *others])
 
-        later(send_board, wrong, CORRECTION, conditional, conditions=[condition()])
+        revisit(send_board, wrong, CORRECTION, conditional, conditions=[condition()])
 
         assert waiting(edition).body == wellbeing.body
 
     @pytest.mark.slow
-    def test_the_day_from_which_an_adopted_edition_is_in_force_is_put_right_with_the_minutes(
-        self, send_board, wellbeing, edition
-    ):
+    def test_effective_date_is_corrected(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition, after_days=7)
         meant = timezone.localdate() + timedelta(days=70)
 
-        later(wellbeing, adoption, CORRECTION, effective_on=meant)
+        revisit(wellbeing, adoption, CORRECTION, effective_on=meant)
 
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, meant)
 
     @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.APPROVED])
-    def test_what_was_put_off_and_approved_since_rests_on_the_approval(
+    def test_correcting_deferral_does_not_affect_later_approval(
         self, send_board, wellbeing, edition, submission, outcome
     ):
         put_off = decide(send_board, edition, Outcome.DEFERRED)
         decide(send_board, edition)
 
-        later(send_board, put_off, CORRECTION, outcome, wording="That it be looked at again in June.")
+        revisit(send_board, put_off, CORRECTION, outcome, wording="That it be looked at again in June.")
 
         decide(wellbeing, edition)
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
 
     @pytest.mark.slow
-    def test_minutes_that_were_right_at_first_send_the_edition_on_again(self, send_board, wellbeing, edition, submission):
-        wrongly = later(send_board, decide(send_board, edition), CORRECTION, Outcome.REFERRED_BACK)
+    def test_correcting_back_to_approval_advances_edition(self, send_board, wellbeing, edition, submission):
+        wrongly = revisit(send_board, decide(send_board, edition), CORRECTION, Outcome.REFERRED_BACK)
 
-        later(send_board, wrongly, CORRECTION)
+        revisit(send_board, wrongly, CORRECTION)
 
         assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, submission.pin)
         decide(wellbeing, edition)
         assert edition.state == EditionState.IN_FORCE
 
     @pytest.mark.slow
-    def test_a_text_that_was_taken_back_stays_with_its_authors(self, send_board, wellbeing, edition, submission):
+    def test_edition_returned_to_draft_stays_a_draft(self, send_board, wellbeing, edition, submission):
         put_off = decide(send_board, edition, Outcome.DEFERRED)
         submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send_board.lead)
 
-        later(send_board, put_off, CORRECTION)
+        revisit(send_board, put_off, CORRECTION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
 
     @pytest.mark.slow
-    def test_no_correction_gives_an_edition_in_force_a_later_day(self, send_board, wellbeing, edition):
+    def test_cannot_postpone_edition_in_force(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
         in_ten_weeks = timezone.localdate() + timedelta(days=70)
 
         refused(
             "already_in_force",
             record_decision,
-            **recording(wellbeing, effective_on=in_ten_weeks, **about(adoption)),
+            **record_kwargs(wellbeing, effective_on=in_ten_weeks, **concerning(adoption)),
         )
 
     @pytest.mark.slow
-    def test_a_condition_that_was_met_stays_met_and_the_edition_in_force(self, send_board, wellbeing, edition, submission):
+    def test_met_condition_stays_met(self, send_board, wellbeing, edition, submission):
         owed = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
         conditional = Outcome.APPROVED_WITH_CONDITIONS
         wrong = decide(send_board, edition, conditional, conditions=[owed])
@@ -439,30 +431,34 @@ class TestCorrection:
         decide(wellbeing, edition)
 
         another = condition(text="That parents are asked.", suspensive=True)
-        found = why_not_recorded(
-            agenda_item=item(send_board), by=send_board.clerk, outcome=conditional, conditions=[owed, another], **about(wrong)
+        errors = why_not_recorded(
+            agenda_item=item(send_board),
+            by=send_board.clerk,
+            outcome=conditional,
+            conditions=[owed, another],
+            **concerning(wrong),
         )
-        later(send_board, wrong, CORRECTION, conditional, conditions=[owed], wording="Resolved: that it be approved.")
+        revisit(send_board, wrong, CORRECTION, conditional, conditions=[owed], wording="Resolved: that it be approved.")
 
-        assert [(error.code, error[:12]) for error in found] == [("condition_cannot_suspend", "Condition 2:")]
+        assert [(error.code, error[:12]) for error in errors] == [("condition_cannot_suspend", "Condition 2:")]
         edition.refresh_from_db()
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
         assert decision_selectors.conditions() == []
 
-    def test_a_condition_is_written_down_again_with_the_day_that_it_had(self, send_board):
+    def test_condition_can_keep_original_due_date(self, send_board):
         agenda_item = item(send_board, days_ago=30)
         decided_on = timezone.localdate(agenda_item.meeting.starts_at)
         owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition(due_on=decided_on)]}
         first = settle(send_board, record(send_board, agenda_item, decided_on=decided_on, **owed))
 
-        assert why_not_recorded(agenda_item=item(send_board), by=send_board.clerk, **owed, **about(first)) == []
+        assert why_not_recorded(agenda_item=item(send_board), by=send_board.clerk, **owed, **concerning(first)) == []
 
     @pytest.mark.slow
     @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
-    def test_what_was_approved_and_recorded_otherwise_goes_on(self, send_board, wellbeing, edition, submission, recorded):
+    def test_correcting_to_approval_advances_edition(self, send_board, wellbeing, edition, submission, recorded):
         wrong = decide(send_board, edition, recorded)
 
-        right = later(send_board, wrong, CORRECTION)
+        right = revisit(send_board, wrong, CORRECTION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_GOVERNANCE
@@ -473,96 +469,98 @@ class TestCorrection:
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_words_put_right_change_nothing_else(self, send_board, wellbeing, edition):
+    def test_wording_correction_has_no_other_effect(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
         pin = approval_status.public_pin(edition)
 
-        later(wellbeing, adoption, CORRECTION, wording="Resolved: that it be approved.")
+        revisit(wellbeing, adoption, CORRECTION, wording="Resolved: that it be approved.")
 
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.public_pin(edition) == pin
 
     @pytest.mark.slow
-    def test_the_first_quorum_carries_the_outcome_and_its_own_the_correction(self, client, quorate, three):
+    def test_correction_shows_both_quorums(self, client, quorate, three):
         quorate(three, 3)
         first = settle(three, record(three, quorate(three, 3), Outcome.REJECTED))
 
-        right = settle(three, record(three, quorate(three, 2), CORRECTING, **about(first)))
+        right = settle(three, record(three, quorate(three, 2), CORRECTING, **concerning(first)))
 
         assert (right.quorum["present"], right.quorum_of_outcome["present"]) == (2, 3)
         page = client.get(right.get_absolute_url()).content.decode()
         assert "Quorum for the correction" in page
         assert all(sentence in page for sentence in (*first.quorum["sentences"], *right.quorum["sentences"]))
 
-    def test_it_gives_no_body_the_quorum_that_it_did_not_have(self, quorate, three):
+    def test_inquorate_decision_cannot_be_corrected_to_approval(self, quorate, three):
         noted = settle(three, record(three, quorate(three, 0), Outcome.NOTED))
 
-        found = why_not_recorded(agenda_item=quorate(three, 2), by=three.clerk, outcome=CORRECTING, **about(noted))
+        errors = why_not_recorded(
+            agenda_item=quorate(three, 2), by=three.clerk, outcome=CORRECTING, **concerning(noted)
+        )
 
-        assert "original_inquorate" in error_codes(found)
+        assert "original_inquorate" in error_codes(errors)
 
     @pytest.mark.slow
-    def test_in_force_it_lapses_when_it_was_never_approved(self, send_board, wellbeing, edition):
+    def test_edition_in_force_lapses_if_corrected_to_rejection(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
 
-        later(wellbeing, adoption, CORRECTION, Outcome.REJECTED)
+        revisit(wellbeing, adoption, CORRECTION, Outcome.REJECTED)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.LAPSED
         assert document_selectors.public_edition(edition) is not None
 
-    def test_it_stands_on_an_item_of_its_own(self, send_board, wellbeing, edition, submission):
+    def test_requires_separate_item(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         agenda_item = item(wellbeing, waiting(edition))
 
-        found = why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
+        errors = why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
 
-        assert "separate_item_required" in error_codes(found)
-
-
-def nothing(send, wellbeing, edition):
-    """Nobody has done anything since."""
+        assert "separate_item_required" in error_codes(errors)
 
 
-def the_body_approved_it(send, wellbeing, edition):
+def do_nothing(send, wellbeing, edition):
+    pass
+
+
+def first_board_approves(send, wellbeing, edition):
     decide(send, edition)
 
 
-def its_lead_took_it_back(send, wellbeing, edition):
+def lead_returns_to_draft(send, wellbeing, edition):
     submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send.lead)
 
 
-def its_lead_sent_it_again_and_took_it_back(send, wellbeing, edition):
+def lead_resubmits_then_returns_to_draft(send, wellbeing, edition):
     write(edition, "Every child and every parent is heard.", author=send.lead)
     amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead)
-    its_lead_took_it_back(send, wellbeing, edition)
+    lead_returns_to_draft(send, wellbeing, edition)
 
 
-def its_lead_gave_it_up(send, wellbeing, edition):
+def lead_withdraws(send, wellbeing, edition):
     submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
 
 
-def the_next_adopted_it(send, wellbeing, edition):
+def next_board_adopts(send, wellbeing, edition):
     decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=14))
 
 
-def the_next_brought_it_into_force(send, wellbeing, edition):
+def next_board_brings_into_force(send, wellbeing, edition):
     decide(wellbeing, edition)
 
 
-def the_next_rejected_it(send, wellbeing, edition):
+def next_board_rejects(send, wellbeing, edition):
     decide(wellbeing, edition, Outcome.REJECTED)
 
 
-def the_next_sent_it_back(send, wellbeing, edition):
+def next_board_refers_back(send, wellbeing, edition):
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
 
 
 FIRST, NEXT = "SEND Board", "Health and Wellbeing Board"
 APPROVED, DEFERRED, NOTED = Outcome.APPROVED, Outcome.DEFERRED, Outcome.NOTED
 REFERRED_BACK, REJECTED, WITHDRAWN = Outcome.REFERRED_BACK, Outcome.REJECTED, Outcome.WITHDRAWN
-BEFORE_A_BODY, A_DRAFT = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
+IN_GOVERNANCE, DRAFTING = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
 
 
 @pytest.mark.slow
@@ -571,51 +569,51 @@ BEFORE_A_BODY, A_DRAFT = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
     [
         (
             APPROVED,
-            nothing,
+            do_nothing,
             {
-                DEFERRED: (BEFORE_A_BODY, [FIRST]),
-                REFERRED_BACK: (A_DRAFT, []),
+                DEFERRED: (IN_GOVERNANCE, [FIRST]),
+                REFERRED_BACK: (DRAFTING, []),
                 REJECTED: (EditionState.REJECTED, []),
                 WITHDRAWN: (EditionState.WITHDRAWN, []),
             },
         ),
         (
             APPROVED,
-            the_next_adopted_it,
+            next_board_adopts,
             {
-                DEFERRED: (BEFORE_A_BODY, [FIRST]),
+                DEFERRED: (IN_GOVERNANCE, [FIRST]),
                 REJECTED: (EditionState.REJECTED, []),
                 WITHDRAWN: (EditionState.WITHDRAWN, []),
             },
         ),
         (
             APPROVED,
-            the_next_brought_it_into_force,
+            next_board_brings_into_force,
             {DEFERRED: (EditionState.LAPSED, []), REJECTED: (EditionState.LAPSED, [])},
         ),
-        (APPROVED, the_next_rejected_it, {DEFERRED: (EditionState.REJECTED, [])}),
-        (APPROVED, the_next_sent_it_back, {DEFERRED: (A_DRAFT, [])}),
-        (APPROVED, its_lead_took_it_back, {REJECTED: (A_DRAFT, [])}),
+        (APPROVED, next_board_rejects, {DEFERRED: (EditionState.REJECTED, [])}),
+        (APPROVED, next_board_refers_back, {DEFERRED: (DRAFTING, [])}),
+        (APPROVED, lead_returns_to_draft, {REJECTED: (DRAFTING, [])}),
         (
             DEFERRED,
-            nothing,
+            do_nothing,
             {
-                APPROVED: (BEFORE_A_BODY, [NEXT]),
-                NOTED: (BEFORE_A_BODY, [FIRST]),
+                APPROVED: (IN_GOVERNANCE, [NEXT]),
+                NOTED: (IN_GOVERNANCE, [FIRST]),
                 REJECTED: (EditionState.REJECTED, []),
             },
         ),
-        (DEFERRED, the_body_approved_it, {REJECTED: (BEFORE_A_BODY, [NEXT])}),
-        (DEFERRED, its_lead_took_it_back, {APPROVED: (A_DRAFT, [])}),
-        (DEFERRED, its_lead_gave_it_up, {APPROVED: (EditionState.WITHDRAWN, [])}),
-        (REFERRED_BACK, nothing, {APPROVED: (BEFORE_A_BODY, [NEXT])}),
-        (REFERRED_BACK, its_lead_gave_it_up, {APPROVED: (EditionState.WITHDRAWN, [])}),
-        (REFERRED_BACK, its_lead_sent_it_again_and_took_it_back, {APPROVED: (A_DRAFT, [])}),
-        (REJECTED, nothing, {DEFERRED: (BEFORE_A_BODY, [FIRST]), WITHDRAWN: (EditionState.WITHDRAWN, [])}),
-        (WITHDRAWN, nothing, {REFERRED_BACK: (A_DRAFT, [])}),
+        (DEFERRED, first_board_approves, {REJECTED: (IN_GOVERNANCE, [NEXT])}),
+        (DEFERRED, lead_returns_to_draft, {APPROVED: (DRAFTING, [])}),
+        (DEFERRED, lead_withdraws, {APPROVED: (EditionState.WITHDRAWN, [])}),
+        (REFERRED_BACK, do_nothing, {APPROVED: (IN_GOVERNANCE, [NEXT])}),
+        (REFERRED_BACK, lead_withdraws, {APPROVED: (EditionState.WITHDRAWN, [])}),
+        (REFERRED_BACK, lead_resubmits_then_returns_to_draft, {APPROVED: (DRAFTING, [])}),
+        (REJECTED, do_nothing, {DEFERRED: (IN_GOVERNANCE, [FIRST]), WITHDRAWN: (EditionState.WITHDRAWN, [])}),
+        (WITHDRAWN, do_nothing, {REFERRED_BACK: (DRAFTING, [])}),
     ],
 )
-def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
+def test_correction_moves_edition_as_if_recorded_originally(
     send_board, wellbeing, edition, recorded, since, what_follows
 ):
     wrong = decide(send_board, edition, recorded)
@@ -623,7 +621,7 @@ def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
 
     for meant, expected in what_follows.items():
         with databases.rolled_back():
-            later(send_board, wrong, CORRECTION, meant)
+            revisit(send_board, wrong, CORRECTION, meant)
 
             edition.refresh_from_db()
             wait = Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED)
@@ -632,22 +630,20 @@ def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("meant", [APPROVED, REJECTED])
-def test_the_next_agenda_asks_no_more_for_what_was_decided_before_as_the_minutes_say_now(
-    client, send_board, edition, submission, meant
-):
+def test_correction_withdraws_item_from_next_agenda(client, send_board, edition, submission, meant):
     put_off = decide(send_board, edition, DEFERRED)
     listed = item(send_board, waiting(edition))
     page = f"/meetings/{listed.meeting_id}/"
     assert "it is not before this meeting any more" not in client.get(page).content.decode()
 
-    later(send_board, put_off, CORRECTION, meant)
+    revisit(send_board, put_off, CORRECTION, meant)
 
     assert AgendaItem.objects.get(pk=listed.pk).is_withdrawn
     assert "it is not before this meeting any more" in client.get(page).content.decode()
 
 
 @pytest.mark.slow
-def test_an_item_of_a_meeting_that_broke_off_is_not_withdrawn_when_the_next_decided_it(send_board, edition, submission):
+def test_adjourned_item_is_not_withdrawn_when_decided_at_next_meeting(send_board, edition, submission):
     not_taken = item(send_board, submission)
     in_a_week = timezone.now() + timedelta(days=7)
     meeting = schedule.adjourn_meeting(
@@ -657,13 +653,13 @@ def test_an_item_of_a_meeting_that_broke_off_is_not_withdrawn_when_the_next_deci
         schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
         first = settle(send_board, record(send_board, meeting.agenda.get(submission=submission)))
     with clock(in_a_week + timedelta(days=1)):
-        later(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
+        revisit(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
 
     assert not AgendaItem.objects.get(pk=not_taken.pk).is_withdrawn
 
 
-def changed_by_the_next(send, wellbeing, edition):
-    """It changes the wording, and need not ask those before it."""
+def amend_at_next_board(send, wellbeing, edition):
+    """Have the second board amend the text in its meeting."""
     agenda_item = item(wellbeing, waiting(edition))
     write(edition, "Every child and every parent is heard.", author=send.lead)
     amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
@@ -674,54 +670,52 @@ def changed_by_the_next(send, wellbeing, edition):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("meant", "state", "asked"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, BEFORE_A_BODY, [FIRST])]
+    ("meant", "state", "asked"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, IN_GOVERNANCE, [FIRST])]
 )
-def test_wording_that_others_agreed_to_is_not_lost_when_the_minutes_are_corrected_twice(
-    send_board, wellbeing, edition, submission, meant, state, asked
-):
+def test_agreed_amendment_survives_two_corrections(send_board, wellbeing, edition, submission, meant, state, asked):
     decide(send_board, edition)
-    changed_by_the_next(send_board, wellbeing, edition)
+    amend_at_next_board(send_board, wellbeing, edition)
     in_a_while = {"effective_on": timezone.localdate() + timedelta(days=14)}
     decide(send_board, edition, **in_a_while)
     assert edition.state == EditionState.ADOPTED
-    rejected = later(wellbeing, Decision.objects.get(body=wellbeing.body), CORRECTION, REJECTED)
+    rejected = revisit(wellbeing, Decision.objects.get(body=wellbeing.body), CORRECTION, REJECTED)
 
-    later(wellbeing, rejected, CORRECTION, meant, **(in_a_while if meant == APPROVED else {}))
+    revisit(wellbeing, rejected, CORRECTION, meant, **(in_a_while if meant == APPROVED else {}))
 
     edition.refresh_from_db()
     wait = Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED)
     assert (edition.state, [each.body.name for each in wait]) == (state, asked)
 
 
-def changed_for_the_next(send, wellbeing, edition):
-    """It sent the text back, and the lead officer calls minor what changed."""
+def resubmit_minor_to_next_board(send, wellbeing, edition):
+    """Have the second board refer the text back, then resubmit it as a minor change."""
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
     write(edition, "Every child and every parent is heard.", author=send.lead)
     return amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead).pin
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("changed", [changed_by_the_next, changed_for_the_next])
-def test_what_waits_for_its_body_again_is_the_text_as_it_was_changed_since(send_board, wellbeing, changed):
+@pytest.mark.parametrize("changed", [amend_at_next_board, resubmit_minor_to_next_board])
+def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
     edition = draft(send_board, slug="2030")
     submit(edition, route(send_board, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send_board)
     wrong = decide(send_board, edition)
     by_now = changed(send_board, wellbeing, edition)
 
-    later(send_board, wrong, CORRECTION, Outcome.DEFERRED)
+    revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
     asked = waiting(edition)
     assert (asked.body, asked.pin) == (send_board.body, by_now)
 
 
 @pytest.mark.slow
-def test_who_let_a_minor_change_go_on_is_not_asked_about_it_when_the_next_decides_again(send_board, wellbeing, edition):
+def test_earlier_body_is_not_asked_again_about_minor_change(send_board, wellbeing, edition):
     decide(send_board, edition)
-    changed = changed_for_the_next(send_board, wellbeing, edition)
+    changed = resubmit_minor_to_next_board(send_board, wellbeing, edition)
     amend.agree_minor(passage=waiting(edition).passage, by=wellbeing.clerk)
     wrong = decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=14))
 
-    later(wellbeing, wrong, CORRECTION, Outcome.DEFERRED)
+    revisit(wellbeing, wrong, CORRECTION, Outcome.DEFERRED)
 
     assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, changed)
     decide(wellbeing, edition)
@@ -729,13 +723,13 @@ def test_who_let_a_minor_change_go_on_is_not_asked_about_it_when_the_next_decide
 
 
 @pytest.mark.slow
-def test_what_the_body_changed_itself_falls_with_its_decision(send_board, edition, submission):
+def test_bodys_own_amendment_falls_with_its_decision(send_board, edition, submission):
     agenda_item = item(send_board, submission)
     write(edition, "Every child and every parent is heard.", author=send_board.lead)
     amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
     wrong = settle(send_board, record(send_board, agenda_item, amended=amended))
 
-    later(send_board, wrong, CORRECTION, Outcome.DEFERRED)
+    revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
     assert waiting(edition).pin == submission.pin
 
@@ -743,40 +737,40 @@ def test_what_the_body_changed_itself_falls_with_its_decision(send_board, editio
 @pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(("kind", "says"), [(RESCISSION, "rescinded since"), (CORRECTION, "corrected since")])
-def test_every_public_list_says_that_it_was_taken_back(client, send_board, kind, says):
+def test_public_lists_show_rescission_or_correction(client, send_board, kind, says):
     first = settle(send_board, record(send_board, item(send_board)))
     assert says not in client.get("/decisions/").content.decode()
 
-    later(send_board, first, kind)
+    revisit(send_board, first, kind)
 
     lists = ("/decisions/", f"/meetings/{first.agenda_item.meeting_id}/", f"/bodies/{send_board.body.slug}/")
-    assert [says in client.get(address).content.decode() for address in lists] == [True, True, True]
-    told = {each["id"]: each.get("notice") for each in client.get("/decisions.json").json()["decisions"]}
-    assert told[first.pk] == [f"{says[0].upper()}{says[1:]}."]
-    assert [notice for pk, notice in told.items() if pk != first.pk] == [None]
+    assert [says in client.get(url).content.decode() for url in lists] == [True, True, True]
+    notices = {each["id"]: each.get("notice") for each in client.get("/decisions.json").json()["decisions"]}
+    assert notices[first.pk] == [f"{says[0].upper()}{says[1:]}."]
+    assert [notice for pk, notice in notices.items() if pk != first.pk] == [None]
     assert says[1:] in client.get("/decisions.csv").content.decode()
     assert [
         each.card["when"].endswith(f", {says}") for each in decision_search.documents_of([f"decision:{first.pk}"])
     ] == [True]
 
 
-def test_a_list_knows_what_was_taken_back_without_asking_again(send_board, django_assert_num_queries):
+def test_listing_later_status_takes_one_query(send_board, django_assert_num_queries):
     first = settle(send_board, record(send_board, item(send_board)))
-    later(send_board, first, RESCISSION)
+    revisit(send_board, first, RESCISSION)
 
     with django_assert_num_queries(1):
-        told = {each.pk: each.taken_back for each in Decision.objects.with_fate()}
+        statuses = {each.pk: each.taken_back for each in Decision.objects.with_fate()}
 
-    assert (told[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
+    assert (statuses[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
-def test_nothing_is_taken_back_at_an_earlier_meeting(send_board, kind):
+def test_cannot_rescind_or_correct_at_earlier_meeting(send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))
     earlier = item(send_board, days_ago=7)
 
-    found = why_not_recorded(
+    errors = why_not_recorded(
         agenda_item=earlier,
         by=send_board.clerk,
         kind=kind,
@@ -785,4 +779,4 @@ def test_nothing_is_taken_back_at_an_earlier_meeting(send_board, kind):
         decided_on=timezone.localdate(earlier.meeting.starts_at),
     )
 
-    assert "before_earlier_decision" in error_codes(found)
+    assert "before_earlier_decision" in error_codes(errors)

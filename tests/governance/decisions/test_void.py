@@ -1,4 +1,4 @@
-"""A decision between meetings that nobody made is struck out: both entries stay, and it is read nowhere as decided."""
+"""Voiding a decision between meetings that was recorded in error. Both records stay, and neither counts."""
 
 from datetime import timedelta
 
@@ -53,7 +53,7 @@ def module_data(submitted_edition_data):
 
 
 def decided(before, **changed):
-    usual = {
+    defaults = {
         "body": before.body,
         "basis": Basis.CHAIRS_ACTION,
         "outcome": Outcome.APPROVED,
@@ -65,25 +65,25 @@ def decided(before, **changed):
         "clause": "Constitution, part 3",
         "by": before.clerk,
     }
-    return decide_between_meetings(**usual | changed)
+    return decide_between_meetings(**defaults | changed)
 
 
-def struck_out(before, decision):
-    return delegated.void_decision(replaces=decision, reason=WHY, by=before.clerk)
+def void(for_board, decision):
+    return delegated.void_decision(replaces=decision, reason=WHY, by=for_board.clerk)
 
 
-def corrected(before, decision):
-    """The body says at a meeting that what was confirmed was entered by mistake."""
-    said = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": WHY, "alternatives": "None."}
-    return settle(before, record(before, item(before), MISTAKE, **said))
+def void_by_correction(before, decision):
+    """Correct a confirmed decision, at a meeting, to "entered by mistake"."""
+    kwargs = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": WHY, "alternatives": "None."}
+    return settle(before, record(before, item(before), MISTAKE, **kwargs))
 
 
 @pytest.mark.slow
-def test_of_what_nobody_decided_nobody_is_said_to_have_decided_it(client, send_board):
+def test_voided_decision_names_no_decision_maker(client, send_board):
     first = settle(send_board, decided(send_board))
     assert "The chair decided this." in client.get(first.get_absolute_url()).content.decode()
 
-    correction = corrected(send_board, first)
+    correction = void_by_correction(send_board, first)
 
     for each in (first, correction):
         assert "decided this." not in client.get(each.get_absolute_url()).content.decode()
@@ -91,8 +91,8 @@ def test_of_what_nobody_decided_nobody_is_said_to_have_decided_it(client, send_b
 
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
-def test_its_text_waits_for_the_body_as_before_once_that_is_confirmed(send_board, wellbeing, edition, submission, outcome):
-    mistake = struck_out(send_board, decided(send_board, submission=submission, outcome=outcome))
+def test_submission_reopens_when_void_is_confirmed(send_board, wellbeing, edition, submission, outcome):
+    mistake = void(send_board, decided(send_board, submission=submission, outcome=outcome))
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
@@ -105,12 +105,12 @@ def test_its_text_waits_for_the_body_as_before_once_that_is_confirmed(send_board
     assert integrity.verify().is_whole
 
 
-def test_its_recorder_says_so_and_who_is_said_to_have_decided_confirms_it(send_board, submission):
+def test_recorder_voids_and_decision_maker_confirms(send_board, submission):
     decision = decided(send_board, submission=submission)
 
     refused("not_clerk", delegated.void_decision, replaces=decision, reason=WHY, by=send_board.lead)
     refused("reason_required", delegated.void_decision, replaces=decision, reason=" ", by=send_board.clerk)
-    mistake = struck_out(send_board, decision)
+    mistake = void(send_board, decision)
 
     refused("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send_board.clerk)
     refused("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send_board.chair)
@@ -119,26 +119,39 @@ def test_its_recorder_says_so_and_who_is_said_to_have_decided_confirms_it(send_b
     refused("decision_confirmed", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
 
 
-def test_who_wrote_the_text_does_not_confirm_it(send_board, wellbeing, route):
+def test_author_cannot_confirm_void(send_board, wellbeing, route):
     text = draft(send_board, slug="2030", author=send_board.chair)
 
-    mistake = struck_out(
-        send_board, decided(send_board, submission=submit(text, route, send_board), basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
+    mistake = void(
+        send_board,
+        decided(send_board, submission=submit(text, route, send_board), basis=Basis.WRITTEN_PROCEDURE, decided_by=None),
     )
 
     assert "author_conflict" in error_codes(confirm.validate_confirmation(decision=mistake, by=send_board.chair))
 
 
-def test_what_a_meeting_decided_or_its_chair_confirmed_is_not_struck_out(send_board):
-    refused("decided_at_meeting", delegated.void_decision, replaces=record(send_board, item(send_board)), reason=WHY, by=send_board.clerk)
-    refused("decision_confirmed", delegated.void_decision, replaces=settle(send_board, decided(send_board)), reason=WHY, by=send_board.clerk)
+def test_meeting_or_confirmed_decision_cannot_be_voided(send_board):
+    refused(
+        "decided_at_meeting",
+        delegated.void_decision,
+        replaces=record(send_board, item(send_board)),
+        reason=WHY,
+        by=send_board.clerk,
+    )
+    refused(
+        "decision_confirmed",
+        delegated.void_decision,
+        replaces=settle(send_board, decided(send_board)),
+        reason=WHY,
+        by=send_board.clerk,
+    )
 
 
-def test_everyone_reads_that_nobody_decided_it(client, send_board, submission):
+def test_public_outputs_show_decision_as_void(client, send_board, submission):
     decision = decided(send_board, submission=submission)
     assert list(decision_search.documents_of([f"decision:{decision.pk}"]))
 
-    mistake = settle(send_board, struck_out(send_board, decision))
+    mistake = settle(send_board, void(send_board, decision))
 
     page = officers.text(client.get(decision.get_absolute_url(), follow=True))
     assert "SEND Board did not decide this: Strategy 2026" in page
@@ -148,31 +161,35 @@ def test_everyone_reads_that_nobody_decided_it(client, send_board, submission):
     register = officers.text(client.get(f"/decisions/?year={timezone.localdate().year}"))
     assert "entered by mistake" in register
     assert "0 decisions" in register
-    (told,) = client.get("/decisions.json").json()["decisions"]
-    assert (told["id"], told["outcome"], told["adopted"]) == (mistake.pk, "entered_by_mistake", False)
-    assert "fingerprint" not in told
+    (record_data,) = client.get("/decisions.json").json()["decisions"]
+    assert (record_data["id"], record_data["outcome"], record_data["adopted"]) == (
+        mistake.pk,
+        "entered_by_mistake",
+        False,
+    )
+    assert "fingerprint" not in record_data
     assert "entered_by_mistake" in client.get("/decisions.csv").content.decode()
     assert not list(decision_search.documents_of([f"decision:{decision.pk}", f"decision:{mistake.pk}"]))
     (line,) = timeline.sentences(timeline.entries(subject=f"decision:{mistake.pk}"))
     assert "voided a decision recorded in error" in line.sentence
 
 
-def test_its_text_and_files_are_read_by_nobody_outside_any_more(client, send_board, submission):
+def test_snapshot_is_no_longer_public(client, send_board, submission):
     decision = decided(send_board, submission=submission)
-    address = f"/decisions/{decision.pk}/text/"
-    assert "Every child is heard." in officers.text(client.get(address))
+    url = f"/decisions/{decision.pk}/text/"
+    assert "Every child is heard." in officers.text(client.get(url))
     assert approval_status.is_readable(submission.pin)
 
-    struck_out(send_board, decision)
+    void(send_board, decision)
 
-    page = officers.text(client.get(address, follow=True))
+    page = officers.text(client.get(url, follow=True))
     assert "No text was decided on" in page
     assert "Every child is heard." not in page
     assert not approval_status.is_readable(submission.pin)
 
 
-class TestWhatWasSaidToBeDecidedInPrivate:
-    """On the wrong text."""
+class TestVoidingPrivateDecision:
+    """The private decision was recorded against the wrong text."""
 
     NAME = "Sam Jones at Elm School"
     PRIVACY = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
@@ -185,47 +202,45 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         )
 
     @pytest.mark.slow
-    def test_its_text_is_as_public_as_before_at_once(self, client, send_board, submission, edition):
+    def test_text_visibility_is_restored_immediately(self, client, send_board, submission, edition):
         decision = self.decided(send_board, submission)
         assert not where(read(client), edition.title)
 
-        struck_out(send_board, decision)
+        void(send_board, decision)
 
-        said = read(client)
-        assert edition.document.get_absolute_url() in where(said, f"On its route: {edition.title}")
-        assert where(said, self.NAME) == []
+        pages = read(client)
+        assert edition.document.get_absolute_url() in where(pages, f"On its route: {edition.title}")
+        assert where(pages, self.NAME) == []
 
     @pytest.mark.slow
-    def test_its_text_is_as_public_as_before_when_the_minutes_say_so(
-        self, client, send_board, wellbeing, submission, edition
-    ):
-        """It went on to the next body in private."""
+    def test_text_visibility_is_restored_by_correction(self, client, send_board, wellbeing, submission, edition):
+        """The text had advanced to the next body in private."""
         decision = settle(send_board, self.decided(send_board, submission))
         assert waiting(edition).access == Access.NOT_FOR_PUBLICATION
 
-        corrected(send_board, decision)
+        void_by_correction(send_board, decision)
 
         assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
-        said = read(client)
-        assert edition.document.get_absolute_url() in where(said, f"On its route: {edition.title}")
-        assert where(said, self.NAME) == []
+        pages = read(client)
+        assert edition.document.get_absolute_url() in where(pages, f"On its route: {edition.title}")
+        assert where(pages, self.NAME) == []
 
     @pytest.mark.slow
-    def test_its_text_is_as_public_as_before_though_the_next_body_has_listed_it(
-        self, send_board, wellbeing, submission, edition
-    ):
+    def test_text_visibility_is_restored_when_on_next_agenda(self, send_board, wellbeing, submission, edition):
         decision = settle(send_board, self.decided(send_board, submission))
         item(wellbeing, waiting(edition), held=False)
 
-        corrected(send_board, decision)
+        void_by_correction(send_board, decision)
 
         assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
 
     @pytest.mark.slow
-    def test_its_text_is_as_public_as_before_though_a_committee_had_to_give_another_ground(self, send_board):
+    def test_text_visibility_is_restored_despite_different_ground(self, send_board):
         committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
         edition = draft(send_board, slug="2030")
-        decision = settle(send_board, self.decided(send_board, submit(edition, route(send_board, committee), send_board)))
+        decision = settle(
+            send_board, self.decided(send_board, submit(edition, route(send_board, committee), send_board))
+        )
         private_session.make_item_private(
             agenda_item=item(committee, waiting(edition), held=False),
             access=Access.EXEMPT,
@@ -235,17 +250,17 @@ class TestWhatWasSaidToBeDecidedInPrivate:
             by=committee.clerk,
         )
 
-        corrected(send_board, decision)
+        void_by_correction(send_board, decision)
 
         assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
 
     @pytest.mark.slow
-    def test_what_is_on_an_agenda_in_private_by_now_is_opened_with_its_item(self, send_board, submission, edition):
+    def test_text_on_private_agenda_item_stays_private_until_item_is_public(self, send_board, submission, edition):
         deferred = settle(send_board, self.decided(send_board, submission, outcome=Outcome.DEFERRED))
         listed = item(send_board, waiting(edition), held=False)
         assert listed.access == Access.NOT_FOR_PUBLICATION
 
-        corrected(send_board, deferred)
+        void_by_correction(send_board, deferred)
 
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
@@ -253,7 +268,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         submission.refresh_from_db()
         assert submission.access == Access.OPEN
 
-    def test_a_text_that_something_else_closed_stays_private(self, send_board, submission, edition):
+    def test_text_made_private_separately_stays_private(self, send_board, submission, edition):
         deferred = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.DEFERRED))
         private_session.make_item_private(
             agenda_item=item(send_board, waiting(edition), held=False),
@@ -263,32 +278,38 @@ class TestWhatWasSaidToBeDecidedInPrivate:
             by=send_board.clerk,
         )
 
-        corrected(send_board, deferred)
+        void_by_correction(send_board, deferred)
 
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
 
     @pytest.mark.slow
-    @pytest.mark.parametrize("undo", [struck_out, lambda before, decision: corrected(before, settle(before, decision))])
-    def test_to_open_its_text_opens_nothing_of_it(self, client, send_board, monitoring, route, tmp_path, undo):
+    @pytest.mark.parametrize(
+        "undo", [void, lambda before, decision: void_by_correction(before, settle(before, decision))]
+    )
+    def test_making_text_public_keeps_voided_decision_private(
+        self, client, send_board, monitoring, route, tmp_path, undo
+    ):
         edition = draft(send_board, slug="2030")
         along = {"route": route, "privacy": self.PRIVACY, "public_title": "A plan"}
         submission = submit_actions.submit_edition(edition=edition, by=send_board.lead, **along)
         decision = self.decided(send_board, submission)
         undo(send_board, decision)
-        assert "stays private" in " ".join(private_session.validate_make_decision_public(decision=decision, by=monitoring))
+        assert "stays private" in " ".join(
+            private_session.validate_make_decision_public(decision=decision, by=monitoring)
+        )
         assert edition.title not in text_at(client, edition.document.get_absolute_url())
 
         private_session.make_text_public(edition=edition, reason="It can be read now.", by=monitoring)
 
-        said = read(client)
-        assert where(said, f"On its route: {edition.title}")
-        assert where(said, self.NAME) == []
+        pages = read(client)
+        assert where(pages, f"On its route: {edition.title}")
+        assert where(pages, self.NAME) == []
         chain.export(tmp_path / "chain")
         assert self.NAME not in (tmp_path / "chain").read_text()
 
     @pytest.mark.slow
-    def test_who_opens_its_text_reads_first_what_everyone_will_read_with_it(self, send_board, submission, edition):
+    def test_make_public_form_lists_affected_decisions(self, send_board, submission, edition):
         decision = self.decided(send_board, submission)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
 
@@ -299,8 +320,8 @@ class TestWhatWasSaidToBeDecidedInPrivate:
 
 
 @pytest.mark.slow
-def test_it_is_not_adopted_when_the_bodies_decide_later(client, send_board, wellbeing, submission, edition):
-    mistake = settle(send_board, struck_out(send_board, decided(send_board, submission=submission)))
+def test_voided_decision_is_not_marked_adopted_later(client, send_board, wellbeing, submission, edition):
+    mistake = settle(send_board, void(send_board, decided(send_board, submission=submission)))
 
     decide(send_board, edition)
     decide(wellbeing, edition)
@@ -309,36 +330,40 @@ def test_it_is_not_adopted_when_the_bodies_decide_later(client, send_board, well
     assert client.get(f"/decisions/{mistake.pk}.json").json()["adopted"] is False
 
 
-def test_the_body_has_nothing_to_note_unless_it_was_decided_after_all(send_board):
-    mistake = struck_out(send_board, decided(send_board))
+def test_noting_item_is_dropped_until_rerecorded(send_board):
+    mistake = void(send_board, decided(send_board))
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
-    anew = decided(send_board, replaces=mistake)
+    replacement = decided(send_board, replaces=mistake)
 
-    assert (WorkItem.objects.get().state, WorkItem.objects.get().decision) == (WorkItem.State.PLANNED, anew)
+    assert (WorkItem.objects.get().state, WorkItem.objects.get().decision) == (WorkItem.State.PLANNED, replacement)
 
 
-def test_off_the_next_agenda_it_returns_to_none(send_board):
+def test_noting_item_removed_from_agenda_is_dropped(send_board):
     decision = decided(send_board)
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk
+    )
     listed = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send_board.clerk)
 
-    struck_out(send_board, decision)
+    void(send_board, decision)
 
     agenda.remove_item(agenda_item=listed, reason="Nobody decided it.", by=send_board.clerk)
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
 
 @pytest.mark.slow
-def test_on_an_agenda_that_is_out_it_reads_withdrawn(client, send_board):
+def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
     decision = decided(send_board)
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk
+    )
     work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
     agendas = [f"/meetings/{meeting.pk}/", f"/meetings/{meeting.pk}/agenda/"]
     assert not any("Withdrawn" in officers.text(client.get(each)) for each in agendas)
 
-    mistake = struck_out(send_board, decision)
+    mistake = void(send_board, decision)
 
     assert all("Withdrawn" in officers.text(client.get(each)) for each in agendas)
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
@@ -349,17 +374,19 @@ def test_on_an_agenda_that_is_out_it_reads_withdrawn(client, send_board):
     assert schedule.outstanding_items(meeting)
 
 
-def test_its_conditions_are_owed_by_nobody(send_board):
+def test_conditions_lapse(send_board):
     decision = decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
 
-    struck_out(send_board, decision)
+    void(send_board, decision)
 
     assert decision.conditions.get().state == ConditionState.LAPSED
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("strike", [struck_out, lambda before, decision: corrected(before, settle(before, decision))])
-def test_a_key_decision_is_still_to_be_taken_and_its_notice_stands(db, strike):
+@pytest.mark.parametrize(
+    "strike", [void, lambda before, decision: void_by_correction(before, settle(before, decision))]
+)
+def test_forward_plan_entry_is_reopened(db, strike):
     executive = cabinet()
     today = timezone.localdate()
     with clock(timezone.now() - timedelta(days=40)):
@@ -379,11 +406,11 @@ def test_a_key_decision_is_still_to_be_taken_and_its_notice_stands(db, strike):
     assert decided(executive, formalities=formal, title="The lease itself", **officer)
 
 
-class TestOnceItWasConfirmed:
-    def test_the_body_corrects_its_minutes_and_the_text_waits_for_it_again(self, client, send_board, edition, submission):
+class TestAfterConfirmation:
+    def test_correction_returns_text_to_body(self, client, send_board, edition, submission):
         decision = settle(send_board, decided(send_board, submission=submission))
 
-        correction = corrected(send_board, decision)
+        correction = void_by_correction(send_board, decision)
 
         assert waiting(edition).body == send_board.body
         assert "the minutes corrected: entered by mistake" in officers.text(client.get("/decisions/"))
@@ -391,71 +418,71 @@ class TestOnceItWasConfirmed:
         assert decision not in Decision.objects.made()
 
     @pytest.mark.slow
-    def test_what_was_decided_since_is_not_asked_again(self, send_board, wellbeing, edition, submission):
+    def test_later_decision_is_unaffected(self, send_board, wellbeing, edition, submission):
         deferred = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.DEFERRED))
         decide(send_board, edition)
 
-        corrected(send_board, deferred)
+        void_by_correction(send_board, deferred)
 
         assert waiting(edition).body == wellbeing.body
 
     @pytest.mark.slow
-    def test_no_text_is_compared_with_one_on_which_nobody_decided(self, send_board, route, edition, submission):
+    def test_voided_decision_is_not_a_diff_baseline(self, send_board, route, edition, submission):
         decision = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.REFERRED_BACK))
         write(edition, "Every child is heard now.", author=send_board.lead)
         edition.refresh_from_db()
         pin = submit(edition, route, send_board).pin
         assert text_diff.since_own_decision(send_board.body, pin)
 
-        corrected(send_board, decision)
+        void_by_correction(send_board, decision)
 
         assert text_diff.since_own_decision(send_board.body, pin) is None
 
     @pytest.mark.slow
-    def test_nobody_waits_for_its_notice_or_its_effect(self, client, db):
+    def test_no_notice_or_effective_date_is_pending(self, client, db):
         executive = cabinet()
         officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
         decision = settle(executive, decided(executive, decided_on=timezone.localdate() - timedelta(days=3), **officer))
         assert effective_dates.unpublished_decisions([executive.body]) == [decision]
 
-        correction = corrected(executive, decision)
+        correction = void_by_correction(executive, decision)
 
         assert effective_dates.unpublished_decisions([executive.body]) == []
         assert "effect" not in str(client.get(f"/decisions/{correction.pk}.json").json()["notice"])
 
-    def test_what_hangs_on_a_decision_takes_it_along_from_no_list(self, send_board):
+    def test_voiding_discharge_keeps_original_decision(self, send_board):
         owed = [condition(discharging=Condition.Discharging.CHAIR)]
         approval = settle(send_board, decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=owed))
-        found = record_met(send_board, approval.conditions.get())
+        discharge = record_met(send_board, approval.conditions.get())
 
-        corrected(send_board, settle(send_board, found))
+        void_by_correction(send_board, settle(send_board, discharge))
 
         assert set(Decision.objects.made()) == {approval}
 
     @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])
-    def test_there_is_nothing_to_correct_or_rescind_in_what_says_that_nobody_decided(self, send_board, kind):
-        mistake = settle(send_board, struck_out(send_board, decided(send_board)))
+    def test_void_cannot_be_corrected_or_rescinded(self, send_board, kind):
+        mistake = settle(send_board, void(send_board, decided(send_board)))
         listed = item(send_board)
 
-        found = why_not_recorded(agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=WHY)
+        errors = why_not_recorded(agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=WHY)
 
-        assert "already_void" in error_codes(found)
+        assert "already_void" in error_codes(errors)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
         page = officers.text(clerk.get(reverse("governance_admin:meeting", args=[listed.meeting_id])))
         assert "being rescinded, corrected or reconsidered" not in page
 
-    def test_of_what_a_meeting_decided_nobody_says_it(self, send_board):
+    def test_meeting_decision_cannot_be_voided(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
-        said = {"outcome": MISTAKE, "reasons": WHY}
+        kwargs = {"outcome": MISTAKE, "reasons": WHY}
         listed = item(send_board)
 
         for about in ({}, {"kind": Decision.Kind.CORRECTION, "concerns": first}):
-            found = why_not_recorded(agenda_item=listed, by=send_board.clerk, **said, **about)
-            assert "cannot_void" in error_codes(found)
+            errors = why_not_recorded(agenda_item=listed, by=send_board.clerk, **kwargs, **about)
+            assert "cannot_void" in error_codes(errors)
 
 
-def test_no_source_says_it(send_board):
+def test_imported_decision_cannot_be_void(send_board):
     refused(
         "outcome_unknown",
         historic.record_imported_decision,
@@ -467,29 +494,29 @@ def test_no_source_says_it(send_board):
     )
 
 
-def test_it_is_struck_out_on_its_page(send_board):
+def test_void_in_admin(send_board):
     decision = decided(send_board)
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-    address = reverse("governance_admin:act", args=["decision", decision.pk, "strike-out"])
-    there = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
-    assert address in officers.text(clerk.get(there))
+    url = reverse("governance_admin:act", args=["decision", decision.pk, "strike-out"])
+    inspect_url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
+    assert url in officers.text(clerk.get(inspect_url))
 
-    assert "This field is required" in officers.text(clerk.post(address, {"reason": " "}))
-    clerk.post(address, {"reason": WHY})
+    assert "This field is required" in officers.text(clerk.post(url, {"reason": " "}))
+    clerk.post(url, {"reason": WHY})
 
     assert Decision.objects.get(replaces=decision).reasons == WHY
-    after = officers.text(clerk.get(there))
-    assert address not in after
+    after = officers.text(clerk.get(inspect_url))
+    assert url not in after
     assert ">entered in error</a>. The later entry replaces it." in after
 
 
 @pytest.mark.slow
-def test_a_meeting_is_offered_it_where_something_was_decided_between_meetings(send_board):
+def test_void_outcome_is_offered_only_after_delegated_decision(send_board):
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
     listed = item(send_board)
-    there = reverse("governance_admin:meeting", args=[listed.meeting_id])
-    assert "entered_by_mistake" not in officers.text(clerk.get(there))
+    url = reverse("governance_admin:meeting", args=[listed.meeting_id])
+    assert "entered_by_mistake" not in officers.text(clerk.get(url))
 
     settle(send_board, decided(send_board))
 
-    assert "entered_by_mistake" in officers.text(clerk.get(there))
+    assert "entered_by_mistake" in officers.text(clerk.get(url))

@@ -41,8 +41,8 @@ def executive(initial_data):
     return initial_data["executive"]
 
 
-def planned_by(executive, days_ago, *, ahead=29, is_key=True, **notice):
-    """An entry of the forward plan of which notice was given so many days ago, to be decided so many days after that."""
+def noticed_entry(executive, days_ago, *, ahead=29, is_key=True, **notice):
+    """Return an entry published `days_ago`, for a decision `ahead` days after that."""
     with clock(timezone.now() - timedelta(days=days_ago)):
         entry = forward_plan_actions.plan_decision(
             body=executive.body,
@@ -54,7 +54,7 @@ def planned_by(executive, days_ago, *, ahead=29, is_key=True, **notice):
         return forward_plan_actions.give_notice(planned=entry, by=executive.clerk, **notice)
 
 
-def why_not(executive, formalities, **resolved):
+def decision_errors(executive, formalities, **resolved):
     agenda_item = item(executive)
     day = timezone.localdate(agenda_item.meeting.starts_at)
     return why_not_recorded(
@@ -62,54 +62,54 @@ def why_not(executive, formalities, **resolved):
     )
 
 
-def test_a_key_decision_has_had_28_clear_days(executive):
-    assert why_not(executive, Formalities(is_key=True, planned=planned_by(executive, 29))) == []
+def test_key_decision_with_28_clear_days_is_valid(executive):
+    assert decision_errors(executive, Formalities(is_key=True, planned=noticed_entry(executive, 29))) == []
 
 
-def test_what_the_forward_plan_calls_a_key_decision_is_not_recorded_as_another(executive):
-    (sentence,) = why_not(executive, Formalities(planned=planned_by(executive, 29)))
+def test_planned_key_decision_must_be_recorded_as_key(executive):
+    (sentence,) = decision_errors(executive, Formalities(planned=noticed_entry(executive, 29)))
 
     assert sentence.code == "must_be_key"
 
 
-def test_a_key_decision_is_put_off_for_want_of_notice(executive):
-    formal = Formalities(is_key=True, planned=planned_by(executive, 3))
+def test_key_decision_with_short_notice_can_be_deferred(executive):
+    formal = Formalities(is_key=True, planned=noticed_entry(executive, 3))
 
     put_off = record(executive, item(executive), Outcome.DEFERRED, formalities=formal, **WHY)
 
     assert put_off.is_key
-    assert "notice_too_short" in error_codes(why_not(executive, formal))
+    assert "notice_too_short" in error_codes(decision_errors(executive, formal))
 
 
-def test_a_day_less_is_too_short(executive):
-    (sentence,) = why_not(executive, Formalities(is_key=True, planned=planned_by(executive, 28)))
+def test_27_clear_days_is_too_short(executive):
+    (sentence,) = decision_errors(executive, Formalities(is_key=True, planned=noticed_entry(executive, 28)))
 
     assert sentence.code == "notice_too_short"
 
 
 @pytest.mark.parametrize("is_key", [True, False])
-def test_nothing_is_decided_before_the_day_that_the_public_was_told(executive, is_key):
-    """However long ago that was: who meant to speak would come too late."""
-    entry = planned_by(executive, 40, ahead=41, is_key=is_key)
+def test_decision_before_notified_date_is_rejected(executive, is_key):
+    """However long the notice was, someone who meant to speak would arrive too late."""
+    entry = noticed_entry(executive, 40, ahead=41, is_key=is_key)
 
-    (sentence,) = why_not(executive, Formalities(is_key=is_key, planned=entry))
+    (sentence,) = decision_errors(executive, Formalities(is_key=is_key, planned=entry))
 
     assert sentence.code == "before_notified_date"
     assert "special urgency" in sentence
     urgent = {"urgency": URGENCY.SPECIAL_URGENCY, "urgency_agreed_by": "The chair of scrutiny"}
-    assert why_not(executive, Formalities(is_key=is_key, planned=entry, **urgent)) == []
+    assert decision_errors(executive, Formalities(is_key=is_key, planned=entry, **urgent)) == []
     assert "record it as deferred" in sentence
-    assert why_not(executive, Formalities(is_key=is_key, planned=entry), outcome=Outcome.DEFERRED) == []
+    assert decision_errors(executive, Formalities(is_key=is_key, planned=entry), outcome=Outcome.DEFERRED) == []
 
 
-def test_without_notice_there_is_none(executive):
-    (sentence,) = why_not(executive, Formalities(is_key=True))
+def test_key_decision_requires_notice(executive):
+    (sentence,) = decision_errors(executive, Formalities(is_key=True))
 
     assert sentence.code == "no_notice"
 
 
-def test_a_general_exception_says_who_was_told(executive):
-    entry = planned_by(
+def test_general_exception_requires_who_was_informed(executive):
+    entry = noticed_entry(
         executive,
         14,
         ahead=14,
@@ -119,18 +119,18 @@ def test_a_general_exception_says_who_was_told(executive):
     )
     exception = {"is_key": True, "planned": entry, "urgency": URGENCY.GENERAL_EXCEPTION}
 
-    assert why_not(executive, Formalities(urgency_agreed_by="The chair of scrutiny", **exception)) == []
-    assert "urgency_agreement_required" in error_codes(why_not(executive, Formalities(**exception)))
+    assert decision_errors(executive, Formalities(urgency_agreed_by="The chair of scrutiny", **exception)) == []
+    assert "urgency_agreement_required" in error_codes(decision_errors(executive, Formalities(**exception)))
 
 
 def test_special_urgency_says_who_agreed(executive):
     urgent = Formalities(is_key=True, urgency=URGENCY.SPECIAL_URGENCY, urgency_agreed_by="The chair of scrutiny")
 
-    assert why_not(executive, urgent) == []
+    assert decision_errors(executive, urgent) == []
 
 
-def test_taken_it_leaves_the_plan_with_its_decision(executive):
-    entry = planned_by(executive, 40)
+def test_recording_decision_marks_entry_taken(executive):
+    entry = noticed_entry(executive, 40)
 
     decision = record(executive, item(executive), formalities=Formalities(is_key=True, planned=entry), **WHY)
 
@@ -139,9 +139,9 @@ def test_taken_it_leaves_the_plan_with_its_decision(executive):
 
 
 @pytest.mark.slow
-def test_what_the_minutes_should_have_called_deferred_is_still_in_the_plan(executive):
-    """Else its notice would be given anew, and the decision wait for another 28 days."""
-    entry = planned_by(executive, 40)
+def test_correction_to_deferral_reopens_entry(executive):
+    """Otherwise it would need a new notice and another 28 days."""
+    entry = noticed_entry(executive, 40)
     formalities = Formalities(is_key=True, planned=entry)
     wrong = settle(executive, record(executive, item(executive), formalities=formalities, **WHY))
 
@@ -150,11 +150,11 @@ def test_what_the_minutes_should_have_called_deferred_is_still_in_the_plan(execu
 
     entry.refresh_from_db()
     assert (entry.state, entry.decision) == (PlannedDecision.State.PLANNED, None)
-    assert why_not(executive, formalities) == []
+    assert decision_errors(executive, formalities) == []
 
 
-def test_the_public_plan_tells_the_day_of_the_decision_from_the_day_that_was_planned(client, executive):
-    entry = planned_by(executive, 40)
+def test_public_plan_shows_actual_and_planned_dates(client, executive):
+    entry = noticed_entry(executive, 40)
     formalities = Formalities(is_key=True, planned=entry, conflicts="None.", dispensations="None.")
     decision = record(executive, item(executive), formalities=formalities, **WHY)
 
@@ -166,8 +166,8 @@ def test_the_public_plan_tells_the_day_of_the_decision_from_the_day_that_was_pla
     assert "Dispensations: None." in page
 
 
-def test_an_entry_whose_day_has_passed_is_not_said_to_come(client, executive):
-    entry = planned_by(executive, 40)
+def test_past_entry_is_not_listed_as_upcoming(client, executive):
+    entry = noticed_entry(executive, 40)
 
     plan = officers.words(client.get("/forward-plan/"))
 
@@ -175,16 +175,16 @@ def test_an_entry_whose_day_has_passed_is_not_said_to_come(client, executive):
     assert f"It is not recorded yet whether anything was decided. {entry.title}" in plan
 
 
-def test_what_was_announced_long_ago_is_among_what_was_taken_from_the_day_it_is(client, executive):
-    entry = planned_by(executive, 500)
+def test_old_entry_is_listed_by_its_decision_date(client, executive):
+    entry = noticed_entry(executive, 500)
     formalities = Formalities(is_key=True, planned=entry)
     record(executive, item(executive), formalities=formalities, **WHY)
 
     assert f"Taken in the last twelve months {entry.title}" in officers.words(client.get("/forward-plan/"))
 
 
-def test_everyone_reads_for_a_year_that_an_entry_was_withdrawn(client, executive):
-    entry = planned_by(executive, 1)
+def test_withdrawn_entry_is_listed_for_a_year(client, executive):
+    entry = noticed_entry(executive, 1)
     forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
 
     plan = officers.words(client.get("/forward-plan/"))
@@ -193,7 +193,7 @@ def test_everyone_reads_for_a_year_that_an_entry_was_withdrawn(client, executive
         assert entry.title not in officers.words(client.get("/forward-plan/"))
 
 
-def test_a_board_that_is_no_executive_takes_no_key_decision(send_board):
+def test_only_executive_takes_key_decisions(send_board):
     agenda_item = item(send_board)
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
@@ -203,25 +203,27 @@ def test_a_board_that_is_no_executive_takes_no_key_decision(send_board):
 
 
 @pytest.mark.parametrize("missing", ["reasons", "alternatives"])
-def test_the_record_of_an_executive_decision_holds_what_the_law_asks(executive, missing):
+def test_executive_decision_requires_reasons_and_alternatives(executive, missing):
     agenda_item = item(executive)
 
-    found = why_not_recorded(
+    errors = why_not_recorded(
         agenda_item=agenda_item,
         by=executive.clerk,
         decided_on=timezone.localdate(agenda_item.meeting.starts_at),
         **WHY | {missing: ""},
     )
 
-    assert len(found) == 1
-    assert missing in found[0]
+    assert len(errors) == 1
+    assert missing in errors[0]
 
 
 def test_bad_entries_are_refused(executive, send_board):
     today = timezone.localdate()
     usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
 
-    refused("not_executive", forward_plan_actions.plan_decision, **usual | {"body": send_board.body, "by": send_board.clerk})
+    refused(
+        "not_executive", forward_plan_actions.plan_decision, **usual | {"body": send_board.body, "by": send_board.clerk}
+    )
     refused("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
     refused("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
     refused("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
@@ -247,8 +249,8 @@ def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
 
 
 @pytest.mark.parametrize("private", [{"is_key": True}, {"in_private": True, "private_reason": "It names a price."}])
-def test_notice_that_comes_too_late_is_refused_with_the_day_from_which_it_would_do(executive, private):
-    """Else the clerk hears of it once the decision is taken."""
+def test_late_notice_error_gives_earliest_date(executive, private):
+    """Otherwise the clerk would only find out after the decision is taken."""
     friday = datetime(2026, 12, 18, 11, tzinfo=UTC)
     with clock(friday):
         entry = forward_plan_actions.plan_decision(
@@ -268,8 +270,8 @@ def test_notice_that_comes_too_late_is_refused_with_the_day_from_which_it_would_
         assert forward_plan_actions.give_notice(urgency=URGENCY.SPECIAL_URGENCY, **giving, **why).noticed_at == friday
 
 
-def test_it_moves_to_later_days_and_can_be_withdrawn(executive):
-    entry = planned_by(executive, 1)
+def test_entry_can_be_moved_later_and_withdrawn(executive):
+    entry = noticed_entry(executive, 1)
     sooner = entry.decide_from - timedelta(days=1)
 
     refused(
@@ -289,11 +291,11 @@ def test_it_moves_to_later_days_and_can_be_withdrawn(executive):
     refused("entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk)
 
 
-def test_what_has_taken_an_entry_keeps_it(executive):
-    formal = Formalities(is_key=True, planned=planned_by(executive, 29))
+def test_entry_cannot_be_used_by_two_decisions(executive):
+    formal = Formalities(is_key=True, planned=noticed_entry(executive, 29))
     first = record(executive, item(executive), formalities=formal, **WHY)
 
-    (sentence,) = why_not(executive, Formalities(is_key=True, planned=PlannedDecision.objects.get()))
+    (sentence,) = decision_errors(executive, Formalities(is_key=True, planned=PlannedDecision.objects.get()))
 
     assert sentence.code == "forward_plan_entry_used"
     again = record(executive, first.agenda_item, formalities=formal, replaces=first, **WHY)
@@ -301,8 +303,8 @@ def test_what_has_taken_an_entry_keeps_it(executive):
 
 
 @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.REFERRED_BACK])
-def test_a_decision_that_is_put_off_is_still_to_come_with_its_notice(executive, outcome):
-    entry = planned_by(executive, 29)
+def test_deferral_leaves_entry_planned(executive, outcome):
+    entry = noticed_entry(executive, 29)
     put_off = record(executive, item(executive), outcome, formalities=Formalities(planned=entry), **WHY)
 
     entry.refresh_from_db()
@@ -315,8 +317,8 @@ def test_a_decision_that_is_put_off_is_still_to_come_with_its_notice(executive, 
 
 
 @pytest.mark.slow
-def test_what_was_agreed_in_principle_is_approved_on_the_notice_that_was_given(executive):
-    entry, edition = planned_by(executive, 29), draft(executive)
+def test_agreement_in_principle_keeps_notice_for_approval(executive):
+    entry, edition = noticed_entry(executive, 29), draft(executive)
     submit(edition, route(executive), executive)
     formal = Formalities(is_key=True, planned=entry)
 
@@ -329,19 +331,19 @@ def test_what_was_agreed_in_principle_is_approved_on_the_notice_that_was_given(e
     assert entry.decision == approved
 
 
-def test_so_is_what_has_no_text(executive):
-    entry = planned_by(executive, 29)
+def test_agreement_in_principle_without_edition_keeps_notice(executive):
+    entry = noticed_entry(executive, 29)
     formal = Formalities(is_key=True, planned=entry)
 
     record(executive, item(executive), Outcome.AGREED_IN_PRINCIPLE, formalities=formal, **WHY)
 
     entry.refresh_from_db()
     assert entry.state == PlannedDecision.State.PLANNED
-    assert why_not(executive, formal) == []
+    assert decision_errors(executive, formal) == []
 
 
-def test_what_was_called_in_is_decided_again_on_the_notice_that_was_given(executive):
-    formal = Formalities(is_key=True, planned=planned_by(executive, 40))
+def test_reconsidered_decision_reuses_notice(executive):
+    formal = Formalities(is_key=True, planned=noticed_entry(executive, 40))
     first = settle(executive, record(executive, item(executive, days_ago=8), formalities=formal, **WHY))
     slip_in(CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK))
     entry = PlannedDecision.objects.get()
@@ -354,8 +356,8 @@ def test_what_was_called_in_is_decided_again_on_the_notice_that_was_given(execut
     assert entry.decision == again
 
 
-def test_it_does_not_move_to_a_last_day_before_the_first(executive):
-    entry = planned_by(executive, 1)
+def test_move_rejects_reversed_dates(executive):
+    entry = noticed_entry(executive, 1)
     to = timezone.localdate() + timedelta(days=40)
 
     refused(

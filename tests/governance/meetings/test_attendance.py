@@ -1,4 +1,4 @@
-"""Who was there for one item and may vote on it: stretches, substitutes, interests, dispensations."""
+"""Who counts as present for an item: arrivals and departures, substitutes, interests and dispensations."""
 
 from datetime import date, datetime, time, timedelta
 
@@ -28,18 +28,18 @@ TAKEN_AT = time(14, 30)
 def module_data(module_db):
     """A partnership of three, whose members may send substitutes."""
     send = board(rule=RULE, seats=SEATS)
-    _agree(send.body, substitutes=True)
+    _replace_terms(send.body, substitutes=True)
     return {"send": send}
 
 
 @pytest.fixture
 def agenda_item(send_board):
-    """Of a meeting the day before: all its hours are over."""
+    """An item from yesterday's meeting, so that all its times are in the past."""
     return item(send_board, days_ago=1)
 
 
-def _agree(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
-    """Other terms from last year on."""
+def _replace_terms(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
+    """Replace the terms of reference from 300 days ago."""
     before = body.terms.get()
     since = timezone.localdate() - timedelta(days=300)
     appointments.end(dated=before, on=since - timedelta(days=1), by=BY)
@@ -60,7 +60,7 @@ def substitute(body, seat=Seat.NHS, name="Stand-in"):
     )
 
 
-def stand_in(agenda_item, clerk, membership, place, **told):
+def record_substitute(agenda_item, clerk, membership, place, **told):
     attendance.record_attendance(
         meeting=agenda_item.meeting,
         membership=membership,
@@ -72,7 +72,9 @@ def stand_in(agenda_item, clerk, membership, place, **told):
 
 
 def test_attendance_is_recorded_once_the_meeting_has_begun(send_board):
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(hours=1), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(hours=1), by=send_board.clerk
+    )
 
     with raises_code(ActionError, "meeting_not_started"):
         attendance.record_attendance(
@@ -82,7 +84,7 @@ def test_attendance_is_recorded_once_the_meeting_has_begun(send_board):
     assert not Attendance.objects.exists()
 
 
-def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send_board):
+def test_cancelled_meeting_cannot_have_attendance(send_board):
     meeting = item(send_board, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
@@ -95,7 +97,7 @@ def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send_board):
 @pytest.mark.parametrize(
     ("taken_at", "counts"), [(time(14, 10), True), (TAKEN_AT, False), (time(14, 55), True), (time(15, 5), False)]
 )
-def test_who_left_and_came_back_counts_while_they_were_there(send_board, agenda_item, taken_at, counts):
+def test_returning_member_counts_only_while_present(send_board, agenda_item, taken_at, counts):
     nurse, head, _ = send_board.members
     attend(agenda_item, send_board.clerk, head)
     attendance.record_attendance(
@@ -110,9 +112,9 @@ def test_who_left_and_came_back_counts_while_they_were_there(send_board, agenda_
     attendance.record_item_time(agenda_item=agenda_item, taken_at=taken_at, by=send_board.clerk)
     agenda_item.refresh_from_db()
 
-    found = quorum.for_item(agenda_item)
-    assert (found.met, nurse in attendance_rules.entitled_members(agenda_item)) == (counts, counts)
-    assert ("No NHS representative was present." in found.sentences) is not counts
+    result = quorum.for_item(agenda_item)
+    assert (result.met, nurse in attendance_rules.entitled_members(agenda_item)) == (counts, counts)
+    assert ("No NHS representative was present." in result.sentences) is not counts
 
 
 def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send_board):
@@ -128,9 +130,11 @@ def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send_board):
     assert quorum.for_item(plan).met is True
 
 
-def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(send_board, agenda_item):
+def test_withdrawn_interest_has_no_effect(send_board, agenda_item):
     attend(agenda_item, send_board.clerk, *send_board.members)
-    entered = attendance.declare_interest(agenda_item=agenda_item, membership=send_board.members[0], by=send_board.clerk)
+    entered = attendance.declare_interest(
+        agenda_item=agenda_item, membership=send_board.members[0], by=send_board.clerk
+    )
     with raises_code(ActionError, "reason_required"):
         attendance.withdraw_interest(interest=entered, reason=" ", by=send_board.clerk)
     with raises_code(ActionError, "not_clerk"):
@@ -167,7 +171,7 @@ def test_stretches_are_in_order(send_board, agenda_item, stretches, said):
         )
 
 
-def test_who_comes_back_comes_after_they_left(send_board, agenda_item):
+def test_return_must_follow_departure(send_board, agenda_item):
     with raises_code(ActionError, "returned_before_leaving"):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
@@ -179,29 +183,29 @@ def test_who_comes_back_comes_after_they_left(send_board, agenda_item):
         )
 
 
-def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_there(send_board, agenda_item):
+def test_substitute_counts_in_absent_members_seat(send_board, agenda_item):
     nurse, head, _ = send_board.members
     deputy = substitute(send_board.body, seat=Seat.OTHER)
     attend(agenda_item, send_board.clerk, head)
 
-    stand_in(agenda_item, send_board.clerk, deputy, nurse)
+    record_substitute(agenda_item, send_board.clerk, deputy, nurse)
 
-    found = quorum.for_item(agenda_item)
-    assert (found.present, found.members, found.met) == (2, 3, True)
-    assert "One of them attended as a substitute." in found.sentences
+    result = quorum.for_item(agenda_item)
+    assert (result.present, result.members, result.met) == (2, 3, True)
+    assert "One of them attended as a substitute." in result.sentences
     assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
-def test_a_substitute_beside_the_member_does_not_count(send_board, agenda_item):
+def test_substitute_does_not_count_if_member_is_present(send_board, agenda_item):
     nurse, head, _ = send_board.members
     deputy = substitute(send_board.body)
     attend(agenda_item, send_board.clerk, nurse, head)
 
-    stand_in(agenda_item, send_board.clerk, deputy, nurse)
+    record_substitute(agenda_item, send_board.clerk, deputy, nurse)
 
-    found = quorum.for_item(agenda_item)
-    assert found.present == 2
-    assert "One substitute does not count, because the member they substitute for was present." in found.sentences
+    result = quorum.for_item(agenda_item)
+    assert result.present == 2
+    assert "One substitute does not count, because the member they substitute for was present." in result.sentences
     assert deputy not in attendance_rules.entitled_members(agenda_item)
 
 
@@ -210,7 +214,7 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send_board, agenda_ite
     deputy = substitute(send_board.body)
     attend(agenda_item, send_board.clerk, head)
     attend(agenda_item, send_board.clerk, nurse, left_at=time(14, 20))
-    stand_in(agenda_item, send_board.clerk, deputy, nurse, arrived_at=time(14, 20))
+    record_substitute(agenda_item, send_board.clerk, deputy, nurse, arrived_at=time(14, 20))
 
     attendance.record_item_time(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send_board.clerk)
     agenda_item.refresh_from_db()
@@ -218,33 +222,33 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send_board, agenda_ite
     assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
-def test_a_substitute_who_came_says_for_whom(send_board, agenda_item):
+def test_substitute_must_name_member(send_board, agenda_item):
     with raises_code(ActionError, "substituted_member_required"):
-        stand_in(agenda_item, send_board.clerk, substitute(send_board.body), None)
+        record_substitute(agenda_item, send_board.clerk, substitute(send_board.body), None)
 
 
 def test_each_member_has_one_substitute_at_most(send_board, agenda_item):
     nurse = send_board.members[0]
-    stand_in(agenda_item, send_board.clerk, substitute(send_board.body), nurse)
+    record_substitute(agenda_item, send_board.clerk, substitute(send_board.body), nurse)
 
     with raises_code(ActionError, "already_substituted"):
-        stand_in(agenda_item, send_board.clerk, substitute(send_board.body, name="Another"), nurse)
+        record_substitute(agenda_item, send_board.clerk, substitute(send_board.body, name="Another"), nurse)
 
 
-def test_a_member_stands_in_for_nobody(send_board, agenda_item):
+def test_member_cannot_be_substitute(send_board, agenda_item):
     nurse, head, _ = send_board.members
 
     with raises_code(ActionError, "not_a_substitute"):
-        stand_in(agenda_item, send_board.clerk, head, nurse)
+        record_substitute(agenda_item, send_board.clerk, head, nurse)
 
 
 @pytest.mark.django_db
-def test_where_the_terms_know_no_substitutes_nobody_stands_in():
+def test_terms_must_allow_substitutes():
     forum = board("Forum", rule=RULE, seats=SEATS)
     deputy = substitute(forum.body)
 
     with raises_code(ActionError, "substitutes_not_allowed"):
-        stand_in(item(forum), forum.clerk, deputy, forum.members[0])
+        record_substitute(item(forum), forum.clerk, deputy, forum.members[0])
 
 
 def committee():
@@ -267,11 +271,11 @@ def test_a_pecuniary_interest_without_a_dispensation_bars_a_councillor_who_stays
 
     declare(agenda_item, council.clerk, council.members[0])
 
-    found = quorum.for_item(agenda_item)
-    assert found.met is False
+    result = quorum.for_item(agenda_item)
+    assert result.met is False
     assert (
         "One member stayed with a disclosable pecuniary interest and no dispensation, and does not count."
-        in found.sentences
+        in result.sentences
     )
     assert attendance_rules.entitled_members(agenda_item) == [council.members[1]]
 
@@ -300,7 +304,7 @@ def test_a_dispensation_of_the_monitoring_officer_lets_them_take_part():
         ({"dispensation_by": True}, "dispensation_details_required"),
     ],
 )
-def test_a_dispensation_is_told_whole(told, said):
+def test_dispensation_needs_grantor_and_details(told, said):
     council = committee()
     if "dispensation_by" in told:
         told = {"dispensation_by": person("The monitoring officer")}
@@ -309,14 +313,14 @@ def test_a_dispensation_is_told_whole(told, said):
         declare(item(council), council.clerk, council.members[0], **told)
 
 
-def test_an_interest_is_of_a_member_of_the_day(send_board, agenda_item):
+def test_interest_requires_membership_on_meeting_date(send_board, agenda_item):
     later = member(send_board.body, Seat.VOLUNTARY, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
 
     with raises_code(ActionError, "not_a_member_on_date"):
         attendance.declare_interest(agenda_item=agenda_item, membership=later, by=send_board.clerk)
 
 
-def test_the_roll_says_of_everybody_how_they_stand(send_board, agenda_item):
+def test_roll_describes_each_members_status(send_board, agenda_item):
     nurse, head, parent = send_board.members
     observer = member(send_board.body, Seat.OTHER, "Watching", voting=False)
     attend(agenda_item, send_board.clerk, nurse, head, observer)
@@ -326,9 +330,9 @@ def test_the_roll_says_of_everybody_how_they_stand(send_board, agenda_item):
     attendance.declare_interest(agenda_item=agenda_item, membership=head, by=send_board.clerk)
     silent = substitute(send_board.body)
 
-    said = {line.membership: line.sentence for line in attendance_rules.roll(agenda_item)}
+    descriptions = {line.membership: line.sentence for line in attendance_rules.roll(agenda_item)}
 
-    assert said == {
+    assert descriptions == {
         nurse: "Counts towards the quorum and may vote.",
         head: "Declared an interest and left for this item.",
         parent: "Apologies.",
@@ -337,22 +341,24 @@ def test_the_roll_says_of_everybody_how_they_stand(send_board, agenda_item):
     }
 
 
-def test_nothing_said_of_a_member_is_not_an_absence(send_board, agenda_item):
+def test_unrecorded_attendance_is_not_absence(send_board, agenda_item):
     attend(agenda_item, send_board.clerk, send_board.members[0])
 
     assert "Attendance has not been recorded for 2 members." in quorum.of_meeting(agenda_item.meeting).sentences
 
 
 def test_before_a_meeting_its_quorum_is_only_the_rule(send_board):
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=1), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=1), by=send_board.clerk
+    )
     listed = agenda.list_item(meeting=meeting, title="The strategy", by=send_board.clerk)
 
-    for found in (quorum.of_meeting(meeting), quorum.for_item(listed)):
-        assert found.met is None
-        assert found.sentences == ("The quorum is 2, including at least 1 NHS representative.",)
+    for result in (quorum.of_meeting(meeting), quorum.for_item(listed)):
+        assert result.met is None
+        assert result.sentences == ("The quorum is 2, including at least 1 NHS representative.",)
 
 
-def test_attendance_stands_once_the_minutes_are_confirmed(send_board, agenda_item):
+def test_attendance_is_locked_once_minutes_are_confirmed(send_board, agenda_item):
     meeting = agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send_board.clerk)
     next_one = item(send_board).meeting
@@ -362,7 +368,7 @@ def test_attendance_stands_once_the_minutes_are_confirmed(send_board, agenda_ite
         attend(agenda_item, send_board.clerk, send_board.members[0])
 
 
-def test_a_membership_is_counted_by_its_person(send_board, agenda_item):
+def test_person_with_two_seats_counts_once(send_board, agenda_item):
     nurse = send_board.members[0]
     twice = appointments.seat_member(
         person=nurse.person, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
@@ -389,20 +395,20 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send_board)
         (Membership.PublicForm.NAME, "Dispensation: For Sam of Elm Street."),
     ],
 )
-def test_the_words_of_a_dispensation_are_told_of_those_shown_by_name_only(send_board, agenda_item, form, says):
+def test_dispensation_text_is_public_only_for_named_members(send_board, agenda_item, form, says):
     seat = appointments.seat_member(
         person=person("Sam"), body=send_board.body, seat=Seat.OTHER, public_form=form, valid_from=LONG_AGO, by=BY
     )
-    told = Interest(
+    interest = Interest(
         agenda_item=agenda_item, membership=seat, left_room=False, dispensation="For Sam of Elm Street", nature="A shop"
     )
 
-    assert says in attendance_rules.describe_interest(told)
-    assert ("Elm Street" in attendance_rules.describe_interest(told)) == (form == Membership.PublicForm.NAME)
+    assert says in attendance_rules.describe_interest(interest)
+    assert ("Elm Street" in attendance_rules.describe_interest(interest)) == (form == Membership.PublicForm.NAME)
 
 
-def of_an_evening(send, *, begins=time(19)):
-    """An item of a meeting that began the evening before last: its night is over whenever this runs."""
+def evening_item(send, *, begins=time(19)):
+    """Return an item from a meeting two evenings ago, so that times after midnight are always in the past."""
     evening = timezone.localtime() - timedelta(days=2)
     meeting = schedule.schedule_meeting(
         body=send.body,
@@ -419,7 +425,7 @@ def of_an_evening(send, *, begins=time(19)):
     ("begins", "taken_at"), [(time(14), time(13, 45)), (time(19), time(6)), (time(9), time(0, 30)), (time(9), time(8))]
 )
 def test_an_item_is_not_taken_before_its_meeting_began(send_board, begins, taken_at):
-    item = of_an_evening(send_board, begins=begins)
+    item = evening_item(send_board, begins=begins)
 
     with raises_code(ActionError, "taken_before_start"):
         attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send_board.clerk)
@@ -428,8 +434,8 @@ def test_an_item_is_not_taken_before_its_meeting_began(send_board, begins, taken
 
 
 def test_a_meeting_goes_on_past_midnight(send_board):
-    """Who left at 00:20 was there for what was taken at 23:50 and 00:10, not at 00:30; who came back then was."""
-    item = of_an_evening(send_board)
+    """A member who left at 00:20 counts at 23:50 and 00:10 but not at 00:30. One who returned at 00:25 does."""
+    item = evening_item(send_board)
     nurse, school, parent = send_board.members
     attend(item, send_board.clerk, school, left_at=time(0, 20))
     attend(item, send_board.clerk, parent, arrived_at=time(18, 50))
@@ -455,8 +461,10 @@ def test_a_meeting_goes_on_past_midnight(send_board):
 @pytest.mark.parametrize(("arrived", "left", "is_right"), [("23:10", "00:20", True), ("00:20", "23:10", False)])
 def test_the_form_reads_times_past_midnight_in_the_same_order(send_board, arrived, left, is_right):
     member = send_board.members[0]
-    typed = {"state": "present", "mode": "in_room", "arrived_at": arrived, "left_at": left}
-    rows = attendance_forms(of_an_evening(send_board).meeting, {f"member-{member.pk}-{name}": typed[name] for name in typed})
+    data = {"state": "present", "mode": "in_room", "arrived_at": arrived, "left_at": left}
+    rows = attendance_forms(
+        evening_item(send_board).meeting, {f"member-{member.pk}-{name}": data[name] for name in data}
+    )
 
     assert next(row for row in rows if row.membership == member).is_valid() is is_right
 
@@ -470,7 +478,7 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send_board, arrive
     ],
 )
 def test_times_past_midnight_are_in_order(send_board, told, because):
-    item = of_an_evening(send_board)
+    item = evening_item(send_board)
 
     with raises_code(ActionError, because):
         attendance.record_attendance(
@@ -483,8 +491,8 @@ def test_times_past_midnight_are_in_order(send_board, told, because):
 
 
 @given(begins=st.times(), passed=st.timedeltas(timedelta(), timedelta(hours=24)))
-def test_a_clock_is_read_in_the_order_of_its_meeting(begins, passed):
-    """Any moment from the beginning to the end of the day, and of an afternoon's or evening's meeting to six."""
+def test_since_start_matches_elapsed_time(begins, passed):
+    """This holds until midnight, or until 06:00 for a meeting that starts at noon or later."""
     at = datetime.combine(date(2026, 6, 1), begins) + passed
     ends = datetime.combine(date(2026, 6, 2), time(6) if begins >= time(12) else time())
 
@@ -492,8 +500,8 @@ def test_a_clock_is_read_in_the_order_of_its_meeting(begins, passed):
         assert attendance_rules.since_start(at.time(), begins) == passed
 
 
-def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send_board):
-    item = of_an_evening(send_board)
+def test_snapshot_before_midnight_precedes_item_after_midnight(send_board):
+    item = evening_item(send_board)
     attendance.record_item_time(agenda_item=item, taken_at=time(0, 30), by=send_board.clerk)
     item.refresh_from_db()
     midnight = item.meeting.starts_at + timedelta(hours=5)
@@ -502,8 +510,7 @@ def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send
     assert attendance_rules.is_after_item(midnight + timedelta(minutes=31), item)
 
 
-def test_nothing_of_a_meeting_is_written_down_before_it_happened(send_board):
-    """At 16:29 of the day an item was not taken at 23:58, and nobody arrived or left at 23:00."""
+def test_future_times_are_rejected(send_board):
     afternoon = timezone.localtime().replace(hour=16, minute=29, second=30)
     with clock(afternoon - timedelta(days=1)):
         meeting = schedule.schedule_meeting(
@@ -512,19 +519,19 @@ def test_nothing_of_a_meeting_is_written_down_before_it_happened(send_board):
         listed = agenda.list_item(meeting=meeting, title="The strategy", by=send_board.clerk)
     with clock(afternoon):
         schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
-        found = AgendaItem.objects.get(pk=listed.pk)
-        for told in ({"arrived_at": time(23)}, {"left_at": time(23)}):
+        agenda_item = AgendaItem.objects.get(pk=listed.pk)
+        for times in ({"arrived_at": time(23)}, {"left_at": time(23)}):
             with raises_code(ActionError, "time_in_future"):
-                attend(found, send_board.clerk, send_board.members[0], **told)
+                attend(agenda_item, send_board.clerk, send_board.members[0], **times)
         with raises_code(ActionError, "time_in_future"):
-            attendance.record_item_time(agenda_item=found, taken_at=time(23, 58), by=send_board.clerk)
-        attendance.record_item_time(agenda_item=found, taken_at=time(16, 29), by=send_board.clerk)
+            attendance.record_item_time(agenda_item=agenda_item, taken_at=time(23, 58), by=send_board.clerk)
+        attendance.record_item_time(agenda_item=agenda_item, taken_at=time(16, 29), by=send_board.clerk)
 
 
 @pytest.mark.parametrize(("arrived", "counts"), [(time(18, 50), True), (time(19), True), (time(19, 1), False)])
-def test_who_arrives_as_the_meeting_begins_is_there_from_the_start(send_board, arrived, counts):
-    """Also for an item of which nobody wrote down when it was taken."""
-    item = of_an_evening(send_board)
+def test_member_arriving_at_start_counts_as_present(send_board, arrived, counts):
+    """This includes an item with no recorded time."""
+    item = evening_item(send_board)
 
     attend(item, send_board.clerk, send_board.members[0], arrived_at=arrived)
 

@@ -1,4 +1,4 @@
-"""Minutes: a draft, confirmed at a later meeting, corrected by another version."""
+"""Drafting, confirming and correcting minutes."""
 
 import pytest
 
@@ -30,7 +30,7 @@ def meeting(send_board):
 
 
 @pytest.fixture
-def next_one(send_board):
+def next_meeting(send_board):
     return item(send_board).meeting
 
 
@@ -39,15 +39,15 @@ def draft(send_board, meeting):
     return minutes_actions.write_minutes(meeting=meeting, text="The strategy was discussed.", by=send_board.clerk)
 
 
-def test_a_draft_is_written_again_until_it_is_confirmed(send_board, meeting, draft):
+def test_draft_can_be_rewritten(send_board, meeting, draft):
     again = minutes_actions.write_minutes(meeting=meeting, text="The strategy was approved.", by=send_board.clerk)
 
     assert (again.pk, again.version, again.state) == (draft.pk, 1, Minutes.State.DRAFT)
     assert Minutes.history.count() == 2
 
 
-def test_nobody_outside_reads_a_draft_before_it_is_published(client, send_board, meeting, draft):
-    """Half-written notes may name a child: saved is not published."""
+def test_draft_is_private_until_published(client, send_board, meeting, draft):
+    """Unfinished notes may name a child, so saving must not publish them."""
     page = f"/meetings/{meeting.pk}/"
     assert "minutes/" not in client.get(page).content.decode()
     assert client.get(f"{page}minutes/").status_code == 404
@@ -62,7 +62,7 @@ def test_nobody_outside_reads_a_draft_before_it_is_published(client, send_board,
 
 
 @pytest.mark.parametrize(("text", "said"), [(" ", "text_required"), ("All came.", "meeting_not_held")])
-def test_minutes_are_of_a_meeting_that_was_held_and_say_something(send_board, text, said):
+def test_minutes_require_text_and_held_meeting(send_board, text, said):
     meeting = item(send_board, held=said.startswith("say")).meeting
 
     with raises_code(ActionError, said):
@@ -74,16 +74,20 @@ def test_only_the_clerk_writes_minutes(send_board, meeting):
         minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send_board.chair)
 
 
-def test_a_later_meeting_confirms_them(send_board, draft, next_one):
+def test_a_later_meeting_confirms_them(send_board, draft, next_meeting):
     signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send_board.clerk)
 
     confirmed = minutes_actions.confirm_minutes(
-        minutes=draft, at_meeting=next_one, correction="Item 2: “noted”, not “agreed”.", signed=signed, by=send_board.clerk
+        minutes=draft,
+        at_meeting=next_meeting,
+        correction="Item 2: “noted”, not “agreed”.",
+        signed=signed,
+        by=send_board.clerk,
     )
 
     assert (confirmed.state, confirmed.confirmed_at_meeting, confirmed.signed) == (
         Minutes.State.CONFIRMED,
-        next_one,
+        next_meeting,
         signed,
     )
     with raises_code(ActionError, "minutes_confirmed"):
@@ -91,7 +95,7 @@ def test_a_later_meeting_confirms_them(send_board, draft, next_one):
     assert "minutes_confirmed" in error_codes(schedule.validate_adjournment(meeting=draft.meeting, by=send_board.clerk))
 
 
-def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send_board, wellbeing, draft):
+def test_confirmation_requires_later_meeting_of_same_body(send_board, wellbeing, draft):
     with raises_code(ActionError, "not_a_later_meeting"):
         minutes_actions.confirm_minutes(minutes=draft, at_meeting=draft.meeting, by=send_board.clerk)
     with raises_code(ActionError, "meeting_of_other_body"):
@@ -101,11 +105,11 @@ def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send_boa
         minutes_actions.confirm_minutes(minutes=draft, at_meeting=to_come, by=send_board.clerk)
 
 
-def test_a_correction_is_another_version_and_the_one_before_stays(send_board, draft, next_one):
-    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, by=send_board.clerk)
+def test_correction_creates_new_version(send_board, draft, next_meeting):
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_meeting, by=send_board.clerk)
 
     corrected = minutes_actions.correct_minutes(
-        minutes=draft, text="The strategy was noted.", correction="Noted.", at_meeting=next_one, by=send_board.clerk
+        minutes=draft, text="The strategy was noted.", correction="Noted.", at_meeting=next_meeting, by=send_board.clerk
     )
 
     draft.refresh_from_db()
@@ -113,36 +117,39 @@ def test_a_correction_is_another_version_and_the_one_before_stays(send_board, dr
     assert (corrected.version, corrected.state) == (2, Minutes.State.CONFIRMED)
     assert minutes_actions.latest(draft.meeting) == corrected
     with raises_code(ActionError, "minutes_superseded"):
-        minutes_actions.correct_minutes(minutes=draft, text="No.", correction="No.", at_meeting=next_one, by=send_board.clerk)
+        minutes_actions.correct_minutes(
+            minutes=draft, text="No.", correction="No.", at_meeting=next_meeting, by=send_board.clerk
+        )
 
 
-def test_a_correction_changes_something_confirmed_and_says_what(send_board, draft, next_one):
-    told = {"minutes": draft, "at_meeting": next_one, "by": send_board.clerk}
+def test_correction_requires_confirmed_minutes_change_and_description(send_board, draft, next_meeting):
+    kwargs = {"minutes": draft, "at_meeting": next_meeting, "by": send_board.clerk}
     with raises_code(ActionError, "minutes_not_confirmed"):
-        minutes_actions.correct_minutes(text="Other.", correction="A word.", **told)
-    minutes_actions.confirm_minutes(**told)
+        minutes_actions.correct_minutes(text="Other.", correction="A word.", **kwargs)
+    minutes_actions.confirm_minutes(**kwargs)
 
     with raises_code(ActionError, "minutes_unchanged"):
-        minutes_actions.correct_minutes(text=draft.text, correction="A word.", **told)
+        minutes_actions.correct_minutes(text=draft.text, correction="A word.", **kwargs)
     with raises_code(ActionError, "correction_required"):
-        minutes_actions.correct_minutes(text="Other.", correction=" ", **told)
+        minutes_actions.correct_minutes(text="Other.", correction=" ", **kwargs)
 
 
-def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_text(send_board, draft, next_one):
+def test_signed_file_can_be_corrected_without_changing_text(send_board, draft, next_meeting):
     wrong, right = (
-        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send_board.clerk) for words in ("another", "signed")
+        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send_board.clerk)
+        for words in ("another", "signed")
     )
-    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send_board.clerk)
-    told = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_one}
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_meeting, signed=wrong, by=send_board.clerk)
+    kwargs = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_meeting}
 
     with raises_code(ActionError, "minutes_unchanged"):
-        minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send_board.clerk, **told)
-    corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send_board.clerk, **told)
+        minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send_board.clerk, **kwargs)
+    corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send_board.clerk, **kwargs)
 
     assert (corrected.text, corrected.signed, corrected.version) == (draft.text, right, 2)
 
 
-def test_what_was_signed_is_handed_in_once(send_board, draft):
+def test_signed_file_can_only_be_uploaded_once(send_board, draft):
     signed = file_actions.store_file(name="signed.pdf", data=pdf(), by=send_board.clerk)
     minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send_board.clerk)
 

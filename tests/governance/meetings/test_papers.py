@@ -1,4 +1,4 @@
-"""Papers: attached, promised, corrected, and public in time or with the chair's reason."""
+"""Attaching, correcting and publishing papers."""
 
 import io
 import zipfile
@@ -64,7 +64,7 @@ def publish(meeting, clerk, at=IN_TIME, **told):
         return papers.publish_papers(meeting=meeting, by=clerk, **told)
 
 
-def test_the_text_that_a_body_decides_on_is_its_paper(send_board, meeting, submission):
+def test_submitted_snapshot_becomes_a_paper(send_board, meeting, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
 
     paper = Paper.objects.get()
@@ -95,7 +95,7 @@ def test_papers_that_come_late_need_the_chairs_reason(send_board, meeting, liste
     assert late.short_notice_reason == "The figures came on Tuesday."
 
 
-def test_a_paper_to_follow_is_public_once_it_is_here(send_board, meeting, listed):
+def test_paper_to_follow_is_public_once_supplied_and_published(send_board, meeting, listed):
     promised = papers.attach_paper(agenda_item=listed, title="Finance report", by=send_board.clerk)
     publish(meeting, send_board.clerk)
     assert meeting_papers.is_to_follow(promised)
@@ -111,7 +111,7 @@ def test_a_paper_to_follow_is_public_once_it_is_here(send_board, meeting, listed
         papers.supply_paper(paper=supplied, file=report(send_board.clerk, b"More."), by=send_board.clerk)
 
 
-def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send_board, mailoutbox):
+def test_tabled_paper_is_public_once_published(send_board, mailoutbox):
     tabled_at = item(send_board)
     meeting = tabled_at.meeting
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
@@ -127,7 +127,7 @@ def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send_boar
         papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
 
-def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send_board):
+def test_cannot_attach_paper_after_confirmation(send_board):
     decided = item(send_board)
     settle(send_board, record(send_board, decided))
 
@@ -135,7 +135,7 @@ def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send_board):
         papers.attach_paper(agenda_item=decided, file=report(send_board.clerk), by=send_board.clerk)
 
 
-def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send_board, meeting, listed):
+def test_correction_keeps_old_paper(send_board, meeting, listed):
     wrong = papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
     publish(meeting, send_board.clerk)
 
@@ -151,16 +151,16 @@ def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send_board, meetin
         papers.correct_paper(paper=wrong, file=report(send_board.clerk, b"Again."), why="Page 4.", by=send_board.clerk)
 
 
-def test_a_correction_says_why_and_is_another_file(send_board, meeting, listed):
+def test_correction_requires_reason_and_different_file(send_board, meeting, listed):
     wrong = papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
 
-    with pytest.raises(ActionError) as refusal:
+    with pytest.raises(ActionError) as raised:
         papers.correct_paper(paper=wrong, file=report(send_board.clerk), why=" ", by=send_board.clerk)
 
-    assert refusal.value.codes == ["duplicate_file", "reason_required"]
+    assert raised.value.codes == ["duplicate_file", "reason_required"]
 
 
-def test_the_pinned_text_is_not_corrected_as_a_paper(send_board, meeting, submission):
+def test_snapshot_paper_cannot_be_corrected(send_board, meeting, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
 
     with raises_code(ActionError, "paper_is_submitted_version"):
@@ -169,25 +169,27 @@ def test_the_pinned_text_is_not_corrected_as_a_paper(send_board, meeting, submis
         )
 
 
-def test_what_was_changed_on_disk_is_not_published(send_board, meeting, listed):
+def test_altered_file_blocks_publication(send_board, meeting, listed):
     file = report(send_board.clerk)
     papers.attach_paper(agenda_item=listed, file=file, by=send_board.clerk)
-    kept = storage.path(file.sha256)
-    kept.chmod(0o644)
-    kept.write_bytes(b"Somebody else wrote this.")
+    path = storage.path(file.sha256)
+    path.chmod(0o644)
+    path.write_bytes(b"Somebody else wrote this.")
 
     with raises_code(ActionError, "file_damaged"):
         publish(meeting, send_board.clerk)
 
 
-def test_only_what_is_not_private_is_public(send_board, meeting, listed):
-    papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
+def test_private_paper_is_not_public(send_board, meeting, listed):
+    papers.attach_paper(
+        agenda_item=listed, file=report(send_board.clerk), access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk
+    )
     publish(meeting, send_board.clerk)
 
     assert not meeting_papers.public(meeting).exists()
 
 
-def test_a_private_item_is_published_with_its_lawful_public_part_only(send_board, meeting):
+def test_private_item_needs_public_title_to_publish(send_board, meeting):
     agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
 
     with raises_code(ActionError, "public_title_required"):
@@ -203,7 +205,7 @@ def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send_
         publish(meeting, send_board.clerk)
 
 
-def test_only_the_clerk_circulates(send_board, meeting, listed):
+def test_only_clerk_attaches_and_publishes(send_board, meeting, listed):
     with raises_code(ActionError, "not_clerk"):
         publish(meeting, send_board.chair)
     with raises_code(ActionError, "not_clerk"):
@@ -225,7 +227,7 @@ def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send
     assert urgent.number == 3
 
 
-def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send_board, meeting, submission, listed):
+def test_papers_follow_item_to_postponed_meeting(send_board, meeting, submission, listed):
     agenda.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
     papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
     publish(meeting, send_board.clerk)
@@ -240,11 +242,11 @@ def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send_board, m
     ]
 
 
-def test_a_file_is_kept_as_it_was_handed_in(send_board):
-    kept = file_actions.store_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send_board.clerk)
+def test_upload_is_stored_unchanged(send_board):
+    stored = file_actions.store_file(name=r"C:\minutes\signed.pdf", data=pdf("signed"), by=send_board.clerk)
 
-    assert (kept.name, kept.media_type, kept.kept_by) == ("signed.pdf", "application/pdf", send_board.clerk)
-    assert storage.path(kept.sha256).read_bytes() == pdf("signed")
+    assert (stored.name, stored.media_type, stored.kept_by) == ("signed.pdf", "application/pdf", send_board.clerk)
+    assert storage.path(stored.sha256).read_bytes() == pdf("signed")
 
 
 def archive(*members: str) -> bytes:
@@ -283,14 +285,14 @@ def word_file() -> bytes:
         (f"{'m' * 255}.txt", b"text", "file_name_too_long"),
     ],
 )
-def test_only_a_file_that_can_be_read_later_is_kept(name, data, said):
-    reasons = file_actions.validate_file(name=name, data=data)
+def test_upload_validation(name, data, said):
+    errors = file_actions.validate_file(name=name, data=data)
 
-    assert error_codes(reasons) == ([said] if said else [])
+    assert error_codes(errors) == ([said] if said else [])
 
 
 @pytest.mark.parametrize("types", ["<Types/>", "<a><b></a>", "", "<Types xmlns='x'><Override/></Types>"])
-def test_a_word_file_whose_parts_do_not_fit_is_refused(types):
+def test_malformed_docx_is_rejected(types):
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as package:
         package.writestr("[Content_Types].xml", types)
@@ -301,8 +303,8 @@ def test_a_word_file_whose_parts_do_not_fit_is_refused(types):
 
 @tried(max_examples=examples(15), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(chosen=st.randoms(use_true_random=False), put=st.binary(max_size=60))
-def test_no_word_file_brings_its_reader_down(chosen, put):
-    """One part of it is cut and other bytes put in, and the package is whole otherwise."""
+def test_corrupt_docx_never_crashes_validation(chosen, put):
+    """Truncate one part of an otherwise valid package and append random bytes to it."""
     data = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(word_file())) as whole, zipfile.ZipFile(data, "w") as package:
         broken = chosen.choice(whole.namelist())
@@ -311,22 +313,24 @@ def test_no_word_file_brings_its_reader_down(chosen, put):
             at = chosen.randrange(len(part) + 1) if name == broken else len(part)
             package.writestr(name, part[:at] + (put if name == broken else b""))
 
-    assert all("Save it again" in reason for reason in file_actions.validate_file(name="minutes.docx", data=data.getvalue()))
+    assert all(
+        "Save it again" in reason for reason in file_actions.validate_file(name="minutes.docx", data=data.getvalue())
+    )
 
 
-def test_an_archive_that_unpacks_to_more_than_anyone_wrote_is_not_opened(monkeypatch):
+def test_zip_bomb_is_rejected(monkeypatch):
     monkeypatch.setattr(limits, "MAX_UNPACKED_BYTES", 3)
 
     assert "when unpacked" in file_actions.validate_file(name="minutes.docx", data=word_file())[0]
 
 
-def test_a_file_that_is_too_large_is_not_kept(monkeypatch):
+def test_oversized_file_is_rejected(monkeypatch):
     monkeypatch.setattr(limits, "MAX_DOCUMENT_BYTES", 3)
 
     assert "is larger than" in file_actions.validate_file(name="long.txt", data=b"text")[0]
 
 
-def test_a_day_is_counted_in_london(send_board, meeting):
+def test_deadline_uses_london_time(send_board, meeting):
     assert meeting_papers.notice(meeting).due_on == timezone.localdate(IN_TIME)
 
 
@@ -336,7 +340,9 @@ def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send_boa
     registers.save_record(row=stage, by=BY)
     assert meeting_papers.notice(meeting).days == 5
 
-    agenda.list_item(meeting=meeting, submission=submit(draft(send_board, slug="2030"), route, send_board), by=send_board.clerk)
+    agenda.list_item(
+        meeting=meeting, submission=submit(draft(send_board, slug="2030"), route, send_board), by=send_board.clerk
+    )
 
     assert meeting_papers.notice(meeting).days == 10
     with raises_code(ActionError, "late_reason_required") as raised:
