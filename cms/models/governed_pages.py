@@ -69,8 +69,8 @@ class ActionPlanPage(EditionPage):
     def readable_html(self) -> SafeString:
         return super().readable_html() + snapshot.plan_html(self.pk)
 
-    def faults(self) -> list[str]:
-        return snapshot.validate_plan(self.pk) or super().faults()
+    def validate_draft(self) -> list[str]:
+        return snapshot.validate_plan(self.pk) or super().validate_draft()
 
 
 class LocalOfferReportPage(EditionPage):

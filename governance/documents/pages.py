@@ -192,7 +192,7 @@ class GovernedPage(Page):
         files = {file.anchor: file for file in (*self._images(), *map(serializers.attachment, documents))}
         return sorted(files.values(), key=lambda file: (file.name, file.sha256))
 
-    def faults(self) -> list[str]:
+    def validate_draft(self) -> list[str]:
         """Check that the draft is complete enough to submit. Wagtail allows incomplete drafts to be saved."""
         errors = self._validate_pinned_fields()
         for stream in self.pinned_streams():
@@ -205,7 +205,7 @@ class GovernedPage(Page):
         if columns.ERASED in f"{self.title} {text}":
             return [
                 ErrorDetail(
-                    f"Words were erased where “{columns.ERASED}” stands. Write that part anew, so that it can be read without them.",
+                    f"The draft contains “{columns.ERASED}”. Rewrite that part so that it reads without the erased text.",
                     code="contains_erased_text",
                 )
             ]

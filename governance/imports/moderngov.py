@@ -88,13 +88,13 @@ def read(text: bytes) -> PublishedMeeting:
         ) from error
     except (UnicodeDecodeError, ParseError, DefusedXmlException) as error:
         raise UnreadableInputError(
-            f"This is not Modern.gov’s XML: {_describe_parse_error(error)}. Save the answer of GetMeeting as it is, without "
+            f"This is not Modern.gov’s XML: {_describe_parse_error(error)}. Save the GetMeeting response as it is, without "
             "opening it, and choose that file."
         ) from error
     meeting = next(_find_all(root, "meeting"), root)
     number, day = _text(meeting, "meetingid"), _text(meeting, "meetingdate")
     if _parse_id(number) is None or not day:
-        raise UnreadableInputError("There is no meeting in it: it needs a meetingid and a meetingdate.")
+        raise UnreadableInputError("The file contains no meeting: it needs a meetingid and a meetingdate.")
     return PublishedMeeting(
         id=int(number),
         committee=_parse_id(_text(meeting, "committeeid")),
@@ -124,9 +124,9 @@ def _check_html_size(root: Element) -> None:
 def _describe_parse_error(error: Exception) -> str:
     match error:
         case UnicodeDecodeError():
-            return "it is not written in UTF-8"
+            return "it is not encoded as UTF-8"
         case DefusedXmlException():
-            return "it brings definitions of its own, which could be used to do harm and which Modern.gov never sends"
+            return "it contains a DTD or entity definitions, which are unsafe and which Modern.gov never sends"
     line = getattr(error, "position", (0, 0))[0]
     return f"line {line} of it cannot be read as XML" if line else "it cannot be read as XML"
 
@@ -194,9 +194,9 @@ def _parse_date(text: str) -> date:
             except ValueError:
                 break
             if not _YEARS[0] <= day.year <= _YEARS[1]:
-                raise UnreadableInputError(f"“{text}” is in the year {day.year:04}: put the year right in the file.")
+                raise UnreadableInputError(f"“{text}” is in the year {day.year:04}: correct the year in the file.")
             return day
-    raise UnreadableInputError(f"“{text}” is no day: it needs to be like 18/06/2024.")
+    raise UnreadableInputError(f"“{text}” is not a date. Use a format like 18/06/2024.")
 
 
 def _parse_time(text: str) -> time:
@@ -210,4 +210,4 @@ def _parse_time(text: str) -> time:
     try:
         return time(hour, minute)
     except ValueError:
-        raise UnreadableInputError(f"“{text}” is no time of day: it needs to be like 2.00 pm.") from None
+        raise UnreadableInputError(f"“{text}” is not a time. Use a format like 2.00 pm.") from None

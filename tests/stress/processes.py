@@ -21,7 +21,8 @@ class ActionResult:
     """The type name of an action's return value, or its errors."""
 
     returned: str = ""
-    refused: tuple[str, ...] = ()
+    codes: tuple[str, ...] = ()
+    message: str = ""
 
 
 def run_concurrently(*acts: Callable[[], Any]) -> list[ActionResult]:
@@ -47,7 +48,7 @@ def _race(action: Callable[[], Any], barrier: Any, sender: Any) -> None:
     try:
         sender.send(ActionResult(returned=type(action()).__name__))
     except ActionError as action_error:
-        sender.send(ActionResult(refused=tuple(action_error.reasons)))
+        sender.send(ActionResult(codes=tuple(action_error.codes), message=str(action_error)))
     except Exception as error:  # noqa: BLE001 (the test fails with it)
         sender.send(f"{type(error).__name__}: {error}")
     finally:
@@ -78,7 +79,7 @@ def count_statements(act: Callable[[], Any]) -> int:
     """Run `act` in a child process and return the number of SQL statements it executes."""
     receiver, sender = FORKING.Pipe(duplex=False)
     process = _start_process(lambda: sender.send(_run_with_counter(act, StatementCounter())))
-    assert receiver.poll(SECONDS_TO_FINISH), "the act did not end"
+    assert receiver.poll(SECONDS_TO_FINISH), "the action did not finish"
     process.join()
     assert process.exitcode == 0
     return receiver.recv()
@@ -114,7 +115,7 @@ def _run_with_counter(act: Callable[[], Any], statements: StatementCounter) -> i
 
 
 def _was_killed(process: Any) -> bool:
-    assert process.exitcode in (0, -signal.SIGKILL), "the act failed of itself"
+    assert process.exitcode in (0, -signal.SIGKILL), "the action failed before it was killed"
     with chain.write_transaction():
         pass  # PostgreSQL ends the transaction of a dead client when it notices, so wait for it
     return process.exitcode != 0

@@ -31,7 +31,7 @@ from search.models import Note
 from tests.factories import governance as making
 from tests.governance.support.approval_rounds import page_of
 
-from .processes import counted, killed_after, killed_at
+from .processes import count_statements, kill_after_seconds, kill_at_statement
 
 pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
@@ -178,13 +178,13 @@ def is_in_force(walk: ApprovalRun) -> bool:
 def test_killed_at_any_statement(walks, rng, starts, ends, batch):
     first = next(walks)
     first.until(starts)
-    statements = counted(lambda: first.until(ends))
+    statements = count_statements(lambda: first.until(ends))
     assert statements > KILLS, "nothing was counted"
 
     def kill(walk):
         statement, after = rng.randint(1, statements), rng.choice([True, False])
         logger.warning("killed %s statement %s of %s", "after" if after else "before", statement, statements)
-        return killed_at(lambda: walk.until(ends), statement, after=after)
+        return kill_at_statement(lambda: walk.until(ends), statement, after=after)
 
     assert_nothing_is_lost(walks, starts, kill)
 
@@ -192,13 +192,13 @@ def test_killed_at_any_statement(walks, rng, starts, ends, batch):
 @pytest.mark.parametrize("batch", range(2))
 def test_killed_on_the_whole_route_at_any_moment(walks, rng, batch):
     first, began = next(walks), time.monotonic()
-    counted(first.until)
+    count_statements(first.until)
     took = time.monotonic() - began
 
     def kill(walk):
         seconds = rng.uniform(0, took)
         logger.warning("killed after %.3f of %.3f seconds", seconds, took)
-        return killed_after(walk.until, seconds)
+        return kill_after_seconds(walk.until, seconds)
 
     assert_nothing_is_lost(walks, lambda walk: True, kill)
 

@@ -23,7 +23,7 @@ from search.indexing.replicas import ClusterReplica
 from search.models import KnownPlace, Note
 from search.query import SearchRequest
 
-from .processes import FORKING, SECONDS_TO_FINISH, at_once
+from .processes import FORKING, SECONDS_TO_FINISH, run_concurrently
 
 pytestmark = pytest.mark.slow
 
@@ -97,7 +97,7 @@ def documents_built_on(machine: Path) -> list[str]:
 def test_each_machine_builds_each_document_once(machines):
     queue_all()
 
-    at_once(*(on_machine(machine, catch_up) for machine in machines for _ in range(2)))
+    run_concurrently(*(on_machine(machine, catch_up) for machine in machines for _ in range(2)))
 
     for machine in machines:
         assert sorted(documents_built_on(machine)) == [
@@ -111,7 +111,7 @@ def test_all_machines_end_with_the_newest_version_of_everything(machines):
     queue_all()
     one, two = machines
 
-    at_once(
+    run_concurrently(
         *(on_machine(machine, update_places) for machine in (one, two)),
         *(on_machine(machine, catch_up) for machine in machines),
     )

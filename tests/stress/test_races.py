@@ -14,7 +14,7 @@ from governance.models import AgendaItem, Confirmation, Decision, LedgerEntry, M
 from governance.states import MeetingState, Outcome, SubmissionState
 from tests.factories import governance as making
 
-from .processes import Done, at_once
+from .processes import ActionResult, run_concurrently
 
 pytestmark = pytest.mark.slow
 
@@ -50,11 +50,11 @@ def appoint_another(send: making.Board, post: Post) -> Person:
     return holder
 
 
-def loser_codes(results: list[Done]) -> str:
+def loser_codes(results: list[ActionResult]) -> set[str]:
     """Assert that exactly one action was rejected, and return its error codes."""
-    assert sorted(bool(result.refused) for result in results) == [False, True], results
-    (rejected,) = (result.refused for result in results if result.refused)
-    return " ".join(rejected)
+    assert sorted(bool(result.codes) for result in results) == [False, True], results
+    (rejected,) = (result.codes for result in results if result.codes)
+    return set(rejected)
 
 
 def count_entries(action: str) -> int:
@@ -67,17 +67,18 @@ def test_two_officers_decide_the_same_item(send, submissions, rng):
         agenda_item = making.item(send, submission)
         first, second = rng.sample([Outcome.APPROVED, Outcome.REJECTED, Outcome.DEFERRED, Outcome.REFERRED_BACK], 2)
 
-        results = at_once(
+        results = run_concurrently(
             lambda item=agenda_item, outcome=first: making.record(send, item, outcome),
             lambda item=agenda_item, outcome=second: making.record(send, item, outcome, by=other),
         )
 
         decision = Decision.objects.get(agenda_item=agenda_item)
-        said = loser_codes(results)
+        assert "already_recorded" in loser_codes(results)
+        message = "".join(result.message for result in results)
         assert re.search(
-            r"already recorded a decision on this item at \d\d:\d\d: " + decision.get_outcome_display().lower(), said
+            r"already recorded a decision on this item at \d\d:\d\d: " + decision.get_outcome_display().lower(), message
         )
-        assert (decision.outcome == first) == bool(results[1].refused)
+        assert (decision.outcome == first) == bool(results[1].codes)
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED
         assert count_entries("decision.recorded") == races
     assert integrity.verify().is_whole
@@ -88,12 +89,12 @@ def test_two_chairs_confirm_the_same_decision(send, submissions):
     for races, submission in enumerate(submissions(), start=1):
         decision = making.record(send, making.item(send, submission))
 
-        results = at_once(
+        results = run_concurrently(
             lambda decided=decision: confirm.confirm_decision(decision=decided, by=send.chair),
             lambda decided=decision: confirm.confirm_decision(decision=decided, by=other),
         )
 
-        assert "already confirmed this decision at " in loser_codes(results)
+        assert "already_confirmed" in loser_codes(results)
         assert Confirmation.objects.filter(decision=decision).count() == 1
         assert Submission.objects.filter(passage=submission.passage, stage=2).count() == 1
         assert count_entries("decision.confirmed") == races
@@ -104,12 +105,12 @@ def test_two_clerks_list_the_same_submission(send, submissions):
     other = appoint_another(send, Post.CLERK)
     meetings = [schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk) for _ in range(2)]
     for races, submission in enumerate(submissions(), start=1):
-        results = at_once(
+        results = run_concurrently(
             lambda listed=submission: agenda.list_item(meeting=meetings[0], submission=listed, by=send.clerk),
             lambda listed=submission: agenda.list_item(meeting=meetings[1], submission=listed, by=other),
         )
 
-        assert "This submission cannot be added to an agenda" in loser_codes(results)
+        assert "submission_not_waiting" in loser_codes(results)
         assert AgendaItem.objects.filter(submission=submission).count() == 1
         assert count_entries("submission.scheduled") == races
     assert integrity.verify().is_whole
@@ -118,14 +119,14 @@ def test_two_clerks_list_the_same_submission(send, submissions):
 def test_the_lead_officer_withdraws_what_the_clerk_puts_on_the_agenda(send, submissions):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
     for submission in submissions():
-        results = at_once(
+        results = run_concurrently(
             lambda listed=submission: agenda.list_item(meeting=meeting, submission=listed, by=send.clerk),
             lambda edition=submission.passage.edition: submit.withdraw_edition(
                 edition=edition, reason="A new law.", by=send.lead
             ),
         )
 
-        assert re.search("It is withdrawn already|It is on the agenda of the SEND Board", loser_codes(results))
+        assert loser_codes(results) & {"submission_not_waiting", "on_draft_agenda"}
         listed = AgendaItem.objects.filter(submission=submission).exists()
         expected = SubmissionState.SCHEDULED if listed else SubmissionState.WITHDRAWN
         assert Submission.objects.get(pk=submission.pk).state == expected
@@ -136,14 +137,14 @@ def test_the_lead_officer_withdraws_what_the_clerk_decides(send, submissions):
     for submission in submissions():
         agenda_item = making.item(send, submission)
 
-        results = at_once(
+        results = run_concurrently(
             lambda item=agenda_item: making.record(send, item),
             lambda edition=submission.passage.edition: submit.withdraw_edition(
                 edition=edition, reason="A new law.", by=send.lead
             ),
         )
 
-        assert "It is on the agenda of the SEND Board" in loser_codes(results)
+        assert loser_codes(results) & {"on_draft_agenda", "under_consideration"}
         assert results[0].returned == "Decision"
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED
     assert integrity.verify().is_whole
@@ -154,12 +155,12 @@ def test_clerk_rerecords_while_chair_confirms(send, submissions):
         agenda_item = making.item(send, submission)
         decision = making.record(send, agenda_item)
 
-        results = at_once(
+        results = run_concurrently(
             lambda item=agenda_item, old=decision: making.record(send, item, Outcome.REJECTED, replaces=old),
             lambda old=decision: confirm.confirm_decision(decision=old, by=send.chair),
         )
 
-        assert re.search("The chair has confirmed it|recorded it anew", loser_codes(results))
+        assert loser_codes(results) & {"decision_confirmed", "decision_re_recorded"}
         standing = Decision.objects.standing().get(agenda_item=agenda_item)
         assert standing.is_settled == (standing == decision)
     assert integrity.verify().is_whole
@@ -169,12 +170,12 @@ def test_meeting_is_cancelled_while_being_marked_held(send, submissions):
     for submission in submissions():
         agenda_item = making.item(send, submission, held=False)
 
-        results = at_once(
+        results = run_concurrently(
             lambda meeting=agenda_item.meeting: schedule.hold_meeting(meeting=meeting, by=send.clerk),
             lambda meeting=agenda_item.meeting: schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk),
         )
 
-        assert "This cannot be done because the meeting’s status is" in loser_codes(results)
+        assert "invalid_meeting_transition" in loser_codes(results)
         held = Meeting.objects.get(pk=agenda_item.meeting_id).state == MeetingState.HELD
         expected = SubmissionState.SCHEDULED if held else SubmissionState.PROPOSED
         assert Submission.objects.get(pk=submission.pk).state == expected

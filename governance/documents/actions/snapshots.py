@@ -18,7 +18,7 @@ from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.canonical_json import canonical, digest
-from governance.ledger.serializers import changed_columns, subject_of, serialize_row
+from governance.ledger.serializers import changed_columns, serialize_row, subject_of
 from governance.models import Decision, Edition, Erasure, LedgerEntry, Person, Pin, PinAuthor, PinnedFile
 from governance.models.redaction import reader
 from signpost.errors import ErrorDetail
@@ -96,7 +96,7 @@ def _validate_page(page: Page) -> list[str]:
                 "A file used in the draft is missing. Upload it again or remove it from the draft.", code="file_missing"
             )
         ]
-    return page.faults()
+    return page.validate_draft()
 
 
 def get_snapshot_data(pin: Pin) -> dict[str, Any]:
@@ -118,7 +118,9 @@ def fingerprint(pin: Pin) -> str:
 def is_fully_readable(pin: Pin) -> bool:
     """Return whether the snapshot is intact and none of its text or files are redacted for the current reader."""
     rows = [(pin, ("title", "html")), *((file, ("name",)) for file in pin.files.all())]
-    is_unredacted = all(getattr(row, column) == reader.stored_value(row, column) for row, columns in rows for column in columns)
+    is_unredacted = all(
+        getattr(row, column) == reader.stored_value(row, column) for row, columns in rows for column in columns
+    )
     return is_unredacted and is_intact(pin) and not any(reader.is_file_withheld(file) for file in pin.files.all())
 
 

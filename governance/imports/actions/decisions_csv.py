@@ -56,7 +56,7 @@ DATE_FORMATS = ("%Y-%m-%d", "%d/%m/%Y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d 
 MAX_CELL_LENGTH = 100_000
 
 _INVALID_CHARACTER_MESSAGE = (
-    "holds a character that no text has, such as a zero byte. Take it out and save the table as “CSV UTF-8” again."
+    "contains an invalid character, such as a null byte. Remove it and save the table as “CSV UTF-8” again."
 )
 
 
@@ -81,8 +81,8 @@ class Row:
         return self.body.pk, self.title, self.source, self.decided_on, self.minute_number
 
     def __str__(self) -> str:
-        day = date_format(self.decided_on, "j F Y") if self.decided_on else self.date_stated or "day not stated"
-        return f"{self.body}, {day}: {self.outcome.label.lower()}, {self.title or 'without a title'}"
+        day = date_format(self.decided_on, "j F Y") if self.decided_on else self.date_stated or "date not stated"
+        return f"{self.body}, {day}: {self.outcome.label.lower()}, {self.title or 'untitled'}"
 
 
 @dataclass(slots=True)
@@ -131,9 +131,7 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
             if not _is_text("".join(cells)):
                 raise UnreadableInputError(f"Line {number} {_INVALID_CHARACTER_MESSAGE}")
             if any(len(cell) > MAX_CELL_LENGTH for cell in cells):
-                raise UnreadableInputError(
-                    f"In line {number} a cell holds far too much: more than {MAX_CELL_LENGTH:,} letters."
-                )
+                raise UnreadableInputError(f"Line {number} has a cell with more than {MAX_CELL_LENGTH:,} characters.")
             if any(map(str.strip, cells)):
                 by_heading = dict(zip(headings, map(str.strip, cells), strict=False))
                 values = {name: by_heading.get(name, "") for name in headings if name in HEADINGS}
@@ -145,7 +143,7 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
         raise UnreadableInputError(f"The file {error}.") from error
     except csv.Error as error:
         raise UnreadableInputError(
-            f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or stands alone. "
+            f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or unmatched. "
             "Save it from your spreadsheet as “CSV UTF-8” and try again."
         ) from error
 
@@ -207,7 +205,7 @@ def _is_duplicate(row: Row, number: int, before: Row) -> bool:
     raise_if_errors(
         [
             ErrorDetail(
-                f"Line {number} says otherwise of the same decision. Keep the one that is right.",
+                f"Line {number} has different details for the same decision. Keep the correct row.",
                 code="conflicting_rows",
             )
         ]
@@ -223,7 +221,7 @@ def parse_row(values: dict[str, str]) -> Row:
     if extra_cells := values.get(EXTRA_CELLS, ""):
         reasons.append(
             ErrorDetail(
-                f"It has more cells than the first line has headings: “{extra_cells}” stands under none. Give the column a heading, "
+                f"The row has more cells than headings: “{extra_cells}” has no heading. Give the column a heading, "
                 "or put a cell that holds a comma in quotation marks.",
                 code="extra_cells",
             )
@@ -231,7 +229,7 @@ def parse_row(values: dict[str, str]) -> Row:
     if values.get("decided_on") and values.get("date_stated"):
         reasons.append(
             ErrorDetail(
-                "decided_on and date_stated are both filled in. Keep the day, or what the source says where it gives no day.",
+                "decided_on and date_stated are both filled in. Use date_stated only if the exact date is unknown.",
                 code="both_dates",
             )
         )
@@ -239,7 +237,7 @@ def parse_row(values: dict[str, str]) -> Row:
     if body is None:
         reasons.append(
             ErrorDetail(
-                f"body: there is no “{values['body']}”. Enter the body first, or use its name as it stands.",
+                f"body: “{values['body']}” was not found. Add the body first, or check its name.",
                 code="body_unknown",
             )
         )
@@ -247,7 +245,7 @@ def parse_row(values: dict[str, str]) -> Row:
     if outcome is None:
         reasons.append(
             ErrorDetail(
-                f"outcome: “{values['outcome']}” is none. Use one of: {', '.join(choice.label for choice in RESOLVABLE)}.",
+                f"outcome: “{values['outcome']}” is not valid. Use one of: {', '.join(choice.label for choice in RESOLVABLE)}.",
                 code="outcome_unknown",
             )
         )
@@ -259,7 +257,7 @@ def parse_row(values: dict[str, str]) -> Row:
         except ValueError:
             reasons.append(
                 ErrorDetail(
-                    f"{name}: “{values[name]}” is no day. Write it like 2024-06-18 or 18/06/2024, the year with four figures.",
+                    f"{name}: “{values[name]}” is not a date. Use a 4-digit year, like 2024-06-18 or 18/06/2024.",
                     code="invalid_date",
                 )
             )
@@ -269,7 +267,7 @@ def parse_row(values: dict[str, str]) -> Row:
             reasons.append(
                 ErrorDetail(
                     f"edition: there is no “{values.get('edition', '')}” of “{values.get('document', '')}”. "
-                    "Use the title or the address of each, or leave both empty and give a title.",
+                    "Use the title or slug of each, or leave both empty and give a title.",
                     code="edition_unknown",
                 )
             )
@@ -300,8 +298,8 @@ def _save_row(row: Row, *, by: Actor) -> bool:
         raise_if_errors(
             [
                 ErrorDetail(
-                    f"It is in the record otherwise already ({decision.get_outcome_display().lower()}, "
-                    f"decision {decision.pk}). Put it right there.",
+                    f"This decision was already imported with different details ({decision.get_outcome_display().lower()}, "
+                    f"decision {decision.pk}). Correct that record instead.",
                     code="conflicts_with_existing",
                 )
             ]
@@ -341,11 +339,11 @@ def _find_edition(document: str, edition: str) -> Edition | None:
     return (editions.filter(title__iexact=edition) | editions.filter(slug=edition)).first()
 
 
-def parse_date(said: str) -> date | None:
+def parse_date(text: str) -> date | None:
     """Parse a date in any of `DATE_FORMATS`, or return None for an empty cell. Raises ValueError."""
-    if not said:
+    if not text:
         return None
     for pattern in DATE_FORMATS:
         with suppress(ValueError):
-            return datetime.strptime(said, pattern).date()  # noqa: DTZ007 a day, in no zone
-    raise ValueError(said)
+            return datetime.strptime(text, pattern).date()  # noqa: DTZ007 (a date has no time zone)
+    raise ValueError(text)

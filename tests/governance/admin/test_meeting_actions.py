@@ -447,7 +447,9 @@ def set_confirmation_method(board: Body, manner: Terms.Confirming) -> None:
 @pytest.mark.slow
 def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
     set_confirmation_method(cast.board, Terms.Confirming.SHEET)
-    second = registers.save_record(row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY)
+    second = registers.save_record(
+        row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY
+    )
     appointments.appoint(
         person=second,
         body=cast.board,

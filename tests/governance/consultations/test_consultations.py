@@ -19,6 +19,7 @@ from governance.ledger import chain
 from governance.models import Access, Consultation, ConsultationComment, Edition, LedgerPayload, Pin, Submission
 from governance.rules.types import Privacy
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.public_pages import text_at
 
@@ -86,7 +87,7 @@ def test_exempt_draft_is_removed_from_public_view(client, cast, edition, consult
         officers.of_role("Scrutiny officer").get(f"/admin/consultations/{consultation.pk}/comments.csv").status_code
         == 404
     )
-    with pytest.raises(ActionError, match="exempt"):
+    with raises_code(ActionError, "edition_exempt"):
         consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
 
 
@@ -125,19 +126,19 @@ def test_closing_date_can_be_extended_but_opening_date_is_fixed(cast, consultati
     updated = consultations.update_consultation(consultation=consultation, by=cast.lead, **details(0, 14))
 
     assert updated.closes_on == consultation.closes_on + timedelta(days=7)
-    with pytest.raises(ActionError, match="opening date"):
+    with raises_code(ActionError, "already_opened"):
         consultations.update_consultation(consultation=consultation, by=cast.lead, **details(1, 14))
 
 
 def test_only_the_lead_runs_it_and_only_officers_moderate(cast, edition, consultation):
-    with pytest.raises(ActionError, match="lead officer"):
+    with raises_code(ActionError, "not_lead_officer"):
         consultations.create_consultation(edition=edition, by=cast.clerk, **details(8, 9))
-    with pytest.raises(ActionError, match="lead officer"):
+    with raises_code(ActionError, "not_partnership_officer"):
         comments.approve_comment(comment=add_comment(consultation), public_text="Clubs", by=cast.chair)
 
 
 def test_personal_data_cannot_be_approved(cast, consultation):
-    with pytest.raises(ActionError, match="phone number"):
+    with raises_code(ActionError, "personal_data"):
         comments.approve_comment(comment=add_comment(consultation), public_text="Call 01632 960123", by=cast.lead)
 
 
@@ -153,10 +154,10 @@ def test_moderation_is_audited_without_the_text(cast, consultation):
 def test_results_wait_for_the_closing_date_and_moderation(client, cast, consultation, days_later):
     add_comment(consultation)
 
-    with pytest.raises(ActionError, match="after the consultation closes"):
+    with raises_code(ActionError, "consultation_not_closed"):
         consultations.publish_results(consultation=consultation, results="Summary", by=cast.lead)
     days_later(8)
-    with pytest.raises(ActionError, match="Moderate every comment"):
+    with raises_code(ActionError, "comments_pending"):
         consultations.publish_results(consultation=consultation, results="Summary", by=cast.lead)
     assert client.get(f"{consultation.get_absolute_url()}results/").status_code == 404
 

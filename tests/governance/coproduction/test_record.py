@@ -11,6 +11,7 @@ from governance.audit import timeline
 from governance.coproduction import actions, selectors
 from governance.exceptions import ActionError
 from governance.models import StakeholderGroup
+from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers
 
 
@@ -61,7 +62,7 @@ def test_only_the_lead_officer_changes_the_record(cast, engage, theme):
         lambda: actions.remove_theme(theme=theme, reason="No.", by=cast.clerk),
         lambda: actions.remove_engagement(engagement=theme.sources.get().engagement, reason="No.", by=cast.clerk),
     ):
-        with pytest.raises(ActionError):
+        with raises_code(ActionError, "not_lead_officer"):
             change()
 
 
@@ -96,7 +97,7 @@ def test_editing_a_theme_replaces_its_sources_and_is_audited(cast, edition, enga
 def test_a_theme_cannot_cite_another_drafts_engagement(cast, engage):
     other = approval_rounds.draft(cast, slug="2030")
 
-    with pytest.raises(ActionError):
+    with raises_code(ActionError, "engagement_of_other_edition"):
         actions.save_theme(edition=other, title="A", you_said="B", engagements=[engage()], by=cast.lead)
 
 

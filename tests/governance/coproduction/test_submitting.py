@@ -16,6 +16,7 @@ from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Route
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
@@ -46,7 +47,7 @@ def test_only_strategies_must_engage_every_group(cast):
 
 
 def test_the_action_refuses_a_blank_reason_but_callers_that_pass_none_still_work(cast, edition):
-    with pytest.raises(ActionError):
+    with raises_code(ActionError, "gap_reason_required"):
         submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=" ")
 
     assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None

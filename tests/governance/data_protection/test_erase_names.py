@@ -8,7 +8,6 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
-from tests.errors import raises_code
 from governance.admin.forms import AppointmentForm
 from governance.approvals.actions import submit
 from governance.audit import integrity
@@ -30,6 +29,7 @@ from governance.models import (
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import as_the_public
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
 from tests.governance.data_protection.test_erase import ASKED, erased
@@ -71,7 +71,9 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
 def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send_board):
     gone, chair = (registers.save_record(row=Person(name="David Smith"), by=BY) for _ in range(2))
     said_by_gone, said_by_chair = (
-        minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk)
+        minutes_actions.write_minutes(
+            meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk
+        )
         for _ in range(2)
     )
 

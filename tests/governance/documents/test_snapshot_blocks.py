@@ -15,7 +15,6 @@ from wagtail.images.models import Image
 from wagtail.models import Site
 
 from cms.models import SiteSettings, StrategyPage
-from tests.errors import raises_code
 from governance.audit import integrity
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
@@ -27,6 +26,7 @@ from governance.files import images, snapshot_html
 from governance.ledger.canonical_json import canonical
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.governance.indicators.tables import load, row

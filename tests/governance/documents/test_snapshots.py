@@ -10,13 +10,13 @@ from wagtail.documents import get_document_model
 from wagtail.models import Page
 
 from cms.models import StandardPage
-from signpost.errors import error_codes
 from governance.bodies.actions import registers
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
 from governance.files import storage
 from governance.ledger.canonical_json import canonical, digest
 from governance.models import Pin
+from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories.governance import BY, decide, person, submit, write
 

@@ -3,7 +3,6 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from tests.errors import raises_code
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
@@ -12,6 +11,7 @@ from governance.models import Document, Indicator, InspectionCriterion, Judgemen
 from governance.plan.actions import content, years
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 

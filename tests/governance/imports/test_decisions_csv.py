@@ -7,7 +7,6 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
-from tests.errors import raises_code
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
@@ -17,6 +16,7 @@ from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
 from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.factories.governance import BY, item
 
 MINUTES = "https://moderngov.example.org/ieListDocuments.aspx?CId=12&MId=345"
@@ -223,9 +223,7 @@ def test_extra_cells_and_two_dates_are_rejected(send_board, table):
     result = import_decisions(table=read_file(table(lines)), by=BY, say=messages.append)
 
     assert (result.added, result.refused) == (1, 2)
-    assert messages[0].startswith(
-        "refused line 2: The row has more cells than headings: “to save, and more”"
-    )
+    assert messages[0].startswith("refused line 2: The row has more cells than headings: “to save, and more”")
     assert messages[1].startswith("refused line 4: decided_on and date_stated are both filled in")
 
 

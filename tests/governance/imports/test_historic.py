@@ -45,7 +45,9 @@ def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
 
 
 def test_correction_to_another_granting_outcome_keeps_edition_in_force(old, send_board):
-    read = historic.record_imported_decision(edition=old, body=send_board.body, outcome=Outcome.APPROVED, source=PAPER, by=BY)
+    read = historic.record_imported_decision(
+        edition=old, body=send_board.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
+    )
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": read, "reasons": "The minutes said approved."}
 
     settle(send_board, record(send_board, item(send_board), Outcome.ENDORSED, **correction))
@@ -115,7 +117,9 @@ def test_withheld_decision_cannot_be_corrected(send_board, monitoring):
 
     redaction_actions.withhold(subject=decision, ground="personal", by=monitoring)
 
-    assert error_codes(historic.validate_correct_imported_decision(decision=decision, by=send_board.clerk)) == ["partly_redacted"]
+    assert error_codes(historic.validate_correct_imported_decision(decision=decision, by=send_board.clerk)) == [
+        "partly_redacted"
+    ]
 
 
 def test_decision_page_links_to_source(client, send_board):

@@ -7,6 +7,7 @@ from governance.audit import timeline
 from governance.exceptions import ActionError
 from governance.indicators import selectors
 from governance.models import Indicator, LedgerEntry, Reading
+from tests.errors import raises_code
 from tests.governance.indicators.tables import PUBLISHED, load, row
 
 pytestmark = pytest.mark.django_db
@@ -68,17 +69,19 @@ def test_the_later_release_wins_in_either_order_and_shows_what_changed():
 
 
 @pytest.mark.parametrize(
-    ("rows", "message"),
+    ("rows", "code"),
     [
-        ([row(2023, 60), row(2024, 140)], "Line 3: A percentage must be between 0 and 100"),
-        ([row(202122, 50, identifier="Academic year")], "uses calendar years"),
-        ([row(2023, 60), row(202122, 50, identifier="Academic year")], "mixes"),
+        ([row(2023, 60), row(2024, 140)], "invalid_value"),
+        ([row(202122, 50, identifier="Academic year")], "wrong_period_type"),
+        ([row(2023, 60), row(202122, 50, identifier="Academic year")], "mixed_period_types"),
     ],
 )
-def test_a_bad_row_leaves_existing_readings_alone(rows, message):
+def test_a_bad_row_leaves_existing_readings_alone(rows, code):
     load(row(2023, 50), unit="percent")
 
-    with pytest.raises(ActionError, match=message):
+    with raises_code(ActionError, code) as raised:
         load(*rows)
+
+    assert ("Line 3: " in str(raised.value)) == (code == "invalid_value")
 
     assert list(Reading.objects.values_list("value", flat=True)) == [50]

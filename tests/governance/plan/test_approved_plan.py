@@ -11,12 +11,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.demo.dates import as_of
-from tests.errors import raises_code
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.plan import selectors
 from governance.plan.actions import content, progress, reminders, years
 from localoffer.models import Service
+from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers, plans
 
 

@@ -7,8 +7,6 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
-from tests.errors import raises_code
-from signpost.errors import error_codes
 from governance.admin.plan import forms
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
@@ -23,6 +21,8 @@ from governance.models import Access, Document, Indicator, Person, PlanAction
 from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.rules.types import Privacy
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers, plans
 
 

@@ -6,13 +6,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from openpyxl import Workbook
 
-from tests.errors import raises_code
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.models import Document, LedgerEntry, PlanAction
 from governance.plan.actions import content, imports, years
 from governance.plan.importer import read_actions
 from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -116,7 +116,10 @@ def test_only_the_lead_officer_imports(send_board, year):
 
 @pytest.mark.slow
 def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send_board, year):
-    lead, url = officers.signed_in(send_board.lead, role="Lead officer"), reverse("plan_import_admin:upload", args=[year.pk])
+    lead, url = (
+        officers.signed_in(send_board.lead, role="Lead officer"),
+        reverse("plan_import_admin:upload", args=[year.pk]),
+    )
     workbook, file = Workbook(), BytesIO()
     workbook.active.append(lead.get(reverse("plan_import_admin:template")).content.decode("utf-8-sig").split(","))
     workbook.active.append([2, "Train staff", "", send_board.chair.name, "Head of SEND", date(2027, 2, 1)])
