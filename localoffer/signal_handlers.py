@@ -65,32 +65,22 @@ def connect() -> None:
         *((model, _on_part_change) for model in LISTING_OR_VENUE_CHILDREN),
     ]
     for model, receiver in receivers:
-        post_save.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} saved")
-        post_delete.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} deleted")
+        post_save.connect(receiver, sender=model, dispatch_uid=f"localoffer.reindex_on_save.{model.__name__}")
+        post_delete.connect(receiver, sender=model, dispatch_uid=f"localoffer.reindex_on_delete.{model.__name__}")
+    pre_batch_delete.connect(_before_services_delete, sender=Service, dispatch_uid="localoffer.before_services_delete")
     pre_batch_delete.connect(
-        _before_services_delete, sender=Service, dispatch_uid="masking hears of listings about to be deleted"
+        _before_locations_delete, sender=Location, dispatch_uid="localoffer.before_locations_delete"
     )
-    pre_batch_delete.connect(
-        _before_locations_delete, sender=Location, dispatch_uid="masking hears of places about to be deleted"
-    )
-    pre_save.connect(_before_location_save, sender=Location, dispatch_uid="masking hears of an address about to change")
-    pre_batch_delete.connect(
-        _before_contacts_delete, sender=Contact, dispatch_uid="masking hears of contacts about to be deleted"
-    )
-    pre_save.connect(_before_contact_save, sender=Contact, dispatch_uid="masking hears of a contact about to change")
-    pre_delete.connect(
-        _before_venue_delete, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to be left"
-    )
-    pre_delete.connect(
-        _before_contact_cascade, sender=Contact, dispatch_uid="masking hears of a contact about to go with its place"
-    )
-    pre_save.connect(
-        _before_venue_save, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to change"
-    )
+    pre_save.connect(_before_location_save, sender=Location, dispatch_uid="localoffer.before_location_save")
+    pre_batch_delete.connect(_before_contacts_delete, sender=Contact, dispatch_uid="localoffer.before_contacts_delete")
+    pre_save.connect(_before_contact_save, sender=Contact, dispatch_uid="localoffer.before_contact_save")
+    pre_delete.connect(_before_venue_delete, sender=ServiceAtLocation, dispatch_uid="localoffer.before_venue_delete")
+    pre_delete.connect(_before_contact_cascade, sender=Contact, dispatch_uid="localoffer.before_contact_cascade")
+    pre_save.connect(_before_venue_save, sender=ServiceAtLocation, dispatch_uid="localoffer.before_venue_save")
     for signal in (page_published, page_unpublished, post_page_move):
-        signal.connect(_on_page_change, dispatch_uid=f"search hears of a page {id(signal)}")
+        signal.connect(_on_page_change, dispatch_uid=f"localoffer.reindex_page.{id(signal)}")
     # Wagtail's page_slug_changed is sent after the commit, so a crash could lose it.
-    pre_save.connect(_before_guide_save, sender=GuidePage, dispatch_uid="search hears of a guide about to be saved")
+    pre_save.connect(_before_guide_save, sender=GuidePage, dispatch_uid="localoffer.before_guide_save")
 
 
 def _queue_listings(services: Iterable[Any]) -> None:

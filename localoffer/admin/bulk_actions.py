@@ -56,7 +56,7 @@ class ListingBulkAction(BulkAction):
         return []
 
     @classmethod
-    def is_for(cls, user: AbstractBaseUser | AnonymousUser) -> bool:
+    def is_allowed_for(cls, user: AbstractBaseUser | AnonymousUser) -> bool:
         """Return whether `user` can run this action. Permissions are per model, not per listing."""
         allowed: bool = policy_registry.get_by_type(Service).user_has_permission(user, cls.permission_required)
         return allowed
@@ -72,24 +72,24 @@ class ListingBulkAction(BulkAction):
         )
 
     def check_perm(self, obj: Service) -> bool:
-        return self.is_for(self.request.user)
+        return self.is_allowed_for(self.request.user)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(title=self.display_name, **kwargs)
 
     def get_execution_context(self) -> dict[str, Any]:
-        return {"by": self.request.user, "said": self.cleaned_form.cleaned_data}
+        return {"by": self.request.user, "data": self.cleaned_form.cleaned_data}
 
     @classmethod
     def execute_action(
-        cls, objects: list[Service], *, by: AbstractBaseUser, said: dict[str, str], **kwargs: Any
+        cls, objects: list[Service], *, by: AbstractBaseUser, data: dict[str, str], **kwargs: Any
     ) -> tuple[int, int]:
         for service in objects:
-            cls.act(service, by=by, said=said)
+            cls.apply(service, by=by, data=data)
         return len(objects), 0
 
     @staticmethod
-    def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
+    def apply(service: Service, *, by: AbstractBaseUser, data: dict[str, str]) -> None:
         raise NotImplementedError
 
     def get_success_message(self, num_parent_objects: int, num_child_objects: int) -> str:
@@ -104,10 +104,10 @@ class ChangeStatus(ListingBulkAction):
     form_class = StatusForm
 
     @staticmethod
-    def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
+    def apply(service: Service, *, by: AbstractBaseUser, data: dict[str, str]) -> None:
         locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-        locked.status = said["status"]
-        locked._history_user, locked._change_reason = by, said["reason"]
+        locked.status = data["status"]
+        locked._history_user, locked._change_reason = by, data["reason"]
         locked.save()
 
 
@@ -118,8 +118,8 @@ class FlagForChecking(ListingBulkAction):
     form_class = FlagForm
 
     @staticmethod
-    def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
-        flag(service=service, reason=Flag.Reason.DOUBTED, words=said["words"], by=by)
+    def apply(service: Service, *, by: AbstractBaseUser, data: dict[str, str]) -> None:
+        flag(service=service, reason=Flag.Reason.DOUBTED, words=data["words"], by=by)
 
 
 class SuspendNow(ListingBulkAction):
@@ -133,13 +133,13 @@ class SuspendNow(ListingBulkAction):
     form_class = PrivateReasonForm
 
     @staticmethod
-    def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
+    def apply(service: Service, *, by: AbstractBaseUser, data: dict[str, str]) -> None:
         with suppress(ActionError):
-            suspend(service=service, reason=said["reason"], by=by)
+            suspend(service=service, reason=data["reason"], by=by)
 
 
 BULK_ACTIONS = (ChangeStatus, FlagForChecking, SuspendNow)
 
 
 def get_bulk_action_buttons(user: AbstractBaseUser | AnonymousUser) -> list[ListingButton]:
-    return [action.button() for action in BULK_ACTIONS if action.is_for(user)]
+    return [action.button() for action in BULK_ACTIONS if action.is_allowed_for(user)]

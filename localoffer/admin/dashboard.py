@@ -17,7 +17,7 @@ from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
 
-# (count, noun, description, URL)
+# A task line: its count, noun, description and URL.
 Line = tuple[int, str, str, str]
 SETTINGS = "localoffer", "offersettings"
 
@@ -86,8 +86,8 @@ def _editor_lines(today: date) -> Iterator[Line]:
         yield count, "print request", "to send", f"{reverse('paper:index')}?sent_on__isnull=true"
     for count, noun, description, url_name in todo.count_school_term_tasks(today=today):
         yield count, noun, description, reverse(url_name)
-    for what, description, url_name in todo.find_overdue_reports(today=today):
-        yield 1, what, description, reverse(url_name)
+    for noun, description, url_name in todo.find_overdue_reports(today=today):
+        yield 1, noun, description, reverse(url_name)
     for status, count in get_checklist().counts.items():
         if count and status != CoverageStatus.COVERED:
             yield (

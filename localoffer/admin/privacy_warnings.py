@@ -44,7 +44,7 @@ class ProvenancePanel(HelpPanel):
 
     class BoundPanel(HelpPanel.BoundPanel):
         @property
-        def secrets_told(self) -> list[str]:
+        def privacy_warnings(self) -> list[str]:
             return get_privacy_warnings(self.instance) if self.instance.slug else []
 
         @property

@@ -70,7 +70,7 @@ class SuspendView(ListingFormView):
         try:
             action(service=self.object, reason=form.cleaned_data["reason"], by=self.request.user)
         except ActionError as error:
-            form.add_error(None, str(error))
+            form.add_error(None, forms.ValidationError(str(error), code=error.code))
             return self.form_invalid(form)
         messages.success(self.request, message)
         return redirect(self.get_success_url())

@@ -67,10 +67,10 @@ class VersionsView(ListingFormView):
         return redirect(reverse("service:versions", args=(self.object.pk,)))
 
 
-def _parse_timestamp(said: str) -> datetime:
+def _parse_timestamp(value: str) -> datetime:
     """Parse a timezone-aware ISO timestamp, or raise Http404."""
     try:
-        parsed = parse_datetime(said.replace(" ", "+"))
+        parsed = parse_datetime(value.replace(" ", "+"))
     except ValueError:
         parsed = None
     if parsed is None or parsed.tzinfo is None:

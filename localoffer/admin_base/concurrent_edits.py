@@ -27,10 +27,10 @@ class ConcurrentEditForm(WagtailAdminModelForm):
         super().__init__(data, *args, **kwargs)
         if data:
             self._skip_deleted_children(data)
-        self.standing = {key: _get_stored_values(form) for key, form in self._iter_record_forms()}
+        self.stored_values = {key: _get_stored_values(form) for key, form in self._iter_record_forms()}
         self.initial["seen"] = {
             key: {column.name: _serialize(value) for column, value in columns.items()}
-            for key, columns in self.standing.items()
+            for key, columns in self.stored_values.items()
         }
 
     def is_valid(self) -> bool:
@@ -61,7 +61,7 @@ class ConcurrentEditForm(WagtailAdminModelForm):
             if key not in seen:
                 continue
             original = seen[key]
-            for column, stored in self.standing[key].items():
+            for column, stored in self.stored_values[key].items():
                 submitted, current = _serialize(column.value_from_object(form.instance)), _serialize(stored)
                 if current in (submitted, original.get(column.name)):
                     continue
@@ -69,7 +69,9 @@ class ConcurrentEditForm(WagtailAdminModelForm):
                     setattr(form.instance, column.attname, stored)
                     form.cleaned_data[column.name] = getattr(form.instance, column.name)
                     continue
-                form.add_error(column.name, _conflict_message(column, stored))
+                form.add_error(
+                    column.name, forms.ValidationError(_conflict_message(column, stored), code="edit_conflict")
+                )
                 original[column.name] = current
                 is_merged = False
         if not is_merged:

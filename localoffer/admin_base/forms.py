@@ -178,14 +178,23 @@ class TermForm(WagtailAdminModelForm):
         code: str = self.cleaned_data["code"]
         taken = Term.everything.filter(code=code, vocabulary=self.cleaned_data.get("vocabulary"))
         if code and taken.exclude(pk=self.instance.pk).exists():
-            raise forms.ValidationError("This code is in use or has been used before. Enter a new code.")
+            raise forms.ValidationError(
+                "This code is in use or has been used before. Enter a new code.", code="code_in_use"
+            )
         return code
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
         parent, vocabulary = cleaned.get("parent"), cleaned.get("vocabulary")
         if parent and vocabulary and parent.vocabulary_id != vocabulary.pk:
-            self.add_error("parent", f"Choose a category from “{vocabulary}”.")
+            self.add_error(
+                "parent", forms.ValidationError(f"Choose a category from “{vocabulary}”.", code="wrong_vocabulary")
+            )
         elif parent and self.instance.code in parent.codes:
-            self.add_error("parent", "The parent cannot be this category or one of its subcategories.")
+            self.add_error(
+                "parent",
+                forms.ValidationError(
+                    "The parent cannot be this category or one of its subcategories.", code="circular_parent"
+                ),
+            )
         return cleaned

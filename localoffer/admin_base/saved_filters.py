@@ -65,9 +65,11 @@ class SavedViewForm(forms.Form):
         cleaned = {"is_shared": False} | self.cleaned_data
         query, name = get_filter_query(self.listing), cleaned.get("name", "")
         if not query:
-            raise ValidationError("Filter, search or sort the list before you save a view.")
+            raise ValidationError("Filter, search or sort the list before you save a view.", code="no_filters")
         if identifiers := find_personal_data(f"{name} {self.listing.search_query}"):
-            raise ValidationError(f"A saved view must not identify a person. Remove {' and '.join(identifiers)}.")
+            raise ValidationError(
+                f"A saved view must not identify a person. Remove {' and '.join(identifiers)}.", code="personal_data"
+            )
         return cleaned
 
 

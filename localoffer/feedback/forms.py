@@ -46,9 +46,9 @@ class CommentForm(SpamProtectedForm):
             if "@" in contact:
                 validate_email(contact)
             elif contact and sum(map(str.isdigit, contact)) < MIN_PHONE_DIGITS:
-                raise forms.ValidationError("")
+                raise forms.ValidationError("", code="invalid_contact")
         except forms.ValidationError:
-            raise forms.ValidationError(INVALID_CONTACT) from None
+            raise forms.ValidationError(INVALID_CONTACT, code="invalid_contact") from None
         return contact
 
     @property

@@ -50,7 +50,7 @@ class CheckSummary:
     left: int = 0
 
     def __str__(self) -> str:
-        return f"{self.good} links lead on, {self.failing} lead nowhere, {self.left} left as robots.txt asks"
+        return f"{self.good} links working, {self.failing} failing, {self.left} skipped because of robots.txt"
 
 
 @dataclass

@@ -64,7 +64,7 @@ class Tracked(models.Model):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         if self.is_masked:
-            raise TypeError("What the public reads of a record is not what it says, and is never saved.")
+            raise TypeError("A masked copy is for display only and is never saved.")
         with transaction.atomic():
             super().save(*args, **kwargs)
 

@@ -92,7 +92,7 @@ class Dates(Lines):
         try:
             return date.fromisoformat(line).isoformat()
         except ValueError:
-            raise ValidationError(f"“{line}” is not a date. Use the format 2026-11-28.") from None
+            raise ValidationError(f"“{line}” is not a date. Use the format 2026-11-28.", code="invalid_date") from None
 
 
 class MarkdownContentField(ContentField):

@@ -102,7 +102,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
     def clean(self) -> None:
         super().clean()
         if error := get_postcode_error(self.postal_code):
-            raise ValidationError({"postal_code": error})
+            raise ValidationError({"postal_code": ValidationError(error, code="unknown_district")})
         same_coordinates = Location.objects.filter(pk=self.pk, latitude=self.latitude, longitude=self.longitude)
         if same_coordinates.exclude(postal_code__in=["", self.postal_code]).exists():
             # The postcode changed, so the old coordinates would send families to the wrong place.

@@ -128,7 +128,13 @@ class GuidePage(Page):
     def clean(self) -> None:
         super().clean()
         if self.min_age is not None and self.max_age is not None and self.max_age < self.min_age:
-            raise ValidationError({"max_age": "The maximum age cannot be lower than the minimum age."})
+            raise ValidationError(
+                {
+                    "max_age": ValidationError(
+                        "The maximum age cannot be lower than the minimum age.", code="invalid_age_range"
+                    )
+                }
+            )
 
     def with_content_json(self, content: dict[str, Any]) -> "GuidePage":
         """Load a revision, replacing terms that have since been merged."""

@@ -186,7 +186,7 @@ class AnnualReport(models.Model):
     def save(self, *args: Any, **kwargs: Any) -> None:
         """Raise ValidationError for any update other than to `page`."""
         if self.pk is not None and set(kwargs.get("update_fields") or ()) != {"page"}:
-            raise ValidationError("A published report cannot be changed.")
+            raise ValidationError("A published report cannot be changed.", code="report_immutable")
         super().save(*args, **kwargs)
 
     def get_absolute_url(self) -> str:

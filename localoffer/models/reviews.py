@@ -146,7 +146,13 @@ class ReviewRule(Tracked):
 
     def clean(self) -> None:
         if (self.days_to_overdue or 0) <= (self.days_to_due or 0):
-            raise ValidationError({"days_to_overdue": "This must be more than the days until a check is due."})
+            raise ValidationError(
+                {
+                    "days_to_overdue": ValidationError(
+                        "This must be more than the days until a check is due.", code="overdue_before_due"
+                    )
+                }
+            )
 
 
 class FlagQuerySet(models.QuerySet["Flag"]):

@@ -104,7 +104,13 @@ class Schedule(Part):
 
     def clean(self) -> None:
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
-            raise ValidationError({"valid_to": "The end date must be the same as or after the start date."})
+            raise ValidationError(
+                {
+                    "valid_to": ValidationError(
+                        "The end date must be the same as or after the start date.", code="end_before_start"
+                    )
+                }
+            )
         self._clean_byday()
         if not self.freq:
             self._infer_frequency()
@@ -119,7 +125,13 @@ class Schedule(Part):
             return
         parsed = days(self.byday)
         if parsed is None or (self.freq and self.freq != parsed[0]):
-            raise ValidationError({"byday": "Enter days like “SA” or “MO, TH”, or “2SA” for the second Saturday."})
+            raise ValidationError(
+                {
+                    "byday": ValidationError(
+                        "Enter days like “SA” or “MO, TH”, or “2SA” for the second Saturday.", code="invalid_days"
+                    )
+                }
+            )
         self.freq, self.byday = parsed
 
     def _infer_frequency(self) -> None:
@@ -137,7 +149,12 @@ class Schedule(Part):
         before = type(self).objects.filter(pk=self.pk).first()
         if before is None or before._first_day or before.interval != self.interval:
             raise ValidationError(
-                {"dtstart": "Enter the date of one session, so that we can work out which weeks it runs."}
+                {
+                    "dtstart": ValidationError(
+                        "Enter the date of one session, so that we can work out which weeks it runs.",
+                        code="first_date_required",
+                    )
+                }
             )
 
     @property
@@ -219,9 +236,17 @@ class Contact(PreDeleteMixin, Part):
 
     def clean(self) -> None:
         if self.agreed_on and not self.agreed_with:
-            raise ValidationError({"agreed_with": "Enter who gave consent, and who asked for it."})
+            raise ValidationError(
+                {
+                    "agreed_with": ValidationError(
+                        "Enter who gave consent, and who asked for it.", code="consent_details_required"
+                    )
+                }
+            )
         if self.agreed_with and not self.agreed_on:
-            raise ValidationError({"agreed_on": "Enter the date of consent."})
+            raise ValidationError(
+                {"agreed_on": ValidationError("Enter the date of consent.", code="consent_date_required")}
+            )
         if self.is_personal and self.agreed_on:
             self._check_consent_matches_name()
         if not self.is_personal and is_a_person(self.name):
@@ -231,7 +256,7 @@ class Contact(PreDeleteMixin, Part):
         """Reject a new name that looks personal but is not marked so, to avoid publishing it by accident."""
         if not type(self).objects.filter(pk=self.pk, name=self.name, is_personal=False).exists():
             message = "Tick this box if these are personal details. If not, enter a team name, such as “Carousel team”."
-            raise ValidationError({"is_personal": message})
+            raise ValidationError({"is_personal": ValidationError(message, code="personal_name")})
 
     def _check_consent_matches_name(self) -> None:
         """Stop one person's consent from carrying over to a different name."""
@@ -241,7 +266,7 @@ class Contact(PreDeleteMixin, Part):
                 f"The consent was given by {before}, not {self}. Record the new consent, or clear this field "
                 "and the date."
             )
-            raise ValidationError({"agreed_with": message})
+            raise ValidationError({"agreed_with": ValidationError(message, code="consent_mismatch")})
 
     @property
     def is_public(self) -> bool:

@@ -421,7 +421,13 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     def clean(self) -> None:
         super().clean()
         if self.minimum_age is not None and self.maximum_age is not None and self.maximum_age < self.minimum_age:
-            raise ValidationError({"maximum_age": "The maximum age cannot be lower than the minimum age."})
+            raise ValidationError(
+                {
+                    "maximum_age": ValidationError(
+                        "The maximum age cannot be lower than the minimum age.", code="invalid_age_range"
+                    )
+                }
+            )
         if self.photo_id and not self.photo_alt.strip():
             raise ValidationError({"photo_alt": ValidationError("Enter alt text for the photo.", code="required")})
 

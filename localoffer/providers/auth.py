@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from localoffer.emails import notify
+from localoffer.exceptions import ActionError
 from localoffer.lib.tokens import SignedKeys
 from localoffer.models import Provider, SignInLink
 from search.lib import dates
@@ -23,7 +24,7 @@ SESSION_KEY = "localoffer.provider"
 _keys = SignedKeys("localoffer.provider-sign-in")
 
 
-class LinkExpiredError(Exception):
+class LinkExpiredError(ActionError):
     """The sign-in link has been used or has expired."""
 
 
@@ -60,7 +61,7 @@ def sign_in(request: HttpRequest, *, link: SignInLink) -> Provider:
     locked = SignInLink.objects.select_for_update(of=("self",)).select_related("provider").get(pk=link.pk)
     now = timezone.now()
     if not locked.is_usable(now):
-        raise LinkExpiredError
+        raise LinkExpiredError("This sign-in link has been used or has expired.", code="link_expired")
     locked.used_at = now
     locked.save(update_fields=["used_at"])
     provider = locked.provider

@@ -344,7 +344,7 @@ def _get_publication_notice(service: Service, provider: Provider, codes: tuple[s
 def _check_is_active(service: Service) -> None:
     """Raise ActionError if the listing is suspended, unpublished or permanently closed."""
     if service.suspended_on or service.status not in changes.OPEN_OR_CLOSED:
-        raise ActionError("Families do not see this listing now.")
+        raise ActionError("Families do not see this listing now.", code="listing_inactive")
 
 
 def _redirect_after_update(service: Service, done: str, sent: Patch) -> HttpResponseRedirect:
@@ -462,7 +462,7 @@ def _get_editable_listing(provider: Provider, slug: str) -> Service:
     """Return one of the provider's listings. Raises Http404, or ActionError if it is suspended."""
     service = _get_listing(provider, slug)
     if service.suspended_on:
-        raise ActionError("This listing cannot be changed now.")
+        raise ActionError("This listing cannot be changed now.", code="suspended")
     return service
 
 

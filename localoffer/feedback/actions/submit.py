@@ -40,7 +40,9 @@ def submit_comment(*, about: Subject, theme: str, words: str, token: str, contac
                 "state": CommentState.REFERRED if is_danger else CommentState.WAITING,
                 "referred_on": timezone.now() if is_danger else None,
                 "flagged_at": timezone.now() if concern == Concern.CLASSIFIER else None,
-                "owner": rules.comments_owner if has_active_permission(rules.comments_owner, RESPOND_PERMISSION) else None,
+                "owner": rules.comments_owner
+                if has_active_permission(rules.comments_owner, RESPOND_PERMISSION)
+                else None,
             },
         )
         if is_new and is_danger:
@@ -68,12 +70,12 @@ def withdraw(*, comment: Comment) -> None:
     erase(locked)
 
 
-def erase(held: Comment) -> None:
+def erase(comment: Comment) -> None:
     """Erase a comment's text, response and contact details. The row remains, for the statistics."""
-    held.state = CommentState.WITHDRAWN
-    held.words = held.contact = held.public_words = held.response = held.action = ""
-    held.changed = held.changed_address = ""
-    held.save()
+    comment.state = CommentState.WITHDRAWN
+    comment.words = comment.contact = comment.public_words = comment.response = comment.action = ""
+    comment.changed = comment.changed_address = ""
+    comment.save()
 
 
 def notify_owner(comment: Comment) -> None:

@@ -227,7 +227,7 @@ class CommentActionView(CommentMixin, FormView):
         try:
             self.act.run(comment=self.object, by=self.request.user, **form.cleaned_data)
         except ActionError as error:
-            form.add_error(None, str(error))
+            form.add_error(None, forms.ValidationError(str(error), code=error.code))
             return self.form_invalid(form)
         messages.success(self.request, self.act.success_message)
         comment = get_readable_comments(self.request.user).filter(pk=self.object.pk).first()

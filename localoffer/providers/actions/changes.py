@@ -123,14 +123,14 @@ def submit_draft(*, patch: Patch, role: str, says_right: bool = False) -> Patch:
     request = Patch.objects.select_for_update(of=("self",)).get(pk=patch.pk)
     service = lock_listing(request.service_id)
     if request.sent_at is not None:
-        raise ActionError("These changes were sent already.")
+        raise ActionError("These changes were sent already.", code="already_sent")
     if service.suspended_on:
-        raise ActionError("This listing cannot be changed now. Call the council.")
+        raise ActionError("This listing cannot be changed now. Call the council.", code="suspended")
     if service.status == Status.INACTIVE and not request.rows.filter(key="status").exists():
         _request_publication(request)
     rows = list(request.rows.all())
     if not rows:
-        raise ActionError("You have not changed anything yet.")
+        raise ActionError("You have not changed anything yet.", code="no_changes")
     request.role = role
     rules = _Rules(service, request.provider)
     lines = [_compare_row(row, service, rules) for row in rows]
@@ -158,7 +158,9 @@ def apply_quick_update(*, service: Service, provider: Provider, values: Mapping[
     """Apply a quick update, such as cancelling a date, or queue it if the rules require review. Raises ActionError."""
     current = lock_listing(service.pk)
     if current.suspended_on or current.status not in OPEN_OR_CLOSED:
-        raise ActionError("Families do not see this listing now, so there is nothing to change at once.")
+        raise ActionError(
+            "Families do not see this listing now, so there is nothing to change at once.", code="listing_inactive"
+        )
     patch = Patch(service=current, provider=provider, role=role, sent_at=timezone.now())
     patch.harm = min(editable_fields.get_field(key).harm for key in values)
     patch.save()
@@ -354,11 +356,11 @@ def _write(service: Service, values: Mapping[str, Value], *, by: Any, reason: st
         editable_fields.save_values(service, values, by=by, reason=reason)
     except DeletedRowError as error:
         raise ActionError(f"{error} Reject this change and give that as the reason.", code="part_deleted") from error
-    except ValidationError as wrong:
+    except ValidationError as error:
         messages = [
-            f"{editable_fields.get_field(key).label} {' '.join(reasons)}" for key, reasons in wrong.message_dict.items()
+            f"{editable_fields.get_field(key).label} {' '.join(reasons)}" for key, reasons in error.message_dict.items()
         ]
-        raise ActionError(" ".join(messages)) from wrong
+        raise ActionError(" ".join(messages), code="invalid_listing") from error
     after = editable_fields.get_location_ids(service)
     moved = {old: after[venue_id] for venue_id, old in before.items() if after.get(venue_id, old) != old}
     for row in waiting:

@@ -158,7 +158,7 @@ class ClaimActionView(ClaimMixin, FormView):
         try:
             action(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
         except ActionError as error:
-            form.add_error(None, str(error))
+            form.add_error(None, forms.ValidationError(str(error), code=error.code))
             return self.form_invalid(form)
         messages.success(self.request, "Decision saved. We have emailed the provider.")
         return redirect(reverse(self.index_url_name))

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 
+from localoffer.exceptions import ActionError
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import Location, Service
 
@@ -16,7 +17,7 @@ Value = Any
 Input = dict[str, forms.Field]
 
 
-class DeletedRowError(ValueError):
+class DeletedRowError(ActionError):
     """The related row or question to be changed no longer exists."""
 
 

@@ -41,7 +41,13 @@ class PhonesField(RelatedField):
 
     def check(self, given: dict[str, Any]) -> None:
         if sum(char.isdigit() for char in given["number"]) < 3:
-            raise ValidationError({"number": "Write the number with its figures, or tick that it is to be taken away."})
+            raise ValidationError(
+                {
+                    "number": ValidationError(
+                        "Write the number with its figures, or tick that it is to be taken away.", code="invalid_phone"
+                    )
+                }
+            )
 
     def shown(self, value: Value) -> str:
         return "" if value is None else ": ".join(filter(None, (value["for"], value["number"])))
@@ -103,12 +109,20 @@ class ContactsField(RelatedField):
         if old and all(fields[name] == old[name] for name in self.words):
             return dict(old)
         if any(fields.values()) and not cleaned.get("agreed"):
-            raise ValidationError({"agreed": "Ask them first. Tick this when they agree."})
+            raise ValidationError(
+                {"agreed": ValidationError("Ask them first. Tick this when they agree.", code="consent_required")}
+            )
         return fields | {"agreed": dates.today().isoformat() if any(fields.values()) else None}
 
     def check(self, given: dict[str, Any]) -> None:
         if not any(given[name] for name in self.words):
-            raise ValidationError({"name": "Say whom to ask for, or tick that they are to be taken away."})
+            raise ValidationError(
+                {
+                    "name": ValidationError(
+                        "Say whom to ask for, or tick that they are to be taken away.", code="required"
+                    )
+                }
+            )
 
     def shown(self, value: Value) -> str:
         return "" if value is None else ", ".join(filter(None, (value[name] for name in self.words)))
@@ -138,7 +152,9 @@ class LanguagesField(RelatedField):
 
     def check(self, given: dict[str, Any]) -> None:
         if not given["name"]:
-            raise ValidationError({"name": "Write the language, or tick that it is to be taken away."})
+            raise ValidationError(
+                {"name": ValidationError("Write the language, or tick that it is to be taken away.", code="required")}
+            )
 
     def shown(self, value: Value) -> str:
         return "" if value is None else str(value["name"])

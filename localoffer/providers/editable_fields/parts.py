@@ -89,7 +89,7 @@ class RelatedField(Field):
             return None if value is None else self._made(service, value.get("place", ""))
         part = self._found(service, key)
         if part is None and value is not None:
-            raise DeletedRowError(f"{self.label_of(key, value)}: this has been deleted.")
+            raise DeletedRowError(f"{self.label_of(key, value)}: this has been deleted.", code="row_deleted")
         return part
 
     def _made(self, service: Service, place: str) -> Any:

@@ -100,9 +100,15 @@ class VenuesField(RelatedField):
 
     def check(self, given: dict[str, Any]) -> None:
         if not FULL_POSTCODE.fullmatch(given["postcode"].replace(" ", "")):
-            raise ValidationError({"postcode": "Write the whole postcode, for example SW1A 1AA."})
+            raise ValidationError(
+                {
+                    "postcode": ValidationError(
+                        "Write the whole postcode, for example SW1A 1AA.", code="incomplete_postcode"
+                    )
+                }
+            )
         if error := get_postcode_error(given["postcode"]):
-            raise ValidationError({"postcode": error})
+            raise ValidationError({"postcode": ValidationError(error, code="unknown_district")})
 
     def shown(self, value: Value) -> str:
         if value is None:
@@ -171,7 +177,7 @@ class AccessibilityField(Field):
         try:
             return self._points(service)[key.split("-", 2)[2]]
         except KeyError:
-            raise DeletedRowError("This question is no longer used.") from None
+            raise DeletedRowError("This question is no longer used.", code="question_deleted") from None
 
     def location(self, service: Service, key: str) -> Location:
         """Return the venue for a key, following a move made by the same change request."""
@@ -179,7 +185,7 @@ class AccessibilityField(Field):
         for at in clusters.parts(service, "places"):
             if place in (at.location_id.hex, getattr(at, "moved_from", "")):
                 return at.location
-        raise DeletedRowError("This venue is no longer part of the listing.")
+        raise DeletedRowError("This venue is no longer part of the listing.", code="venue_deleted")
 
     def _fact(self, service: Service, key: str) -> AccessFact:
         """Return the existing AccessFact, or a new unsaved one."""
@@ -223,7 +229,9 @@ class AccessibilityField(Field):
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
         value = {"answer": cleaned.get("answer", ""), "words": clean_text(cleaned.get("words") or "")}
         if value["words"] and value["answer"] == Answer.NOT_ASKED:
-            raise ValidationError({"answer": "Choose yes, partly or no to go with your words."})
+            raise ValidationError(
+                {"answer": ValidationError("Choose yes, partly or no to go with your words.", code="required")}
+            )
         return value
 
     def shown(self, value: Value) -> str:

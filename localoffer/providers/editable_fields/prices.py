@@ -58,7 +58,13 @@ class PricesField(RelatedField):
 
     def check(self, given: dict[str, Any]) -> None:
         if given["amount"] is None and not given["per"]:
-            raise ValidationError({"amount": "Say how many pounds, or tick that this price is to be taken away."})
+            raise ValidationError(
+                {
+                    "amount": ValidationError(
+                        "Say how many pounds, or tick that this price is to be taken away.", code="required"
+                    )
+                }
+            )
 
     def shown(self, value: Value) -> str:
         if value is None:

@@ -61,7 +61,7 @@ class AnswersField(Field):
         )
         answer = self._found(service, key)
         if answer is None and not question:
-            raise DeletedRowError("This question is no longer used.")
+            raise DeletedRowError("This question is no longer used.", code="question_deleted")
         return answer or ServiceAnswer(service=service, question=question)
 
     def read(self, service: Service, key: str) -> Value:

@@ -87,7 +87,9 @@ class SchedulesField(RelatedField):
         if (old is None and day) or (old and "day" in old):
             value["day"] = day
             if day and day < dates.today().isoformat() and day != (old or {}).get("day"):
-                raise ValidationError({"day": "This day is over. Write one that is still to come."})
+                raise ValidationError(
+                    {"day": ValidationError("This day is over. Write one that is still to come.", code="past_date")}
+                )
         if (old is None and (days or not day)) or (old and "byday" in old):
             value["byday"] = days
             value |= {"week": cleaned["week"]} if cleaned.get("week") else {}
@@ -98,20 +100,31 @@ class SchedulesField(RelatedField):
             message = (
                 "It must end later than it starts. If children stay the night, tick that it ends the next morning."
             )
-            raise ValidationError({"closes": message})
+            raise ValidationError({"closes": ValidationError(message, code="end_before_start")})
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
     def check(self, given: dict[str, Any]) -> None:
         if "byday" in given and not given["byday"]:
-            raise ValidationError({"byday": "Choose the days it is on, or tick that this time is to be taken away."})
+            raise ValidationError(
+                {
+                    "byday": ValidationError(
+                        "Choose the days it is on, or tick that this time is to be taken away.", code="required"
+                    )
+                }
+            )
         if "day" in given and not given["day"]:
-            raise ValidationError({"day": "Say on which day it is."})
+            raise ValidationError({"day": ValidationError("Say on which day it is.", code="required")})
         if "day" in given and "byday" in given:
             raise ValidationError(
-                {"day": "Tick days of the week or write one day, not both. You can add the other after."}
+                {
+                    "day": ValidationError(
+                        "Tick days of the week or write one day, not both. You can add the other after.",
+                        code="conflicting_days",
+                    )
+                }
             )
         if given["closes"] and not given["opens"]:
-            raise ValidationError({"opens": "Say when it starts."})
+            raise ValidationError({"opens": ValidationError("Say when it starts.", code="required")})
 
     def shown(self, value: Value) -> str:
         if value is None:
@@ -149,7 +162,7 @@ class CancelledDatesField(Field):
     def write(self, service: Service, key: str, value: Value) -> None:
         schedule = self._schedule(service, key)
         if schedule is None:
-            raise DeletedRowError("This time has been deleted.")
+            raise DeletedRowError("This time has been deleted.", code="row_deleted")
         schedule.except_dates = value
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:

@@ -113,8 +113,8 @@ class FieldForm(forms.Form):
                     {name: cleaned.get(field_name) for name, field_name in names.items()}, self.seen.get(key)
                 )
             except ValidationError as error:
-                for name, messages in error.message_dict.items():
-                    self.add_error(names[name], messages)
+                for name, errors in error.error_dict.items():
+                    self.add_error(names[name], errors)
         return cleaned
 
     def _is_touched(self, name: str) -> bool:

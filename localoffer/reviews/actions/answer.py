@@ -7,6 +7,7 @@ from uuid import UUID
 from django.db import models, transaction
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.models import CheckedBy, Flag, ReviewLink, ReviewRequest, Service, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
 from localoffer.reviews.actions.flag import flag
@@ -31,7 +32,7 @@ class Reply:
     access_is_right: bool = False
 
 
-class LinkExpiredError(Exception):
+class LinkExpiredError(ActionError):
     """The review link has been used or has expired."""
 
 
@@ -44,7 +45,7 @@ def record_replies(*, link: ReviewLink, given: Mapping[UUID, Reply], role: str) 
     """
     locked = ReviewLink.objects.select_for_update().get(pk=link.pk)
     if not locked.is_usable(dates.today()):
-        raise LinkExpiredError
+        raise LinkExpiredError("This link has been used or has expired.", code="link_expired")
     locked.used_at = timezone.now()
     locked.save(update_fields=["used_at"])
     confirmer = Confirmer(CheckedBy.PROVIDER, role, Way.LINK)

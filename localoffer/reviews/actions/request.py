@@ -208,7 +208,7 @@ def send(request: ReviewRequest, *, today: date) -> bool:
             if isinstance(error, SMTPRecipientsRefused):
                 stored.update(call_reason=CallReason.BOUNCED)
             else:
-                _log.warning("An e-mail to a provider could not be sent.")
+                _log.warning("Could not send a review email to a provider.")
         return False
     return True
 

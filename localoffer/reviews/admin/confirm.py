@@ -108,7 +108,7 @@ class ConfirmView(ListingFormView):
 
     def form_valid(self, form: ConfirmForm) -> HttpResponse:
         if error := validate_confirmation([self.object], opened=self.request.POST.get("opened", "")):
-            form.add_error(None, error)
+            form.add_error(None, forms.ValidationError(error, code="cannot_confirm"))
             return self.form_invalid(form)
         form.save(service=self.object, user=self.request.user)
         messages.success(self.request, f"Details confirmed for “{self.object}”.")

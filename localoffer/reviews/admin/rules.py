@@ -28,7 +28,7 @@ class RuleForm(WagtailAdminModelForm):
         cleaned = super().clean() or self.cleaned_data
         changes = {"hides", "days_to_overdue", "days_to_hidden"} & set(self.changed_data)
         if cleaned.get("hides") and changes and not cleaned.get("has_read"):
-            self.add_error("has_read", READ_FIRST)
+            self.add_error("has_read", forms.ValidationError(READ_FIRST, code="preview_not_checked"))
         return cleaned
 
 

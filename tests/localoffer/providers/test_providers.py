@@ -779,8 +779,9 @@ def test_maximum_age_cannot_be_below_the_minimum(
     # The pair is valid, but a moderator can accept one without the other.
     patch = submit_changes(swimming, provider, minimum_age=14.0, maximum_age=18.0)
     youngest = patch.rows.get(key="minimum_age")
-    with pytest.raises(ActionError, match="Up to which age"):
+    with raises_code(ActionError, "invalid_listing") as raised:
         changes.decide(patch=patch, choices={youngest.pk: RowDecision(RowState.TAKEN, 5.0)}, by=moderator)
+    assert "Up to which age" in str(raised.value)
     review_changes(patch, moderator)
     swimming.refresh_from_db()
     assert (swimming.minimum_age, swimming.maximum_age) == (14, 18)
@@ -1291,7 +1292,7 @@ def test_suspended_listing_cannot_be_changed_and_hides_the_reason(
     draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "Typed while it was suspended."
-    with pytest.raises(ActionError, match="Call the council"):
+    with raises_code(ActionError, "suspended"):
         changes.submit_draft(patch=draft, role="")
 
 
