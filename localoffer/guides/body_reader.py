@@ -13,7 +13,7 @@ from wagtail.images.blocks import ImageChooserBlock
 from localoffer.guides.files import UnreadableFileError, import_document, import_image
 from localoffer.imports.formats.row import InvalidRowError
 from localoffer.lib.markdown_blocks import MarkdownConverter, RawBlock
-from localoffer.lib.safe_markdown import validate_markdown, to_html
+from localoffer.lib.safe_markdown import to_html, validate_markdown
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage
 from signpost.inputs import bounded_readers
@@ -30,7 +30,7 @@ class BodyReader(MarkdownConverter):
     def image_block(self, src: str, alt: str, caption: str) -> RawBlock | None:
         try:
             if not alt:
-                raise UnreadableFileError("has no alt text")
+                raise UnreadableFileError("has no alt text", code="no_alt_text")
             image = import_image(self.folder, src, title=alt)
         except UnreadableFileError as error:
             self.problems.append(f"“{(src or alt)[:100]}” {error}")
@@ -46,10 +46,14 @@ class BodyReader(MarkdownConverter):
             # BaseLoader builds only strings, lists and mappings, so "No" and "10:30" stay as they were written.
             raw = self._raw(block, yaml.load(source, Loader=yaml.BaseLoader))  # noqa: S506
             cleaned = block.clean(block.to_python(raw))
-        except (yaml.YAMLError, LimitError, UnreadableFileError, ValueError) as error:
-            raise InvalidRowError("body", f"the {name} block cannot be read: {error}") from None
+        except (yaml.YAMLError, LimitError, ValueError) as error:
+            raise InvalidRowError(
+                "body", f"the {name} block cannot be read: {error}", code="unreadable_block"
+            ) from None
         except ValidationError as error:
-            raise InvalidRowError("body", f"the {name} block is not valid: {_describe(error)}") from None
+            raise InvalidRowError(
+                "body", f"the {name} block is not valid: {_describe(error)}", code="invalid_block"
+            ) from None
         return {"type": name, "value": block.get_prep_value(cleaned)}
 
     def _raw(self, block: blocks.Block, data: Any) -> Any:

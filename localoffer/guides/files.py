@@ -14,11 +14,12 @@ from wagtail.images.forms import get_image_form
 from wagtail.images.models import AbstractImage
 from wagtail.models import Collection
 
+from localoffer.exceptions import ActionError
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 
 
-class UnreadableFileError(Exception):
+class UnreadableFileError(ActionError):
     """A guide refers to a file that cannot be imported. The message follows the file's name."""
 
 
@@ -33,19 +34,21 @@ def import_document(folder: Path, path: str) -> Any:
         upload = _read(folder, path, limits.MAX_DOCUMENT_BYTES)
         return _find_or_add(model, get_document_form(model), upload, Path(unquote(path)).stem)
     except UnreadableFileError as error:
-        raise UnreadableFileError(f"“{path[:100]}” {error}") from None
+        raise UnreadableFileError(f"“{path[:100]}” {error}", code=error.code) from None
 
 
 def _read(folder: Path, path: str, max_bytes: int) -> SimpleUploadedFile:
     if not path or "://" in path:
-        raise UnreadableFileError("is not a file in the folder (images are not downloaded)")
+        raise UnreadableFileError("is not a file in the folder (images are not downloaded)", code="missing_file")
     try:
         file = (folder / unquote(path)).resolve()
         if not file.is_relative_to(folder.resolve()) or not file.is_file():
-            raise UnreadableFileError("is not a file in the folder")
+            raise UnreadableFileError("is not a file in the folder", code="missing_file")
         return SimpleUploadedFile(file.name, bounded_readers.read_file(file, max_bytes))
+    except UnreadableFileError:
+        raise
     except (OSError, LimitError, ValueError, RuntimeError) as error:
-        raise UnreadableFileError(f"cannot be read: {error}") from None
+        raise UnreadableFileError(f"cannot be read: {error}", code="unreadable") from None
 
 
 def _find_or_add(model: Any, form_class: Any, upload: SimpleUploadedFile, title: str) -> Any:
@@ -56,7 +59,7 @@ def _find_or_add(model: Any, form_class: Any, upload: SimpleUploadedFile, title:
     upload.seek(0)
     form = form_class({"title": title[:255], "collection": Collection.get_first_root_node().pk}, {"file": upload})
     if not form.is_valid():
-        raise UnreadableFileError(f"cannot be used: {next(iter(form.errors.values()))[0]}")
+        raise UnreadableFileError(f"cannot be used: {next(iter(form.errors.values()))[0]}", code="invalid_file")
     return form.save()
 
 
@@ -84,7 +87,7 @@ def export_file(item: Any, target: Path) -> None:
         with item.file.storage.open(item.file.name) as file:
             content = file.read()
     except OSError:
-        raise UnreadableFileError("is missing from the media folder") from None
+        raise UnreadableFileError("is missing from the media folder", code="missing_file") from None
     if not target.exists() or target.read_bytes() != content:
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_bytes(content)

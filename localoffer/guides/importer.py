@@ -11,6 +11,7 @@ import yaml
 from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
+from localoffer.exceptions import ActionError
 from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.body_writer import write_body
 from localoffer.guides.files import fingerprint
@@ -32,8 +33,8 @@ SLUG = re.compile(r"^[-a-z0-9_]+$")
 # One more than the most commas in the name of a need or topic.
 MAX_NAME_PARTS = 4
 UNKNOWN_TERM_MESSAGE = (
-    "is none of our needs or topics, so the guide came in without it. "
-    "Say under Local Offer, Words of sources, what it means, and import again"
+    "is not a known need or topic, so the guide was imported without it. "
+    "Add it to Import mappings in the admin, then import again"
 )
 
 
@@ -47,7 +48,7 @@ _Loader.yaml_implicit_resolvers = {
 }
 
 
-class MissingIndexPageError(Exception):
+class MissingIndexPageError(ActionError):
     """There is no guide index page to add guides to."""
 
 
@@ -70,7 +71,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     """
     index_page = GuideIndexPage.objects.live().order_by("path").first()
     if index_page is None:
-        raise MissingIndexPageError("There is no page for guides yet: run `manage.py set_up` first.")
+        raise MissingIndexPageError("There is no guide index page. Run `manage.py set_up` first.", code="no_index_page")
     terms, outcome = Terms(), ImportCounts()
     for path in _files(folder):
         try:
@@ -85,7 +86,11 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
             continue
         setattr(outcome, status, getattr(outcome, status) + 1)
         for problem in reader.problems:
-            say(collapse_whitespace(f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"))
+            say(
+                collapse_whitespace(
+                    f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"
+                )
+            )
         for name, term_name in guide.unknown:
             say(collapse_whitespace(f"unknown {path.stem}: {name}: “{term_name[:60]}” {UNKNOWN_TERM_MESSAGE}"))
     return outcome
@@ -104,11 +109,11 @@ def _read_text(path: Path) -> str:
         text = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES).decode("utf-8")
         return text.replace("\r\n", "\n").replace("\r", "\n")
     except LimitError as error:
-        raise InvalidRowError("file", str(error)) from None
+        raise InvalidRowError("file", str(error), code="limit_exceeded") from None
     except OSError as error:
-        raise InvalidRowError("file", f"cannot be read: {error.strerror}") from None
+        raise InvalidRowError("file", f"cannot be read: {error.strerror}", code="unreadable") from None
     except UnicodeDecodeError:
-        raise InvalidRowError("file", "is not UTF-8 text") from None
+        raise InvalidRowError("file", "is not UTF-8 text", code="invalid_encoding") from None
 
 
 # Reading
@@ -117,13 +122,15 @@ def _read_text(path: Path) -> str:
 def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
     """Parse the text of a guide file. Raises InvalidRowError."""
     if not SLUG.match(slug) or len(slug) > 255:
-        raise InvalidRowError("file name", "may hold small letters, digits and - only")
+        raise InvalidRowError(
+            "file name", "must contain only lower-case letters, digits, hyphens and underscores", code="invalid_slug"
+        )
     match = FRONT_MATTER.match(text)
     if match is None:
-        raise InvalidRowError("front matter", "must stand between two lines of ---")
+        raise InvalidRowError("front matter", "must be between two lines of ---", code="no_front_matter")
     front = _parse_front_matter(match["front"])
     if unknown := [name for name in front if name not in FIELDS]:
-        raise InvalidRowError(str(unknown[0]), "is no field of a guide")
+        raise InvalidRowError(str(unknown[0]), "is not a guide field", code="unknown_field")
     guide = Guide(
         slug,
         {
@@ -143,11 +150,11 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
     )
     for name in ("title", "summary"):
         if not guide.values[name]:
-            raise InvalidRowError(name, "is missing")
+            raise InvalidRowError(name, "is missing", code="required")
     if not guide.values["body"].strip():
-        raise InvalidRowError("body", "is empty")
+        raise InvalidRowError("body", "is empty", code="required")
     if errors := validate_markdown(guide.values["body"]):
-        raise InvalidRowError("body", errors[0])
+        raise InvalidRowError("body", errors[0], code="limit_exceeded")
     return guide
 
 
@@ -157,13 +164,15 @@ def _parse_front_matter(text: str) -> dict[Any, Any]:
         bounded_readers.check_front_matter(text)
         front = yaml.load(text, Loader=_Loader)  # noqa: S506 (a SafeLoader, see above)
     except LimitError as error:
-        raise InvalidRowError("front matter", str(error)) from None
+        raise InvalidRowError("front matter", str(error), code="limit_exceeded") from None
     except (yaml.YAMLError, ValueError) as error:
         mark = getattr(error, "problem_mark", None)
-        where = f" in line {mark.line + 2}" if mark else ""
-        raise InvalidRowError("front matter", f"is not YAML{where}: {getattr(error, 'problem', None) or error}") from None
+        where = f" on line {mark.line + 2}" if mark else ""
+        raise InvalidRowError(
+            "front matter", f"is not valid YAML{where}: {getattr(error, 'problem', None) or error}", code="invalid_yaml"
+        ) from None
     if not isinstance(front, dict):
-        raise InvalidRowError("front matter", "must be fields, one a line")
+        raise InvalidRowError("front matter", "must be a mapping, with one field per line", code="wrong_type")
     return front
 
 
@@ -174,17 +183,17 @@ def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     if isinstance(value, int | float) and not isinstance(value, bool):
         value = str(value)
     if not isinstance(value, str):
-        raise InvalidRowError(name, "must be text")
+        raise InvalidRowError(name, "must be text", code="wrong_type")
     value = collapse_whitespace(strip_control_characters(value))
     if len(value) > max_length:
-        raise InvalidRowError(name, f"is longer than {max_length} characters")
+        raise InvalidRowError(name, f"is longer than {max_length} characters", code="too_long")
     return value
 
 
 def _choice(front: dict[Any, Any], name: str, choices: list[str]) -> str:
     value = _text(front, name).casefold()
     if value and value not in choices:
-        raise InvalidRowError(name, f"“{value[:40]}” is none of {', '.join(choices)}")
+        raise InvalidRowError(name, f"“{value[:40]}” is not one of {', '.join(choices)}", code="invalid_choice")
     return value
 
 
@@ -195,7 +204,7 @@ def _texts(front: dict[Any, Any], name: str) -> list[str]:
     if isinstance(value, str):
         value = [value]
     if not isinstance(value, list) or not all(isinstance(item, str | int) for item in value):
-        raise InvalidRowError(name, "must be a list of texts, such as [one, two]")
+        raise InvalidRowError(name, "must be a list of text values, such as [one, two]", code="wrong_type")
     return [text for item in value if (text := collapse_whitespace(strip_control_characters(str(item))))]
 
 
@@ -204,7 +213,7 @@ def _age(front: dict[Any, Any], name: str) -> float | None:
     if value is None:
         return None
     if isinstance(value, bool) or not isinstance(value, int | float) or not 0 <= value <= 150:
-        raise InvalidRowError(name, "must be a number of years")
+        raise InvalidRowError(name, "must be a number of years", code="wrong_type")
     return float(value)
 
 
@@ -215,7 +224,9 @@ def _date(front: dict[Any, Any], name: str) -> date | None:
     try:
         return date.fromisoformat(value)
     except (TypeError, ValueError):
-        raise InvalidRowError(name, f"“{str(value)[:40]}” is not a date, such as 2026-09-01") from None
+        raise InvalidRowError(
+            name, f"“{str(value)[:40]}” is not a date, such as 2026-09-01", code="invalid_date"
+        ) from None
 
 
 def _terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
@@ -247,7 +258,7 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
     is_new = page is None
     if page is None:
         if Page.objects.child_of(index_page).filter(slug=guide.slug).exists():
-            raise InvalidRowError("file name", "is the address of another page")
+            raise InvalidRowError("file name", "is already the slug of another page", code="slug_taken")
         page = GuidePage(slug=guide.slug)
     elif page.live and not page.has_unpublished_changes and _is_unchanged(page, guide, terms):
         return "unchanged"
@@ -258,7 +269,7 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
         page.full_clean(exclude=["path", "depth", "url_path"] if is_new else None)
     except ValidationError as error:
         name, reasons = next(iter(error.message_dict.items()))
-        raise InvalidRowError(name, " ".join(reasons)) from None
+        raise InvalidRowError(name, " ".join(reasons), code="invalid_page") from None
     if is_new:
         index_page.add_child(instance=page)
     page.save_revision(user=by, log_action=True).publish(user=by)

@@ -88,7 +88,11 @@ class NewImportView(ImportScreen, FormView):
         remap = form.cleaned_data["asks_again"]
         if remap:
             store_remote_csv(plan)
-        if plan.file and str(plan.file.name).endswith(csv_table.EXTENSIONS) and _needs_column_mapping(plan, remap=remap):
+        if (
+            plan.file
+            and str(plan.file.name).endswith(csv_table.EXTENSIONS)
+            and _needs_column_mapping(plan, remap=remap)
+        ):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
@@ -140,7 +144,7 @@ class PlanView(BasePlanView, TemplateView):
         rows = self.object.rows.all()
         is_done = self.object.state in (PlanState.APPLIED, PlanState.UNDONE)
         counts = {code: find(rows).count() for code, (_, find) in TABS.items()}
-        show = self.shown(counts)
+        show = self.get_active_tab(counts)
         page = Paginator(TABS[show][1](rows), PAGE_SIZE).get_page(self.request.GET.get("page"))
         tabs = [(code, label, counts[code], code == show) for code, (label, _) in TABS.items() if counts[code]]
         return super().get_context_data(
@@ -154,7 +158,7 @@ class PlanView(BasePlanView, TemplateView):
             can_ask_again=is_done and rows.filter(outcome=Outcome.LEFT).exists(),
             is_left=rows.filter(outcome=Outcome.NOT_UNDONE).exists(),
             misses_much=self.object.state == PlanState.WAITING and has_many_missing(self.object),
-            sums=self.sums(),
+            sums=self.get_outcome_counts(),
             **kwargs,
         )
 
@@ -169,11 +173,11 @@ class PlanView(BasePlanView, TemplateView):
             for row in rows
         ]
 
-    def shown(self, counts: dict[str, int]) -> str:
+    def get_active_tab(self, counts: dict[str, int]) -> str:
         requested = self.request.GET.get("show", "")
         return requested if requested in TABS else next((code for code, count in counts.items() if count), "add")
 
-    def sums(self) -> list[tuple[str, int]]:
+    def get_outcome_counts(self) -> list[tuple[str, int]]:
         """Return the number of rows for each kind and outcome."""
         counts = Counter(self.object.rows.exclude(outcome="").values_list("kind", "outcome"))
         rows = [PlanRow(kind=kind, outcome=outcome) for kind, outcome in sorted(counts)]
@@ -206,19 +210,19 @@ class PlanActionView(BasePlanView, TemplateView):
     template_name = "localoffer/admin/imports/action.html"
     button = ""
 
-    def asks(self) -> list[str]:
+    def get_confirmation_text(self) -> list[str]:
         """Return the sentences for the confirmation page."""
         raise NotImplementedError
 
-    def does(self) -> HttpResponse:
+    def perform_action(self) -> HttpResponse:
         raise NotImplementedError
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(asks=self.asks(), button=self.button, **kwargs)
+        return super().get_context_data(asks=self.get_confirmation_text(), button=self.button, **kwargs)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         try:
-            return self.does()
+            return self.perform_action()
         except PlanStateError as error:
             messages.error(request, str(error))
             return redirect("imports:plan", self.object.pk)
@@ -227,7 +231,7 @@ class PlanActionView(BasePlanView, TemplateView):
 class ApplyView(PlanActionView):
     button = "Apply import"
 
-    def asks(self) -> list[str]:
+    def get_confirmation_text(self) -> list[str]:
         rows = self.object.rows
         of_kind = Counter(rows.values_list("kind", "choice"))
         changes = rows.filter(kind=RowKind.CHANGE).exclude(choice=Choice.LEAVE).values_list("differences", flat=True)
@@ -245,7 +249,7 @@ class ApplyView(PlanActionView):
         ]
         return [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
 
-    def does(self) -> HttpResponse:
+    def perform_action(self) -> HttpResponse:
         apply(plan=self.object, by=self.user)
         messages.success(self.request, "Import applied. You can undo it from this page.")
         return redirect("imports:plan", self.object.pk)
@@ -254,14 +258,14 @@ class ApplyView(PlanActionView):
 class UndoView(PlanActionView):
     button = "Undo import"
 
-    def asks(self) -> list[str]:
+    def get_confirmation_text(self) -> list[str]:
         return [
             "Listings that the import added will be deleted, and its changes will be reversed.",
             "Listings that have since been edited, claimed or commented on will be skipped and listed.",
             "Addresses that the import made confidential will stay confidential.",
         ]
 
-    def does(self) -> HttpResponse:
+    def perform_action(self) -> HttpResponse:
         undo(plan=self.object, by=self.user)
         messages.success(self.request, "Import undone. Any skipped listings are shown below.")
         return redirect("imports:plan", self.object.pk)
@@ -270,12 +274,12 @@ class UndoView(PlanActionView):
 class AskAgainView(PlanActionView):
     button = "Include skipped changes next time"
 
-    def asks(self) -> list[str]:
+    def get_confirmation_text(self) -> list[str]:
         return [
             "Skipped changes will be included in the next import from this source, even if the source has not changed."
         ]
 
-    def does(self) -> HttpResponse:
+    def perform_action(self) -> HttpResponse:
         reoffer_skipped_rows(plan=self.object, by=self.user)
         messages.success(self.request, "Skipped changes will be included in the next import from this source.")
         return redirect("imports:plan", self.object.pk)
@@ -284,12 +288,14 @@ class AskAgainView(PlanActionView):
 class DiscardView(PlanActionView):
     button = "Discard import"
 
-    def asks(self) -> list[str]:
+    def get_confirmation_text(self) -> list[str]:
         return ["No changes will be applied. You can import from this source again later."]
 
-    def does(self) -> HttpResponse:
+    def perform_action(self) -> HttpResponse:
         if self.object.state in (PlanState.APPLYING, PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE):
-            raise PlanStateError("This import cannot be discarded because part of it has been applied.")
+            raise PlanStateError(
+                "This import cannot be discarded because part of it has been applied.", code="already_applied"
+            )
         discard(self.object)
         messages.success(self.request, "Import discarded.")
         return redirect("imports:index")

@@ -25,7 +25,7 @@ class Difference:
     new: str
     guard: str = ""
 
-    def kept(self) -> dict[str, Any]:
+    def to_json(self) -> dict[str, Any]:
         """Return the JSON stored in a plan row. A difference is accepted by default unless it is guarded."""
         return {
             "key": self.key,

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from localoffer.imports.types import Listing
-from localoffer.match_keys import url_key, phone_keys, postcode_key
+from localoffer.match_keys import phone_keys, postcode_key, url_key
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation, SourceRecord
 from search.backends.duplicates import short_name
 
@@ -23,7 +23,7 @@ class DuplicateFinder:
     def __init__(self, source: str) -> None:
         self.source = source
         self.names: dict[UUID, str] | None = None
-        self.signs: dict[tuple[str, str], set[UUID]] = defaultdict(set)
+        self.by_match_key: dict[tuple[str, str], set[UUID]] = defaultdict(set)
         self.by_name: dict[frozenset[str], set[UUID]] = defaultdict(set)
         self.postcodes: set[UUID] = set()
         self.prepared: dict[str, list[dict[str, Any]]] = {}
@@ -58,7 +58,7 @@ class DuplicateFinder:
     def _add(self, pk: UUID, key_type: str, value: str) -> bool:
         if not value or not self.names or pk not in self.names:
             return False
-        self.signs[key_type, value].add(pk)
+        self.by_match_key[key_type, value].add(pk)
         return True
 
     def find_duplicates(self, listing: Listing) -> list[dict[str, Any]]:
@@ -72,7 +72,7 @@ class DuplicateFinder:
         shared: dict[UUID, list[str]] = {pk: [] for pk in self.by_name.get(words, ())}
         match_keys = get_match_keys(listing)
         for key_type, values in match_keys.items():
-            for pk in {pk for value in values for pk in self.signs.get((key_type, value), ())}:
+            for pk in {pk for value in values for pk in self.by_match_key.get((key_type, value), ())}:
                 shared.setdefault(pk, []).append(key_type)
         matches = []
         for pk, common in shared.items():
@@ -93,9 +93,7 @@ def get_match_keys(listing: Listing) -> MatchKeys:
     phones = [row.get("phone", "") for owner_parts in parts for row in owner_parts.get("contacts", ())]
     phones += [row.get("number", "") for owner_parts in parts for row in owner_parts.get("phones", ())]
     return {
-        "postcode": _non_empty(
-            map(postcode_key, [(place.location or {}).get("postal_code", "") for place in places])
-        ),
+        "postcode": _non_empty(map(postcode_key, [(place.location or {}).get("postal_code", "") for place in places])),
         "phone": phone_keys(phones),
         "web address": _non_empty([url_key(listing.values.get("url") or "")]),
     }

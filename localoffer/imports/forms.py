@@ -33,9 +33,16 @@ class NewImportForm(forms.Form):
         values = self.cleaned_data
         file, source = values.get("file"), values.get("source")
         if file and not file.name.lower().endswith(ALLOWED_EXTENSIONS):
-            self.add_error("file", f"The file name must end with one of {', '.join(ALLOWED_EXTENSIONS)}.")
+            self.add_error(
+                "file",
+                forms.ValidationError(
+                    f"The file name must end with one of {', '.join(ALLOWED_EXTENSIONS)}.", code="invalid_extension"
+                ),
+            )
         elif source and not file and not source.feed and not self.has_error("file"):
-            self.add_error("file", "Choose a file. This source has no feed URL.")
+            self.add_error(
+                "file", forms.ValidationError("Choose a file. This source has no feed URL.", code="required")
+            )
         return values
 
 
@@ -62,7 +69,7 @@ class ColumnsForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         if "name" not in self.columns().values():
-            raise forms.ValidationError("Choose the column that contains the listing name.")
+            raise forms.ValidationError("Choose the column that contains the listing name.", code="no_name_column")
         return self.cleaned_data
 
     def columns(self) -> dict[str, str]:

@@ -28,9 +28,9 @@ def parse_listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listin
 
 def _sanitize_row(value: Any) -> dict[str, Any]:
     if isinstance(value, BrokenRow):
-        raise InvalidRowError("row", value.reason)
+        raise InvalidRowError("row", value.reason, code="unreadable")
     if not isinstance(value, dict):
-        raise InvalidRowError("row", "is not an object")
+        raise InvalidRowError("row", "is not an object", code="wrong_type")
     tidied: dict[str, Any] = sanitize_json(value)
     return tidied
 
@@ -83,9 +83,9 @@ class ListingReader:
 def _duplicate_row_error(value: Any, parsed: Listing) -> InvalidRowError:
     """Return the error for a repeated row. A CSV row's ID is generated, so it is not quoted."""
     if isinstance(value, TableRow):
-        field = "number or code" if value.has_key else "name and postcode"
-        return InvalidRowError(field, "duplicates an earlier row")
-    return InvalidRowError("id", f"{parsed.source_id} appears earlier in this file")
+        field = "source ID" if value.has_key else "name and postcode"
+        return InvalidRowError(field, "duplicates an earlier row", code="duplicate")
+    return InvalidRowError("id", f"{parsed.source_id} appears earlier in this file", code="duplicate")
 
 
 def _row_label(value: Any, number: int) -> str:

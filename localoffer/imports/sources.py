@@ -78,7 +78,7 @@ def _skip_bom(file: IO[bytes]) -> IO[bytes]:
 
 
 def _lines(file: IO[bytes]) -> Iterator[Any]:
-    """Yield one JSON value a line, then close `file`. An invalid or overlong line is one broken row."""
+    """Yield one JSON value per line, then close `file`. An invalid or overlong line is one broken row."""
     longest = limits.MAX_JSON_RECORD_BYTES
     # Text mode accepts LF, CRLF and CR line endings. Latin-1 passes every other byte through unchanged.
     with TextIOWrapper(file, encoding="latin-1") as text:
@@ -121,10 +121,10 @@ def _prefix(file: IO[bytes]) -> str:
         raise UnreadableInputError(f"it {error}") from None
     except bounded_json.PARSE_ERRORS as error:
         if "trailing garbage" in str(error) and _is_lines(file, start):
-            raise UnreadableInputError("it holds one JSON object a line; name it .ndjson") from None
+            raise UnreadableInputError("it has one JSON object per line; rename it to end in .ndjson") from None
         raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}") from None
     if prefix is None:
-        raise UnreadableInputError("it holds a single value, not services")
+        raise UnreadableInputError("it contains a single value, not services")
     return prefix
 
 
@@ -207,7 +207,7 @@ def _page(base: str, number: int) -> tuple[bytes, str] | None:
     except bounded_json.PARSE_ERRORS as error:
         raise UnreadableInputError(f"{url} is not JSON: {_describe_error(error)}") from None
     if prefix is None:
-        raise UnreadableInputError("a page holds a single value, not services")
+        raise UnreadableInputError("a page contains a single value, not services")
     return body, prefix
 
 

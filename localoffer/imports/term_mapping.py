@@ -7,6 +7,7 @@ from pathlib import Path
 
 from django.db.models import F, Q
 
+from localoffer.exceptions import ActionError
 from localoffer.models import Term, TermMapping
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
@@ -14,7 +15,7 @@ from signpost.inputs.limits import LimitError
 SPACES = re.compile(r"[\s_\-/&,.]+|\band\b")
 
 
-class InvalidMappingError(Exception):
+class InvalidMappingError(ActionError):
     """A mapping file cannot be used."""
 
 
@@ -42,11 +43,11 @@ class Terms:
         self._add_merged_terms()
         self.mapping = {key(source_name): local_code for source_name, local_code in (mapping or {}).items()}
         self._check_mapping(mapping or {})
-        self.told: dict[str, tuple[str, str] | None] = {}
+        self.editor_mappings: dict[str, tuple[str, str] | None] = {}
         rows = TermMapping.objects.select_related("term__vocabulary").filter(Q(source=None) | Q(source__name=source))
         # Load global mappings first, so that those for this source override them.
         for row in rows.order_by(F("source").asc(nulls_first=True)):
-            self.told[key(row.theirs)] = (row.term.vocabulary.code, row.term.code) if row.term else None
+            self.editor_mappings[key(row.theirs)] = (row.term.vocabulary.code, row.term.code) if row.term else None
 
     def _add_merged_terms(self) -> None:
         """Resolve a merged term's old code and name to the term it was merged into."""
@@ -62,12 +63,13 @@ class Terms:
         for source_name, local_code in mapping.items():
             if local_code and local_code not in known:
                 raise InvalidMappingError(
-                    f"the mapping for “{source_name}” uses “{local_code}”, which is not a category code"
+                    f"the mapping for “{source_name}” uses “{local_code}”, which is not a category code",
+                    code="unknown_code",
                 )
 
     def has_mapping(self, name: str) -> bool:
         """Return whether editors have mapped `name`, even if only to ignore it."""
-        return key(name) in self.told
+        return key(name) in self.editor_mappings
 
     def find(self, name: str, vocabularies: tuple[str, ...] = ("need", "topic")) -> tuple[str, str] | None:
         """Return the (vocabulary, code) for `name`, or None.
@@ -87,8 +89,8 @@ class Terms:
                 None,
             )
             return term if code else None
-        if normalised in self.told:
-            return self.told[normalised]
+        if normalised in self.editor_mappings:
+            return self.editor_mappings[normalised]
         for vocabulary in vocabularies:
             if named := self.names.get(vocabulary, {}).get(normalised):
                 return vocabulary, named
@@ -106,24 +108,29 @@ def load_mapping(path: Path) -> dict[str, str]:
     try:
         text = bounded_readers.read_file(path, limits.MAX_MAPPING_BYTES).decode("utf-8-sig")
     except LimitError as error:
-        raise InvalidMappingError(f"{path.name} {error}") from None
+        raise InvalidMappingError(f"{path.name} {error}", code="limit_exceeded") from None
     except (OSError, UnicodeDecodeError) as error:
-        raise InvalidMappingError(f"{path.name} cannot be read: {error}") from None
+        raise InvalidMappingError(f"{path.name} cannot be read: {error}", code="unreadable") from None
     if path.suffix.lower() == ".json" or text.lstrip().startswith("{"):
         try:
             data = json.loads(text)
         except (ValueError, RecursionError) as error:
-            raise InvalidMappingError(f"{path.name} is not JSON: {error}") from None
+            raise InvalidMappingError(f"{path.name} is not JSON: {error}", code="invalid_json") from None
         if not isinstance(data, dict) or not all(isinstance(code, str) for code in data.values()):
-            raise InvalidMappingError(f"{path.name} must be an object of texts: their term, our code")
+            raise InvalidMappingError(
+                f"{path.name} must be a JSON object that maps each source term to a category code",
+                code="invalid_format",
+            )
         return {str(source_name): local_code.strip() for source_name, local_code in data.items()}
     try:
         stripped = ([cell.strip() for cell in row] for row in bounded_readers.read_csv(text.splitlines()))
         rows = [row for row in stripped if any(row)]
     except LimitError as error:
-        raise InvalidMappingError(f"{path.name} {error}") from None
+        raise InvalidMappingError(f"{path.name} {error}", code="limit_exceeded") from None
     if any(len(row) < 2 for row in rows):
-        raise InvalidMappingError(f"{path.name} must have two columns: their term, our code")
+        raise InvalidMappingError(
+            f"{path.name} must have two columns: source term and category code", code="invalid_format"
+        )
     if rows and rows[0][1].casefold() in ("code", "ours", "our code", "to", "term_code"):
         rows = rows[1:]
     return {row[0]: row[1] for row in rows}

@@ -66,7 +66,7 @@ class Listing:
     def name(self) -> str:
         return self.values["name"]
 
-    def said(self) -> dict[str, str]:
+    def field_digests(self) -> dict[str, str]:
         """Return a short digest of each supplied field."""
         fields: Values = dict(self.values)
         fields.update({f"parts.{name}": rows for name, rows in self.parts.items()})

@@ -14,11 +14,12 @@ from django.utils.crypto import salted_hmac
 
 from search.crisis import detection as crisis_detection
 from signpost import throttling
+from signpost.errors import ErrorDetail
 
 SALT = "localoffer.comment-form"
-MIN_AGE_SECONDS = 3  # nobody writes faster
+MIN_AGE_SECONDS = 3  # no person fills in a form faster
 MAX_AGE_SECONDS = 24 * 60 * 60
-MAX_PER_HOUR = 20  # a library or a school is one network
+MAX_PER_HOUR = 20  # generous, because a library or school shares one network
 HOUR = 60 * 60
 
 TOO_FAST = "Please wait a few seconds, then send it again."
@@ -38,15 +39,15 @@ def create_form_token(before: str = "") -> str:
     return signing.dumps({"nonce": secrets.token_urlsafe(16), "at": opened}, salt=SALT)
 
 
-def validate_submission(seal: str, *, network: str) -> list[str]:
+def validate_submission(seal: str, *, network: str) -> list[ErrorDetail]:
     """Return the errors in a submission's token and rate limit. All can be resolved by resubmitting."""
     try:
         opened = signing.loads(seal, salt=SALT, max_age=MAX_AGE_SECONDS)
     except signing.BadSignature:
-        return [TOO_OLD]
+        return [ErrorDetail(TOO_OLD, code="form_expired")]
     if time.time() - opened["at"] < MIN_AGE_SECONDS:
-        return [TOO_FAST]
-    return [] if cache.get(_key(network), 0) < MAX_PER_HOUR else [TOO_MANY]
+        return [ErrorDetail(TOO_FAST, code="too_fast")]
+    return [] if cache.get(_key(network), 0) < MAX_PER_HOUR else [ErrorDetail(TOO_MANY, code="rate_limited")]
 
 
 def record_submission(network: str) -> None:
@@ -88,11 +89,11 @@ class SpamProtectedForm(forms.Form):
 
     def clean_website(self) -> str:
         if self.cleaned_data["website"]:
-            raise forms.ValidationError("Leave the last box empty")
+            raise forms.ValidationError("Leave the last box empty", code="honeypot")
         return ""
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
         for error in validate_submission(cleaned.get("seal", ""), network=self.network):
-            self.add_error(None, error)
+            self.add_error(None, forms.ValidationError(error, code=error.code))
         return cleaned

@@ -9,7 +9,7 @@ from typing import Any
 
 from bs4 import BeautifulSoup, Tag
 
-from localoffer.lib.safe_markdown import validate_markdown, to_html
+from localoffer.lib.safe_markdown import to_html, validate_markdown
 
 RawBlock = dict[str, Any]
 

@@ -85,7 +85,7 @@ def send_request(
     except ValueError:
         port = 0
     if parts.scheme not in PORTS or not parts.hostname or not port or parts.username is not None:
-        raise ForbiddenURLError("it is not a web address")
+        raise ForbiddenURLError("it is not an HTTP or HTTPS URL")
     ip = _resolve_public_ip(parts.hostname, port)
     target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
     connection = _connection(parts.scheme, parts.hostname, port, ip)

@@ -43,20 +43,20 @@ from search.documents import Point
 Values = dict[str, Any]
 
 
-def services(asked: Parameters) -> ResultSet:
-    queryset = Service.objects.published().filter(_listing_filter(asked))
-    if asked.day or asked.start_time or asked.end_time:
-        queryset = queryset.filter(at_times(_times(asked)))
-    if asked.near:
-        queryset = queryset.filter(_near_listings(asked))
-    keys = sorted({*queryset.values_list("pk", flat=True), *_suspended_ids(asked)})
+def services(params: Parameters) -> ResultSet:
+    queryset = Service.objects.published().filter(_listing_filter(params))
+    if params.day or params.start_time or params.end_time:
+        queryset = queryset.filter(at_times(_times(params)))
+    if params.near:
+        queryset = queryset.filter(_near_listings(params))
+    keys = sorted({*queryset.values_list("pk", flat=True), *_suspended_ids(params)})
 
     def between(first: int, end: int) -> Sequence[Values]:
-        if asked.minimal:
+        if params.minimal:
             return _minimal(keys[first:end])
         listings = _in_order(Service.objects.with_parts(), keys[first:end])
         serializer = ServiceSerializer(listings)
-        serialize = serializer.summary if asked.full is False else serializer.service
+        serialize = serializer.summary if params.full is False else serializer.service
         return [
             suspended_stub(listing, serializer.changes) if listing.suspended_on else serialize(listing)
             for listing in listings
@@ -83,18 +83,18 @@ def _suspended_ids(params: Parameters) -> Iterable[UUID]:
     return Service.objects.taken_down().filter(changed_since(params.modified_after)).values_list("pk", flat=True)
 
 
-def service_at_locations(asked: Parameters) -> ResultSet:
-    queryset = places().filter(service__in=Service.objects.published().filter(_listing_filter(asked)).values("pk"))
-    if asked.day or asked.start_time or asked.end_time:
-        queryset = queryset.filter(places_at_times(_times(asked)))
-    if asked.near and asked.near.metres is not None:
-        queryset = queryset.filter(pk__in=_within(asked))
-    elif asked.near:
-        queryset = queryset.filter(service__in=Service.objects.filter(serving(asked.near.postcode)).values("pk"))
+def service_at_locations(params: Parameters) -> ResultSet:
+    queryset = places().filter(service__in=Service.objects.published().filter(_listing_filter(params)).values("pk"))
+    if params.day or params.start_time or params.end_time:
+        queryset = queryset.filter(places_at_times(_times(params)))
+    if params.near and params.near.metres is not None:
+        queryset = queryset.filter(pk__in=_within(params))
+    elif params.near:
+        queryset = queryset.filter(service__in=Service.objects.filter(serving(params.near.postcode)).values("pk"))
     keys = list(queryset.order_by("pk").values_list("pk", flat=True))
 
     def between(first: int, end: int) -> Sequence[Values]:
-        return _at_locations(keys[first:end], full=bool(asked.full))
+        return _at_locations(keys[first:end], full=bool(params.full))
 
     return ResultSet(len(keys), between)
 
@@ -104,23 +104,23 @@ def service_at_location(key: UUID) -> Values | None:
     return next(iter(_at_locations(list(keys), full=True)), None)
 
 
-def organization_list(asked: Parameters) -> ResultSet:
+def organization_list(params: Parameters) -> ResultSet:
     """List organisations with public listings, and placeholders for listings that have no organisation."""
     queryset, placeholders = organizations(), without_organization()
-    if asked.search:
-        for word in asked.search.split():
+    if params.search:
+        for word in params.search.split():
             queryset = queryset.filter(Q(name__icontains=word) | Q(description__icontains=word))
             placeholders = placeholders.filter(name__icontains=word)
-        queryset = queryset.exclude(pk__in=organizations_matching_only_masked_text(asked.search))
-        placeholders = placeholders.exclude(pk__in=matching_only_masked_text(asked.search))
-    if asked.modified_after:
-        changed = Service.objects.published().filter(changed_since(asked.modified_after))
+        queryset = queryset.exclude(pk__in=organizations_matching_only_masked_text(params.search))
+        placeholders = placeholders.exclude(pk__in=matching_only_masked_text(params.search))
+    if params.modified_after:
+        changed = Service.objects.published().filter(changed_since(params.modified_after))
         queryset = queryset.filter(pk__in=changed.exclude(organization=None).values("organization"))
         placeholders = placeholders.filter(pk__in=changed.values("pk"))
     keys = sorted({*queryset.values_list("pk", flat=True), *placeholders.values_list("pk", flat=True)})
 
     def between(first: int, end: int) -> Sequence[Values]:
-        return _organizations(keys[first:end], services=bool(asked.full), full=asked.full_service)
+        return _organizations(keys[first:end], services=bool(params.full), full=params.full_service)
 
     return ResultSet(len(keys), between)
 
@@ -130,21 +130,21 @@ def one_organization(key: UUID) -> Values | None:
     return next(iter(_organizations([key], services=True, full=True)), None)
 
 
-def taxonomies(asked: Parameters) -> ResultSet:
+def taxonomies(params: Parameters) -> ResultSet:
     return from_sequence(
-        [taxonomy for taxonomy in Taxonomies.read().taxonomies if _matches_search(taxonomy, asked.search)]
+        [taxonomy for taxonomy in Taxonomies.read().taxonomies if _matches_search(taxonomy, params.search)]
     )
 
 
-def taxonomy_terms(asked: Parameters) -> ResultSet:
+def taxonomy_terms(params: Parameters) -> ResultSet:
     return from_sequence(
         [
             term
             for term in Taxonomies.read().terms
-            if _matches_search(term, asked.search)
-            and (not asked.taxonomy_id or term["taxonomy_id"] == str(asked.taxonomy_id))
-            and (not asked.parent_id or term.get("parent_id") == str(asked.parent_id))
-            and not (asked.top_only and "parent_id" in term)
+            if _matches_search(term, params.search)
+            and (not params.taxonomy_id or term["taxonomy_id"] == str(params.taxonomy_id))
+            and (not params.parent_id or term.get("parent_id") == str(params.parent_id))
+            and not (params.top_only and "parent_id" in term)
         ]
     )
 

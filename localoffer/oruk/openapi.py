@@ -14,26 +14,26 @@ LICENCE = "https://www.nationalarchives.gov.uk/doc/open-government-licence/versi
 TEXT, NUMBER, INTEGER, BOOLEAN = ({"type": kind} for kind in ("string", "number", "integer", "boolean"))
 UUID = {"type": "string", "format": "uuid"}
 PARAMETERS: dict[str, tuple[Values, str]] = {
-    "search": (TEXT, "Every word stands in its name, other name, description or organisation's name."),
-    "page": (INTEGER | {"minimum": 1, "default": 1}, "A page beyond the end is empty."),
-    "per_page": (INTEGER | {"minimum": 1, "maximum": MAX_PER_PAGE, "default": PER_PAGE}, "How many on a page."),
-    "format": (TEXT | {"enum": ["json", "ndjson"]}, "ndjson gives everything, one object a line, without pages."),
-    "full": (BOOLEAN, "Services are full unless this is false; other lists are full if it is true."),
-    "full_service": (BOOLEAN, "Organisations with their services in full."),
-    "minimal": (BOOLEAN, "Only ids and when each last changed, all in one page."),
-    "modified_after": (TEXT | {"format": "date-time"}, "Changed then or later, in any of its parts."),
-    "taxonomy_term_id": (UUID, "Has this very term."),
+    "search": (TEXT, "Every word must appear in the name, alternative name, description or organisation name."),
+    "page": (INTEGER | {"minimum": 1, "default": 1}, "The page number. A page past the end is empty."),
+    "per_page": (INTEGER | {"minimum": 1, "maximum": MAX_PER_PAGE, "default": PER_PAGE}, "Results per page."),
+    "format": (TEXT | {"enum": ["json", "ndjson"]}, "ndjson streams all results, one object per line, without paging."),
+    "full": (BOOLEAN, "Include nested objects. The default is true for services and false for other lists."),
+    "full_service": (BOOLEAN, "Include each organisation's services in full."),
+    "minimal": (BOOLEAN, "Return only IDs and modification times, in a single page."),
+    "modified_after": (TEXT | {"format": "date-time"}, "Changed at or after this time, including in nested objects."),
+    "taxonomy_term_id": (UUID, "Has this exact term."),
     "taxonomy_id": (UUID, "Has any term of this taxonomy."),
-    "parent_id": (UUID, "Terms directly below this one."),
-    "top_only": (BOOLEAN, "Terms that are below no other."),
-    "organization_id": (UUID, "Is given by this organisation."),
+    "parent_id": (UUID, "Direct children of this term."),
+    "top_only": (BOOLEAN, "Only top-level terms."),
+    "organization_id": (UUID, "Is provided by this organisation."),
     "minimum_age": (NUMBER, "Its own minimum age is this or higher."),
     "maximum_age": (NUMBER, "Its own maximum age is this or lower."),
     "start_time": (TEXT, "Starts at this time or later, as 09:30."),
     "end_time": (TEXT, "Ends at this time or earlier, as 17:00."),
-    "day": (TEXT | {"enum": ["MO", "TU", "WE", "TH", "FR", "SA", "SU"]}, "Is on this day of the week."),
-    "postcode": (TEXT, "Serves this postcode; with proximity: is near it."),
-    "proximity": (NUMBER, "At most so many metres from the postcode."),
+    "day": (TEXT | {"enum": ["MO", "TU", "WE", "TH", "FR", "SA", "SU"]}, "Runs on this day of the week."),
+    "postcode": (TEXT, "Serves this postcode or, with proximity, is near it."),
+    "proximity": (NUMBER, "Maximum distance from the postcode, in metres."),
 }
 PAGING = ("search", "page", "per_page", "format")
 LISTING = (
@@ -72,7 +72,7 @@ def about(openapi_url: str, send_schema_url: str) -> Values:
 
 
 def description(server: str) -> Values:
-    paths: Values = {"/": {"get": _operation("What this feed is", [], {"type": "object"})}}
+    paths: Values = {"/": {"get": _operation("API metadata", [], {"type": "object"})}}
     for kind in RESOURCES:
         one = {"$ref": SCHEMAS + kind.schema if kind.schema.startswith(("serv", "org")) else _plain(kind.schema)}
         parameters = [{"$ref": f"#/components/parameters/{name}"} for name in kind.parameters]
@@ -96,9 +96,9 @@ def description(server: str) -> Values:
         "x-webhooks": {
             f"service.{kind}": {
                 "post": {
-                    "summary": f"A listing was {kind}: its id, and where to read it. Signed as Standard Webhooks 1 says.",
+                    "summary": f"A listing was {kind}: its ID and URL. Signed using Standard Webhooks 1.",
                     "requestBody": {"content": {"application/json": {"schema": MESSAGE}}},
-                    "responses": {"2XX": {"description": "It was taken"}, "410": {"description": "No more, please"}},
+                    "responses": {"2XX": {"description": "Accepted"}, "410": {"description": "Stop sending messages"}},
                 }
             }
             for kind in ("added", "changed", "gone")
@@ -150,7 +150,7 @@ def _operation(
     error_response = {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Refusal"}}}}
     responses: Values = {"200": {"description": summary, "content": {"application/json": {"schema": schema}}}}
     if bad:
-        responses["400"] = error_response | {"description": "A parameter that cannot be used, and what to write"}
+        responses["400"] = error_response | {"description": "Invalid parameter"}
     if missing:
-        responses["404"] = error_response | {"description": "There is none with this id"}
+        responses["404"] = error_response | {"description": "Not found"}
     return {"summary": summary, "parameters": parameters, "responses": responses}

@@ -10,6 +10,7 @@ from uuid import UUID
 from django.http import QueryDict
 from django.utils.dateparse import parse_date, parse_datetime
 
+from localoffer.exceptions import ActionError
 from localoffer.schedules.descriptions import DAY_NAMES
 from localoffer.schedules.occurrences import DAYS
 from search.models import Postcode
@@ -23,11 +24,11 @@ NDJSON_TYPES = ("application/x-ndjson", "application/ndjson", "application/jsonl
 TIME = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)(?::[0-5]\d)?")
 
 
-class InvalidParameterError(Exception):
+class InvalidParameterError(ActionError):
     """An invalid query parameter, with advice for the client."""
 
     def __init__(self, name: str, advice: str) -> None:
-        super().__init__(f"{name}: {advice}")
+        super().__init__(f"{name}: {advice}", code="invalid_parameter")
         self.name = name
         self.advice = advice
 
@@ -99,14 +100,14 @@ def parse_parameters(query: QueryDict, *, accept: str = "") -> Parameters:
 
 def _text(name: str, text: str) -> str:
     if len(text) > MAX_SEARCH_LENGTH or "\x00" in text:
-        raise InvalidParameterError(name, f"Write at most {MAX_SEARCH_LENGTH} characters.")
+        raise InvalidParameterError(name, f"Use at most {MAX_SEARCH_LENGTH} characters.")
     return text
 
 
 def _integer_parser(maximum: int) -> Callable[[str, str], int]:
     def read_whole(name: str, text: str) -> int:
         if not re.fullmatch(r"[0-9]{1,10}", text) or not 1 <= int(text) <= maximum:
-            raise InvalidParameterError(name, f"Write a whole number from 1 to {maximum}.")
+            raise InvalidParameterError(name, f"Use a whole number from 1 to {maximum}.")
         return int(text)
 
     return read_whole
@@ -114,13 +115,13 @@ def _integer_parser(maximum: int) -> Callable[[str, str], int]:
 
 def _number(name: str, text: str) -> float:
     if not re.fullmatch(r"[0-9]{1,7}(\.[0-9]{1,6})?", text):
-        raise InvalidParameterError(name, "Write a number, such as 5 or 2.5.")
+        raise InvalidParameterError(name, "Use a number, such as 5 or 2.5.")
     return float(text)
 
 
 def _boolean(name: str, text: str) -> bool:
     if text.lower() not in ("true", "false", "1", "0"):
-        raise InvalidParameterError(name, "Write true or false.")
+        raise InvalidParameterError(name, "Use true or false.")
     return text.lower() in ("true", "1")
 
 
@@ -130,14 +131,12 @@ def _uuid(name: str, text: str) -> UUID:
             return UUID(text)
     except ValueError:
         pass
-    raise InvalidParameterError(
-        name, "Write an id as this service gives it, such as 3f7b145d-84af-42d7-8fae-eaca714b02b2."
-    )
+    raise InvalidParameterError(name, "Use a UUID, such as 3f7b145d-84af-42d7-8fae-eaca714b02b2.")
 
 
 def _format(name: str, text: str) -> str:
     if text.lower() not in (JSON, NDJSON):
-        raise InvalidParameterError(name, "Write json or ndjson.")
+        raise InvalidParameterError(name, "Use json or ndjson.")
     return text.lower()
 
 
@@ -152,13 +151,13 @@ def _moment(name: str, text: str) -> datetime:
     except (ValueError, OverflowError):
         pass
     raise InvalidParameterError(
-        name, "Write a date and time, such as 2026-11-24T10:30:00Z, or a date, such as 2026-11-24."
+        name, "Use a date and time, such as 2026-11-24T10:30:00Z, or a date, such as 2026-11-24."
     )
 
 
 def _time(name: str, text: str) -> time:
     if not (parts := TIME.fullmatch(text)):
-        raise InvalidParameterError(name, "Write a time of day, such as 09:30.")
+        raise InvalidParameterError(name, "Use a time of day, such as 09:30.")
     return time(int(parts[1]), int(parts[2]))
 
 
@@ -167,19 +166,19 @@ def _day(name: str, text: str) -> str:
     for code, day in zip(DAYS, DAY_NAMES, strict=True):
         if wanted in (code, day[:3].upper(), day.upper()):
             return code
-    raise InvalidParameterError(name, "Write a day of the week: MO, TU, WE, TH, FR, SA or SU.")
+    raise InvalidParameterError(name, "Use a day of the week: MO, TU, WE, TH, FR, SA or SU.")
 
 
 def _postcode(name: str, text: str) -> Postcode:
     postcode = Postcode.objects.filter(code="".join(text.upper().split())[:10]).first()
     if postcode is None:
-        raise InvalidParameterError(name, "Write a full postcode in this area. We could not find this one.")
+        raise InvalidParameterError(name, "Use a full postcode in this area. We could not find this one.")
     return postcode
 
 
 def _near(postcode: Postcode | None, metres: float | None) -> Near | None:
     if metres is not None and postcode is None:
         raise InvalidParameterError(
-            "proximity", "Write postcode as well: the distance is measured from there, in metres."
+            "proximity", "Use proximity together with postcode. It is the distance from that postcode, in metres."
         )
     return Near(postcode, metres) if postcode else None

@@ -31,16 +31,16 @@ def endpoint(view: View) -> View:
     conditional_view = conditional_page(view)
 
     @wraps(view)
-    def wrapper(request: HttpRequest, **named: Any) -> HttpResponseBase:
+    def wrapper(request: HttpRequest, **kwargs: Any) -> HttpResponseBase:
         if request.method == "OPTIONS":
             response: HttpResponseBase = HttpResponse(status=204, headers=PREFLIGHT)
         elif request.method not in METHODS:
             response = error_response(
-                "This address can only be read. Use GET.", status=405, headers={"Allow": ", ".join(METHODS)}
+                "This API is read-only. Use GET.", status=405, headers={"Allow": ", ".join(METHODS)}
             )
         else:
             try:
-                response = conditional_view(request, **named)
+                response = conditional_view(request, **kwargs)
             except InvalidParameterError as error:
                 response = error_response(error.advice, status=400, parameter=error.name)
         for name, value in CORS_HEADERS.items():
@@ -51,8 +51,8 @@ def endpoint(view: View) -> View:
     return csrf_exempt(wrapper)
 
 
-def error_response(words: str, *, status: int, headers: dict[str, str] | None = None, **more: str) -> JsonResponse:
-    return JsonResponse({"error": words} | more, status=status, headers=headers)
+def error_response(message: str, *, status: int, headers: dict[str, str] | None = None, **more: str) -> JsonResponse:
+    return JsonResponse({"error": message} | more, status=status, headers=headers)
 
 
 def list_response(request: HttpRequest, listed: Callable[[Parameters], ResultSet]) -> HttpResponseBase:
@@ -66,11 +66,11 @@ def list_response(request: HttpRequest, listed: Callable[[Parameters], ResultSet
     return document(envelope(listed(params), params), headers=_cache_headers())
 
 
-def object_response(found: Values | None, *, what: str) -> HttpResponse:
+def object_response(result: Values | None, *, what: str) -> HttpResponse:
     """Return one object, or the same 404 whether it is missing or not public."""
-    if found is None:
-        return error_response(f"There is no {what} with this id here.", status=404)
-    return document(found, headers=_cache_headers())
+    if result is None:
+        return error_response(f"There is no {what} with this ID.", status=404)
+    return document(result, headers=_cache_headers())
 
 
 def document(values: Values, *, headers: dict[str, str] | None = None) -> JsonResponse:

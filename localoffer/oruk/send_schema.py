@@ -38,7 +38,7 @@ def send_schema(address: str) -> Schema:
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "$id": address,
-        "title": "What a Local Offer says of a service beside Open Referral UK 3.0",
+        "title": "Local Offer extension to Open Referral UK 3.0 services",
         "type": "object",
         "properties": {
             "send": _ref("service"),
@@ -50,21 +50,22 @@ def send_schema(address: str) -> Schema:
                 {
                     "kind": _one_of(Kind) | {"description": "How results are grouped.", "default": "service"},
                     "also_called": _list(TEXT) | {"description": "Other names families use."},
-                    "tier": _one_of(Tier) | {"description": "Who may come: anyone; some; after an assessment."},
+                    "tier": _one_of(Tier)
+                    | {"description": "Eligibility: universal, targeted, or after an assessment."},
                     "short_break": BOOLEAN | {"description": "Counts as a short break (2011 Regulations)."},
                     "short_break_kinds": _list(_one_of(ShortBreakKind))
-                    | {"description": "When or what. Without it, it follows from the times."},
+                    | {"description": "Types of short break. If absent, they are inferred from the schedules."},
                     "diagnosis": _one_of(Diagnosis),
                     "plan": _one_of(Plan) | {"description": "Whether an EHC plan is needed."},
-                    "who_decides": TEXT | {"description": "Who says whether a child gets it."},
+                    "who_decides": TEXT | {"description": "Who decides whether a child is eligible."},
                     "maximum_age_with_plan": {"type": "number", "minimum": 0},
-                    "referral": _list(_one_of(Referral)) | {"description": "Who can ask."},
+                    "referral": _list(_one_of(Referral)) | {"description": "Who can make a referral."},
                     "waiting": _object(
                         {
                             "open": BOOLEAN,
                             "weeks": {"type": "integer", "minimum": 0},
                             "as_of": DAY,
-                            "meanwhile": TEXT | {"description": "What to do meanwhile."},
+                            "meanwhile": TEXT | {"description": "What to do while waiting."},
                         }
                     ),
                     "admission": _object(
@@ -75,11 +76,11 @@ def send_schema(address: str) -> Schema:
                     ),
                     "carer": _one_of(Carer),
                     "delivery": _list(_one_of(Delivery)),
-                    "reach": _one_of(Reach) | {"description": "city: anyone in the area, wherever it is given."},
+                    "reach": _one_of(Reach) | {"description": "city: anyone in the area, wherever it is delivered."},
                     "statutory": _list(TEXT) | {"description": "Codes of the coverage checklist it counts towards."},
                     "answers": _list(_object({"question": TEXT, "answer": TEXT}, required=("question", "answer"))),
                     "checked": _object({"on": DAY, "by": _one_of(CheckedBy), "role": TEXT})
-                    | {"description": "A person said that this is right. Never set by an edit."},
+                    | {"description": "The latest confirmation by a person. Editing does not set it."},
                 }
             ),
             "schedule": _object({"season": _one_of(Season), "except": _list(DAY)}),
@@ -88,7 +89,7 @@ def send_schema(address: str) -> Schema:
             "location": _object(
                 {
                     "mask_exact_address": BOOLEAN
-                    | {"description": "The address is secret: only the town and the postcode district are given."}
+                    | {"description": "The address is confidential: only the town and the postcode district are given."}
                 }
             ),
         },

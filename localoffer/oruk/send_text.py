@@ -25,10 +25,10 @@ def describe_access(point: str, answer: str) -> str:
     return f"{point}: {Answer(answer).label.lower()}" if point else ""
 
 
-def append_generated_text(own: str, said: str) -> str:
-    return "\n".join(filter(None, (own, said)))
+def append_generated_text(own: str, generated: str) -> str:
+    return "\n".join(filter(None, (own, generated)))
 
 
-def strip_generated_text(text: str, said: str) -> str:
+def strip_generated_text(text: str, generated: str) -> str:
     """Reverse `append_generated_text()`."""
-    return text.removesuffix(said).rstrip() if said else text
+    return text.removesuffix(generated).rstrip() if generated else text

@@ -26,8 +26,8 @@ from localoffer.models import (
 from localoffer.oruk.last_modified import in_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
-from localoffer.privacy.masking import masked, masked_organization, get_text_masker
-from localoffer.taxonomy.identifiers import EXPORTED, term_id, serialize_term
+from localoffer.privacy.masking import get_text_masker, masked, masked_organization
+from localoffer.taxonomy.identifiers import EXPORTED, serialize_term, term_id
 from search.areas.current import area
 
 Values = dict[str, Any]
@@ -133,28 +133,30 @@ def public_parents(keys: Collection[UUID | None]) -> set[UUID]:
     return set(organizations().filter(pk__in=[key for key in keys if key]).values_list("pk", flat=True))
 
 
-def organization(held: Organization, parents: Collection[UUID]) -> Values:
+def organization(record: Organization, parents: Collection[UUID]) -> Values:
     """Serialise an organisation, which must have `secrets_of_organization()` prefetched."""
-    held = masked_organization(held)
+    record = masked_organization(record)
     return _to_json(
         {
-            "id": held.pk,
-            "name": held.name,
-            "description": held.description or held.name,
-            "email": held.email,
-            "website": held.website,
-            "uri": held.uri,
-            "logo": held.logo,
-            "parent_organization_id": held.parent_organization_id if held.parent_organization_id in parents else None,
+            "id": record.pk,
+            "name": record.name,
+            "description": record.description or record.name,
+            "email": record.email,
+            "website": record.website,
+            "uri": record.uri,
+            "logo": record.logo,
+            "parent_organization_id": record.parent_organization_id
+            if record.parent_organization_id in parents
+            else None,
             "organization_identifiers": [
                 {
                     "id": identifier.oruk_id,
-                    "organization_id": held.pk,
+                    "organization_id": record.pk,
                     "identifier_scheme": identifier.identifier_scheme,
                     "identifier_type": identifier.identifier_type or identifier.identifier_scheme or "other",
                     "identifier": identifier.identifier,
                 }
-                for identifier in held.identifiers.all()
+                for identifier in record.identifiers.all()
             ],
         }
     )

@@ -86,8 +86,8 @@ def taxonomy_term(request: HttpRequest, key: UUID) -> HttpResponseBase:
 @endpoint
 def not_found(request: HttpRequest, rest: str) -> HttpResponseBase:
     return error_response(
-        f"There is nothing at this address. {_absolute_url('oruk:openapi')} lists what there is; "
-        "no address ends with a slash, and ids are UUIDs.",
+        f"Not found. {_absolute_url('oruk:openapi')} lists the endpoints. "
+        "URLs have no trailing slash, and IDs are UUIDs.",
         status=404,
     )
 

@@ -33,9 +33,9 @@ class WebhookForm(WagtailAdminModelForm):
     def clean_address(self) -> str:
         address: str = self.cleaned_data["address"]
         if urlsplit(address).scheme != "https":
-            raise ValidationError("Enter a URL that starts with https://.")
+            raise ValidationError("Enter a URL that starts with https://.", code="https_required")
         if safe_http.is_private_host(urlsplit(address).hostname or ""):
-            raise ValidationError("This URL points to a private network. Enter a public URL.")
+            raise ValidationError("This URL points to a private network. Enter a public URL.", code="private_network")
         return address
 
     def save(self, commit: bool = True) -> Any:

@@ -50,10 +50,10 @@ class PagedFeed(Feed):
         handler.addQuickElement("content", item["content"], {"type": "text"})
 
 
-def feed(found: Page, *, site: str, before: int | None) -> str:
+def feed(result: Page, *, site: str, before: int | None) -> str:
     """Render a page as Atom. Each entry's category is added, changed or gone."""
     first = site + reverse("localoffer:changes-atom")
-    names = published_names({change.service_id for change in found.changes})
+    names = published_names({change.service_id for change in result.changes})
     atom = PagedFeed(
         title="Local Offer: what changed",
         link=site + "/local-offer/",
@@ -63,9 +63,9 @@ def feed(found: Page, *, site: str, before: int | None) -> str:
         author_name=AUTHOR,
         language="en-gb",
         first=first,
-        next=f"{first}?before={found.older}" if found.older else "",
+        next=f"{first}?before={result.older}" if result.older else "",
     )
-    for change in found.changes:
+    for change in result.changes:
         name, href = names.get(
             change.service_id, (REMOVED_LISTING_TITLE, reverse("oruk:service", args=[change.service_id]))
         )

@@ -11,6 +11,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import DataError, IntegrityError, transaction
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
@@ -26,7 +27,7 @@ from search.lib import dates
 from signpost.transactions import batch_transaction, update_in_batches
 
 
-class PlanStateError(Exception):
+class PlanStateError(ActionError):
     """The plan's state does not allow the action."""
 
 
@@ -34,7 +35,7 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
     """Apply the editor's choices. Raises PlanStateError unless the plan is awaiting review or partly applied."""
     plans = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.WAITING, PlanState.APPLYING))
     if not plans.update(state=PlanState.APPLYING, applied_by=by):
-        raise PlanStateError("This import is no longer awaiting review.")
+        raise PlanStateError("This import is no longer awaiting review.", code="not_awaiting_review")
     plan.refresh_from_db()
     applier = _PlanApplier(plan, by)
     while applier.next_batch():
@@ -116,12 +117,12 @@ class _PlanApplier:
         batch.compare()
         batch.write(self.reason, by=self.by)
         record_changes(batch.touched)
-        for (row, _), result in zip(listings, batch.found, strict=True):
+        for (row, _), result in zip(listings, batch.results, strict=True):
             row.outcome = Outcome.LEFT if result.outcome == UNCHANGED else Outcome.DONE
-            row.journal = [entry.kept() for entry in result.journal]
+            row.journal = [entry.to_json() for entry in result.journal]
             messages = (
-                [f"Skipped because these were edited after the preview: {', '.join(result.overtaken)}."]
-                if result.overtaken
+                [f"Skipped because these were edited after the preview: {', '.join(result.stale_fields)}."]
+                if result.stale_fields
                 else []
             )
             row.reason = " ".join([*messages, HIDDEN] if result.is_hidden else messages)
@@ -141,11 +142,11 @@ class _PlanApplier:
             service=service,
             source=self.source,
             source_id=row.source_id,
-            said=parsed.said(),
+            said=parsed.field_digests(),
             first_seen=self.today,
             last_seen=self.today,
         )
-        row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Created(record).kept()]
+        row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Created(record).to_json()]
         row.reason = f"Linked to “{service}”, which is unchanged."
         with_parts = Service.objects.with_parts().get(pk=service.pk)
         if hidden := hide_confidential_addresses(with_parts, parsed.places or (), by=self.by, reason=self.reason):
@@ -157,12 +158,12 @@ class _PlanApplier:
         if row.choice == Choice.LEAVE or record is None:
             row.outcome = Outcome.LEFT
             return
-        row.journal = [Changed(record, {"gone_on": record.gone_on}).kept()]
+        row.journal = [Changed(record, {"gone_on": record.gone_on}).to_json()]
         record.gone_on = self.today
         record.save(update_fields=["gone_on"])
         if row.choice == Choice.HIDE:
             service = record.service
-            row.journal.append(Changed(service, {"status": service.status}).kept())
+            row.journal.append(Changed(service, {"status": service.status}).to_json())
             service.status = Status.INACTIVE
             service._change_reason = self.reason
             service.save()
@@ -175,9 +176,9 @@ def get_review_choices(row: PlanRow) -> ReviewChoices:
     accepted = [difference for difference in row.differences if difference["taken"] and row.choice != Choice.LEAVE]
     skipped = {difference["key"] for difference in row.differences} - {difference["key"] for difference in accepted}
     return ReviewChoices(
-        takes={difference["key"]: difference["old"] for difference in accepted},
-        left=frozenset(skipped),
-        though_guarded=frozenset(difference["key"] for difference in accepted if difference["guard"]),
+        accepted={difference["key"]: difference["old"] for difference in accepted},
+        skipped=frozenset(skipped),
+        overridden=frozenset(difference["key"] for difference in accepted if difference["guard"]),
     )
 
 

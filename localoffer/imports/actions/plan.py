@@ -17,7 +17,7 @@ from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
-from localoffer.imports.sources import rows, download_csv
+from localoffer.imports.sources import download_csv, rows
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import ComparisonResult
@@ -72,7 +72,7 @@ def populate_plan(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms
         if found is None:
             place = plan.file.path if plan.file else plan.place
             found = rows(place, source=source.name, columns=source.columns)
-        _PlanBuilder(plan, terms or Terms(source=source.name)).take(found)
+        _PlanBuilder(plan, terms or Terms(source=source.name)).build(found)
     except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan)
@@ -133,26 +133,28 @@ def compute_digest(value: Any) -> str:
     return hashlib.blake2b(text.encode("utf-8", "replace"), digest_size=16).hexdigest()
 
 
-def build_plan_row(found: ComparisonResult, plan: ImportPlan, standing: DuplicateFinder, **values: Any) -> PlanRow | None:
+def build_plan_row(
+    result: ComparisonResult, plan: ImportPlan, duplicate_finder: DuplicateFinder, **values: Any
+) -> PlanRow | None:
     """Return the plan row for a compared listing, or None if nothing changed."""
-    if not found.is_reportable:
+    if not result.is_reportable:
         return None
     return PlanRow(
         plan=plan,
-        kind=RowKind.ADD if found.is_new else RowKind.CHANGE,
-        source_id=found.listing.source_id,
-        service_id=found.listing.id,
-        name=found.listing.name,
-        differences=[difference.kept() for difference in found.differences],
-        duplicates=standing.find_duplicates(found.listing) if found.is_new else [],
-        is_guarded=any(difference.guard for difference in found.differences),
+        kind=RowKind.ADD if result.is_new else RowKind.CHANGE,
+        source_id=result.listing.source_id,
+        service_id=result.listing.id,
+        name=result.listing.name,
+        differences=[difference.to_json() for difference in result.differences],
+        duplicates=duplicate_finder.find_duplicates(result.listing) if result.is_new else [],
+        is_guarded=any(difference.guard for difference in result.differences),
         **values,
     )
 
 
-def build_error_row(plan: ImportPlan, name: str, refused: InvalidRowError) -> PlanRow:
+def build_error_row(plan: ImportPlan, name: str, error: InvalidRowError) -> PlanRow:
     return PlanRow(
-        plan=plan, kind=RowKind.REFUSED, name=name[:255], reason=collapse_whitespace(f"{refused.field}: {refused.reason}")
+        plan=plan, kind=RowKind.REFUSED, name=name[:255], reason=collapse_whitespace(f"{error.field}: {error.reason}")
     )
 
 
@@ -161,10 +163,10 @@ class _PlanBuilder:
         self.plan = plan
         self.terms = terms
         self.source = plan.source.name
-        self.refused: list[PlanRow] = []
+        self.error_rows: list[PlanRow] = []
 
-    def take(self, found: Iterable[Any]) -> None:
-        reader = ListingReader(found, source=self.source, terms=self.terms, refuse=self._refuse)
+    def build(self, found: Iterable[Any]) -> None:
+        reader = ListingReader(found, source=self.source, terms=self.terms, refuse=self._reject)
         duplicate_finder = DuplicateFinder(self.source)
         for parsed in reader.batches():
             batch = Batch(
@@ -173,17 +175,17 @@ class _PlanBuilder:
             batch.compare()
             values = {listing.source_id: value for value, listing in parsed}
             planned = []
-            for result in batch.found:
+            for result in batch.results:
                 value = values[result.listing.source_id]
                 row = build_plan_row(result, self.plan, duplicate_finder, row=value, digest=compute_digest(value))
                 planned += [row] if row else []
             planned = self._exclude_skipped(planned)
-            self._keep(planned)
+            self._save_rows(planned)
             self.plan.added += sum(row.kind == RowKind.ADD for row in planned)
             self.plan.changed += sum(row.kind == RowKind.CHANGE for row in planned)
             self.plan.unchanged += len(parsed) - len(planned)
-            self._flush_refused()
-        self._flush_refused()
+            self._flush_errors()
+        self._flush_errors()
         self._find_gone(reader)
 
     def _exclude_skipped(self, planned: list[PlanRow]) -> list[PlanRow]:
@@ -204,22 +206,22 @@ class _PlanBuilder:
                 row.choice = Choice.LEAVE
         return [row for row in planned if (row.source_id, row.digest) not in skipped]
 
-    def _refuse(self, name: str, error: InvalidRowError) -> None:
+    def _reject(self, name: str, error: InvalidRowError) -> None:
         self.plan.refused += 1
-        self.refused.append(build_error_row(self.plan, name, error))
-        if len(self.refused) >= BATCH_SIZE:
-            self._flush_refused()
+        self.error_rows.append(build_error_row(self.plan, name, error))
+        if len(self.error_rows) >= BATCH_SIZE:
+            self._flush_errors()
 
-    def _keep(self, rows: list[PlanRow]) -> None:
+    def _save_rows(self, rows: list[PlanRow]) -> None:
         """Save plan rows. Raises UnreadableInputError if a newer plan has replaced this one."""
         with batch_transaction():
             if not ImportPlan.objects.select_for_update().filter(pk=self.plan.pk).exists():
                 raise UnreadableInputError(SUPERSEDED_MESSAGE)
             PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
 
-    def _flush_refused(self) -> None:
-        self._keep(self.refused)
-        self.refused = []
+    def _flush_errors(self) -> None:
+        self._save_rows(self.error_rows)
+        self.error_rows = []
 
     def _find_gone(self, reader: ListingReader) -> None:
         skipped = PlanRow.objects.filter(
@@ -249,5 +251,5 @@ class _PlanBuilder:
                 )
             )
         for batch in batched(gone, BATCH_SIZE):
-            self._keep(batch)
+            self._save_rows(batch)
         self.plan.gone = len(gone)

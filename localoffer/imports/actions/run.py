@@ -63,7 +63,7 @@ def import_services(
     """
     run = _ImportRun(source[:255], terms, dry_run, say, place)
     with discard_writes() if dry_run else nullcontext():
-        run.take(rows, complete)
+        run.execute(rows, complete)
     return run.outcome
 
 
@@ -77,15 +77,15 @@ class _ImportRun:
         self.outcome = ImportCounts()
         self.today = dates.today()
         self.report: ImportPlan | None = None
-        self.refused: list[tuple[str, InvalidRowError]] = []
+        self.errors: list[tuple[str, InvalidRowError]] = []
 
-    def take(self, rows: Iterable[Any], complete: bool) -> None:
-        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.refuse)
-        self.reading = reader
-        self.standing = DuplicateFinder(self.source)
+    def execute(self, rows: Iterable[Any], complete: bool) -> None:
+        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject)
+        self.reader = reader
+        self.duplicate_finder = DuplicateFinder(self.source)
         for batch in reader.batches():
             for listings in batched((listing for _, listing in batch), LISTINGS_PER_TRANSACTION):
-                self.standing.prepare(listings)
+                self.duplicate_finder.prepare(listings)
                 self.write(listings)
         if complete:
             self.mark_gone()
@@ -111,18 +111,18 @@ class _ImportRun:
         if self.report is None:
             return
         PlanRow.objects.bulk_create(
-            [build_error_row(self.report, *rejected) for rejected in self.refused], batch_size=BATCH_SIZE
+            [build_error_row(self.report, *rejected) for rejected in self.errors], batch_size=BATCH_SIZE
         )
         for name in ("added", "changed", "unchanged", "gone", "refused"):
             setattr(self.report, name, getattr(self.outcome, name))
         self.report.state, self.report.applied_at = PlanState.APPLIED, timezone.now()
         self.report.save()
 
-    def refuse(self, name: str, refused: InvalidRowError) -> None:
+    def reject(self, name: str, error: InvalidRowError) -> None:
         self.outcome.refused += 1
-        if len(self.refused) < MAX_STORED_ERRORS:
-            self.refused.append((name, refused))
-        self.say(collapse_whitespace(f"refused {name}: {refused.field}: {refused.reason}"))
+        if len(self.errors) < MAX_STORED_ERRORS:
+            self.errors.append((name, error))
+        self.say(collapse_whitespace(f"refused {name}: {error.field}: {error.reason}"))
 
     def write(self, listings: list[Listing]) -> None:
         """Write a batch. If the database rejects it, retry row by row so that only the bad rows fail."""
@@ -133,16 +133,21 @@ class _ImportRun:
                 try:
                     self.write_together([listing])
                 except (DataError, IntegrityError) as error:
-                    self.reading.seen.discard(listing.source_id)
-                    self.refuse(listing.source_id, InvalidRowError("row", f"cannot be kept: {collapse_whitespace(str(error))[:120]}"))
+                    self.reader.seen.discard(listing.source_id)
+                    self.reject(
+                        listing.source_id,
+                        InvalidRowError(
+                            "row", f"could not be saved: {collapse_whitespace(str(error))[:120]}", code="database_error"
+                        ),
+                    )
 
     def write_together(self, listings: list[Listing]) -> None:
         with batch_transaction():
             batch = Batch(listings, source=self.source, terms=self.terms, on=self.today)
             batch.compare()
-            if any(result.is_reportable for result in batch.found):
+            if any(result.is_reportable for result in batch.results):
                 batch.write(import_change_reason(IMPORTED, self.source, self.plan().pk))
-                self.note(batch)
+                self.record_results(batch)
             else:
                 batch.write("")
             if not self.dry_run:
@@ -151,25 +156,27 @@ class _ImportRun:
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)
 
-    def note(self, batch: Batch) -> None:
+    def record_results(self, batch: Batch) -> None:
         """Record the outcome and undo log for each listing."""
         at = timezone.now()
         rows = []
-        for result in batch.found:
-            row = build_plan_row(result, self.plan(), self.standing, done_at=at)
+        for result in batch.results:
+            row = build_plan_row(result, self.plan(), self.duplicate_finder, done_at=at)
             if row is None:
                 continue
             row.outcome = Outcome.DONE if result.outcome != UNCHANGED else Outcome.LEFT
-            row.journal = [entry.kept() for entry in result.journal]
+            row.journal = [entry.to_json() for entry in result.journal]
             rows.append(row)
         PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
 
     def mark_gone(self) -> None:
         """Flag listings that the source no longer has, for an editor to review. They are never hidden automatically."""
         records_listed = SourceRecord.objects.of(self.source).listed().values_list("pk", "source_id")
-        gone = [pk for pk, source_id in records_listed.iterator() if not self.reading.lists(source_id)]
+        gone = [pk for pk, source_id in records_listed.iterator() if not self.reader.lists(source_id)]
         for start in range(0, len(gone), BATCH_SIZE):
-            records = list(SourceRecord.objects.filter(pk__in=gone[start : start + BATCH_SIZE]).select_related("service"))
+            records = list(
+                SourceRecord.objects.filter(pk__in=gone[start : start + BATCH_SIZE]).select_related("service")
+            )
             rows = []
             for record in records:
                 self.say(f"gone {record.source_id}: {record.service.name}")
@@ -182,7 +189,7 @@ class _ImportRun:
                         name=record.service.name,
                         outcome=Outcome.DONE,
                         done_at=timezone.now(),
-                        journal=[Changed(record, {"gone_on": None}).kept()],
+                        journal=[Changed(record, {"gone_on": None}).to_json()],
                     )
                 )
                 record.gone_on = self.today

@@ -12,6 +12,7 @@ from django.db import DataError, IntegrityError, models, transaction
 from django.db.models import Max, ProtectedError, Q
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.apply import PlanStateError
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.tables import ORDER, PARTS, PLACE_PARTS
@@ -70,10 +71,10 @@ def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
     the plan was not applied or is too old.
     """
     if plan.forgotten_at:
-        raise PlanStateError("This import is too old to undo. Its undo log has been deleted.")
+        raise PlanStateError("This import is too old to undo. Its undo log has been deleted.", code="too_old")
     plans = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE))
     if not plans.update(state=PlanState.UNDOING, undone_by=by):
-        raise PlanStateError("You can only undo an import that has been applied.")
+        raise PlanStateError("You can only undo an import that has been applied.", code="not_applied")
     plan.refresh_from_db()
     update_in_batches(plan.rows.filter(outcome=Outcome.NOT_UNDONE), outcome=Outcome.DONE)
     undoer = _PlanUndoer(plan, by)
@@ -104,7 +105,9 @@ class _PlanUndoer:
         self.reason = import_change_reason(UNDONE, plan.source.name, plan.pk)
         # Changes made by this import, or by imports since undone, do not count as later edits.
         undone = plan.source.plans.filter(state=PlanState.UNDONE).values_list("pk", flat=True)
-        self.ours = [import_change_reason(act, plan.source.name, pk) for pk in (plan.pk, *undone) for act in (IMPORTED, UNDONE)]
+        self.ours = [
+            import_change_reason(act, plan.source.name, pk) for pk in (plan.pk, *undone) for act in (IMPORTED, UNDONE)
+        ]
 
     def next_chunk(self) -> bool:
         """Undo the next rows. Return False if none were left."""
@@ -244,7 +247,7 @@ class _PlanUndoer:
     ) -> None:
         rows = {str(row.pk): row for row in model._default_manager.filter(pk__in=values)}
         if rows.keys() != values.keys():
-            raise MissingRowError
+            raise MissingRowError("A row to restore has been deleted.", code="missing_row")
         for key, old in values.items():
             for name, value in old.items():
                 # An address that the import made confidential stays confidential.
@@ -277,11 +280,11 @@ class _PlanUndoer:
                     queryset.filter(pk__in=keys).exclude(pk__in=list(changed)).delete()
 
 
-class MissingRowError(Exception):
+class MissingRowError(ActionError):
     """A row to be restored has been deleted."""
 
 
-class ConfidentialAddressError(Exception):
+class ConfidentialAddressError(ActionError):
     """Undoing would move a listing from a confidential address to a public one."""
 
 
@@ -292,7 +295,7 @@ def _check_confidential_addresses(
     before = {key: old["location_id"] for key, old in changed.items() if "location_id" in old}
     now = ServiceAtLocation.objects.filter(pk__in=[*created, *before]).values_list("location_id", flat=True)
     if would_reveal_address(now=now, then=[*before.values(), *(at.location_id for at in removed)]):
-        raise ConfidentialAddressError
+        raise ConfidentialAddressError("Undoing would reveal a confidential address.", code="confidential_address")
 
 
 def _links_lost_to_merge(row: PlanRow, made: Collection[Any]) -> list[ServiceTerm]:

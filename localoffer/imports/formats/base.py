@@ -16,7 +16,7 @@ class Mapper:
         self.terms = terms
         self.extra: Values = {}
 
-    def note(self, row: Row) -> None:
+    def store_extra(self, row: Row) -> None:
         """Store the unread fields of a nested object."""
         if extra := row.extra():
             self.extra[row.path] = extra

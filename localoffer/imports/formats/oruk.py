@@ -45,9 +45,11 @@ def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
     row = Row(_as_service(value))
     key = row.uuid("id")
     if key is None:
-        raise InvalidRowError("id", "is missing")
+        raise InvalidRowError("id", "is missing", code="required")
     if "status" not in row and any(name in row for name in NON_SERVICE_FIELDS):
-        raise InvalidRowError("status", "is missing: this looks like an organisation or a term, not a service")
+        raise InvalidRowError(
+            "status", "is missing: this looks like an organisation or a term, not a service", code="not_a_service"
+        )
     if SOURCE_ID_KEY in value and not value[SOURCE_ID_KEY]:
         # For a CSV row with no ID, `key` is derived from the name and postcode, which may be confidential.
         opaque_key = opaque_id(key, of="listing-of-a-table")
@@ -88,7 +90,7 @@ class _Mapper(Mapper):
             result.parts["answers"] = self.answers(send)
         if unmapped is not None:
             values["unmapped_terms"] = unmapped
-        self.note(send)
+        self.store_extra(send)
         values |= self.extra_values()
         return result
 
@@ -149,9 +151,9 @@ class _Mapper(Mapper):
             "checked_by": checked.choice("by", CheckedBy),
             "checked_role": checked.text("role", 200),
         }
-        self.note(waiting)
-        self.note(admission)
-        self.note(checked)
+        self.store_extra(waiting)
+        self.store_extra(admission)
+        self.store_extra(checked)
         return _drop_empty(values)
 
     def organisation(self) -> OrganisationRow | None:
@@ -253,8 +255,8 @@ class _Mapper(Mapper):
             "attending_type": row.text("attending_type", 255) or "",
             "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled)),
         }
-        self.note(send)
-        self.note_part(row)
+        self.store_extra(send)
+        self.store_child_extra(row)
         return values
 
     def cost(self, row: Row) -> Values:
@@ -272,14 +274,14 @@ class _Mapper(Mapper):
             "valid_from": row.day("valid_from"),
             "valid_to": row.day("valid_to"),
         }
-        self.note(send)
-        self.note_part(row)
+        self.store_extra(send)
+        self.store_child_extra(row)
         return values
 
-    def contact(self, row: Row, phones: list[Values], of_all: set[str]) -> list[Values]:
+    def contact(self, row: Row, phones: list[Values], listing_numbers: set[str]) -> list[Values]:
         """Map one contact.
 
-        A named person and their numbers stay private until their consent is recorded. Numbers in `of_all`, which the
+        A named person and their numbers stay private until their consent is recorded. Numbers in `listing_numbers`, which the
         listing also gives, are not treated as personal. A team contact keeps its first number if that is a plain
         voice line, and its other numbers are appended to `phones`.
         """
@@ -294,14 +296,14 @@ class _Mapper(Mapper):
             "phone": "",
         }
         stated = row.phone("phone") or ""
-        self.note_part(row)
+        self.store_child_extra(row)
         if not is_a_person(name):
             first = own.pop(0) if own and not own[0]["extension"] and own[0]["type"] in ("", "voice") else None
             phones += [phone | {"description": phone["description"] or title or name} for phone in own]
             team_contact = values | {"phone": first["number"] if first else stated}
             return [team_contact] if any(team_contact[item] for item in ("name", "title", "email", "phone")) else []
-        personal_phones = [phone for phone in own if not normalize_numbers(phone["number"]) <= of_all]
-        if not own and stated and not normalize_numbers(stated) <= of_all:
+        personal_phones = [phone for phone in own if not normalize_numbers(phone["number"]) <= listing_numbers]
+        if not own and stated and not normalize_numbers(stated) <= listing_numbers:
             personal_phones = [{"number": stated, "extension": ""}]
         person = values | {"is_personal": True}
         more = [
@@ -321,10 +323,10 @@ class _Mapper(Mapper):
             "type": row.text("type", 30) or "",
             "description": row.text("description", 255) or "",
         }
-        self.note_part(row)
+        self.store_child_extra(row)
         return values if number else {}
 
-    def note_part(self, row: Row) -> None:
+    def store_child_extra(self, row: Row) -> None:
         for link in (
             "service_id",
             "service_at_location_id",
@@ -334,7 +336,7 @@ class _Mapper(Mapper):
             "phone_id",
         ):
             row.raw(link)
-        self.note(row)
+        self.store_extra(row)
 
     def languages(self, row: Row) -> list[Values]:
         languages = []
@@ -344,7 +346,7 @@ class _Mapper(Mapper):
                 "code": (item.text("code", 20) or item.text("language", 20) or "").lower(),
                 "name": item.text("name", 100) or "",
             }
-            self.note_part(item)
+            self.store_child_extra(item)
             if values["code"] or values["name"]:
                 languages.append(values)
         return languages
@@ -360,7 +362,7 @@ class _Mapper(Mapper):
                 "extent_type": item.text("extent_type", 100) or "",
                 "uri": item.url("uri") or "",
             }
-            self.note_part(item)
+            self.store_child_extra(item)
             areas.append(values)
         return areas
 
@@ -368,7 +370,7 @@ class _Mapper(Mapper):
         answers = []
         for item in send.objects("answers"):
             question, answer = item.text("question"), item.text("answer")
-            self.note(item)
+            self.store_extra(item)
             if question and answer:
                 answers.append({"question": question, "answer": answer})
         return answers
@@ -385,7 +387,7 @@ class _Mapper(Mapper):
                 key, values, facts = named, None, None
             else:
                 row.keep("location")
-                self.note_part(row)
+                self.store_child_extra(row)
                 continue
             place = PlaceRow(
                 id=key_here,
@@ -395,7 +397,7 @@ class _Mapper(Mapper):
                 accessibility=facts,
                 parts=self.parts(row),
             )
-            self.note_part(row)
+            self.store_child_extra(row)
             places.append(place)
         return places
 
@@ -426,7 +428,7 @@ class _Mapper(Mapper):
         facts = None
         if "accessibility" in row.value:
             facts = [self.access_fact(item) for item in row.objects("accessibility")]
-        self.note(send)
+        self.store_extra(send)
         row.raw("organization_id")
         if extra := row.extra():
             values["extra"] = extra
@@ -450,7 +452,7 @@ class _Mapper(Mapper):
             "postal_code": first.text("postal_code", 20),
             "country": first.text("country", 100),
         }
-        self.note_part(first)
+        self.store_child_extra(first)
         for other in addresses[1:]:
             self.extra[other.path] = other.value
         return values
@@ -472,12 +474,14 @@ class _Mapper(Mapper):
             "point": point or "",
             "answer": answer or Answer.NOT_ASKED.value,
             "description": description,
-            "details": strip_generated_text(row.text("details") or "", describe_access(name, answer or Answer.NOT_ASKED)),
+            "details": strip_generated_text(
+                row.text("details") or "", describe_access(name, answer or Answer.NOT_ASKED)
+            ),
             "url": row.url("url") or "",
             "checked_on": send.day("checked_on"),
         }
-        self.note(send)
-        self.note_part(row)
+        self.store_extra(send)
+        self.store_child_extra(row)
         return values
 
 

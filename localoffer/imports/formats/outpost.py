@@ -35,7 +35,7 @@ def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
     row = Row(value)
     key = row.raw("id")
     if isinstance(key, bool) or not isinstance(key, int | str) or key == "":
-        raise InvalidRowError("id", "is missing" if key in (None, "") else "must be a number or text")
+        raise InvalidRowError("id", "is missing" if key in (None, "") else "must be a number or text", code="required")
     return _Mapper(row, str(key)[:255], terms, source).listing()
 
 
@@ -62,7 +62,7 @@ class _Mapper(Mapper):
         if unmapped:
             values["unmapped_terms"] = unmapped
         if offer is not None:
-            self.note(offer)
+            self.store_extra(offer)
         for name in BOOKKEEPING:
             row.raw(name)
         values |= self.extra_values()
@@ -167,7 +167,7 @@ class _Mapper(Mapper):
             "closes_at": row.clock("closes_at"),
             "season": Season.ALL_YEAR.value,
         }
-        self.note(row)
+        self.store_extra(row)
         return values
 
     def cost(self, row: Row) -> Values:
@@ -178,7 +178,7 @@ class _Mapper(Mapper):
             "amount": None if amount is None else Decimal(str(amount)).quantize(Decimal("0.01")),
             "amount_description": row.text("cost_type", 255) or "",
         }
-        self.note(row)
+        self.store_extra(row)
         return values
 
     def contact(self, row: Row) -> Values:
@@ -192,7 +192,7 @@ class _Mapper(Mapper):
             "phone": row.phone("phone") or "",
         }
         hidden = row.boolean("visible") is False
-        self.note(row)
+        self.store_extra(row)
         says_something = any(values[field] for field in ("name", "email", "phone", "title"))
         if is_a_person(name):
             values["is_personal"] = True  # being visible in Outpost is not evidence of consent
@@ -239,7 +239,7 @@ class _Mapper(Mapper):
         if coordinates is None:
             return {}
         if not isinstance(coordinates, list):
-            raise InvalidRowError(geometry.at("coordinates"), "must be a list of two numbers")
+            raise InvalidRowError(geometry.at("coordinates"), "must be a list of two numbers", code="wrong_type")
         pair = Row(dict(zip(("longitude", "latitude"), coordinates, strict=False)), geometry.at("coordinates"))
         longitude, latitude = pair.degrees("longitude", 180), pair.degrees("latitude", 90)
         if longitude is None or latitude is None or (longitude, latitude) == (0, 0):

@@ -15,6 +15,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db.models import TextChoices
 
+from localoffer.exceptions import ActionError
 from localoffer.lib.text import strip_control_characters
 
 # Real services are nested only a few levels deep.
@@ -34,11 +35,11 @@ TIME = re.compile(r"^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?(?:Z|[+-]\d{2}:?\d{
 Choices = type[TextChoices] | tuple[str, ...]
 
 
-class InvalidRowError(Exception):
+class InvalidRowError(ActionError):
     """A row cannot be imported because of `field`."""
 
-    def __init__(self, field: str, reason: str) -> None:
-        super().__init__(f"{field}: {reason}")
+    def __init__(self, field: str, reason: str, code: str = "invalid") -> None:
+        super().__init__(f"{field}: {reason}", code)
         self.field = field
         self.reason = reason
 
@@ -69,10 +70,10 @@ def sanitize_json(value: Any, field: str = "row") -> Any:
 
 def _sanitize(value: Any, field: str, depth: int, budget: list[int]) -> Any:
     if depth > MAX_DEPTH:
-        raise InvalidRowError(field, f"nested more than {MAX_DEPTH} deep")
+        raise InvalidRowError(field, f"is nested more than {MAX_DEPTH} levels deep", code="too_deep")
     budget[0] -= len(value) if isinstance(value, str) else 1
     if budget[0] < 0:
-        raise InvalidRowError(field, "too large")
+        raise InvalidRowError(field, "is too large", code="too_large")
     match value:
         case dict():
             return {
@@ -90,7 +91,7 @@ def _sanitize(value: Any, field: str, depth: int, budget: list[int]) -> Any:
         case Decimal() | float():
             number = float(value)
             return number if math.isfinite(number) and abs(number) <= MAX_NUMBER else _raise_out_of_range(field)
-    raise InvalidRowError(field, f"cannot hold {type(value).__name__}")
+    raise InvalidRowError(field, f"has an unsupported type: {type(value).__name__}", code="wrong_type")
 
 
 def _text(value: str) -> str:
@@ -105,7 +106,7 @@ def _by_folded_case(choices: Choices) -> dict[str, str]:
 
 
 def _raise_out_of_range(field: str) -> Any:
-    raise InvalidRowError(field, "a number out of range")
+    raise InvalidRowError(field, "has a number that is out of range", code="out_of_range")
 
 
 class Row:
@@ -118,11 +119,11 @@ class Row:
 
     def __init__(self, value: Any, path: str = "") -> None:
         if not isinstance(value, dict):
-            raise InvalidRowError(path or "row", f"must be an object, not {_describe_type(value)}")
+            raise InvalidRowError(path or "row", f"must be an object, not {_describe_type(value)}", code="wrong_type")
         self.value = value
         self.path = path
         self.read: set[str] = set()
-        self.kept: dict[str, Any] = {}
+        self.retained: dict[str, Any] = {}
 
     def __contains__(self, key: str) -> bool:
         return self.value.get(key) not in (None, "", [], {})
@@ -139,7 +140,7 @@ class Row:
     def keep(self, key: str) -> None:
         """Include a field in `extra()` even though it has been read."""
         if self.value.get(key) not in (None, "", [], {}):
-            self.kept[key] = self.value[key]
+            self.retained[key] = self.value[key]
 
     def text(self, key: str, longest: int = MAX_TEXT_LENGTH) -> str | None:
         """Return text without markup. Overlong text goes to `extra()`. Passing `longest` also collapses it to one
@@ -149,7 +150,7 @@ class Row:
         if value is None:
             return None
         if not isinstance(value, str):
-            raise InvalidRowError(self.at(key), f"must be text, not {_describe_type(value)}")
+            raise InvalidRowError(self.at(key), f"must be text, not {_describe_type(value)}", code="wrong_type")
         value = strip_markup(value) if longest == MAX_TEXT_LENGTH else collapse_whitespace(strip_markup(value))
         if len(value) > longest:
             self.keep(key)
@@ -160,9 +161,9 @@ class Row:
         """Return the required `name` field."""
         name = collapse_whitespace(self.text("name") or "")
         if not name:
-            raise InvalidRowError(self.at("name"), "is missing")
+            raise InvalidRowError(self.at("name"), "is missing", code="required")
         if len(name) > MAX_NAME_LENGTH:
-            raise InvalidRowError(self.at("name"), f"longer than {MAX_NAME_LENGTH} characters")
+            raise InvalidRowError(self.at("name"), f"is longer than {MAX_NAME_LENGTH} characters", code="too_long")
         return name
 
     def url(self, key: str) -> str | None:
@@ -202,16 +203,16 @@ class Row:
         if value is None:
             return None
         if isinstance(value, bool) or not isinstance(value, int | float | Decimal):
-            raise InvalidRowError(self.at(key), f"must be a number, not {_describe_type(value)}")
+            raise InvalidRowError(self.at(key), f"must be a number, not {_describe_type(value)}", code="wrong_type")
         number = float(value)
         if not lowest <= number <= highest:
-            raise InvalidRowError(self.at(key), f"must be between {lowest:g} and {highest:g}")
+            raise InvalidRowError(self.at(key), f"must be between {lowest:g} and {highest:g}", code="out_of_range")
         return number
 
     def whole_number(self, key: str, lowest: int, highest: int) -> int | None:
         number = self.number(key, lowest, highest)
         if number is not None and number != int(number):
-            raise InvalidRowError(self.at(key), "must be a whole number")
+            raise InvalidRowError(self.at(key), "must be a whole number", code="wrong_type")
         return None if number is None else int(number)
 
     def age(self, key: str) -> float | None:
@@ -250,7 +251,9 @@ class Row:
     def boolean(self, key: str) -> bool | None:
         value = self.raw(key)
         if value is not None and not isinstance(value, bool):
-            raise InvalidRowError(self.at(key), f"must be true or false, not {_describe_type(value)}")
+            raise InvalidRowError(
+                self.at(key), f"must be true or false, not {_describe_type(value)}", code="wrong_type"
+            )
         return value
 
     def day(self, key: str) -> date | None:
@@ -263,7 +266,7 @@ class Row:
                 return date.fromisoformat(value[:10])
         except ValueError:
             pass
-        raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a date")
+        raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a date", code="invalid_date")
 
     def days(self, key: str) -> list[str]:
         return [self._day(text, key).isoformat() for text in self.texts(key)]
@@ -276,7 +279,7 @@ class Row:
             moment = datetime.fromisoformat(value)
             return (moment if moment.tzinfo else moment.replace(tzinfo=UTC)).astimezone(UTC)
         except (ValueError, OverflowError):
-            raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a date and time") from None
+            raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a date and time", code="invalid_date") from None
 
     def clock(self, key: str) -> time | None:
         """Return a time of day. Any offset is ignored, because times are local."""
@@ -289,7 +292,7 @@ class Row:
                 return time(int(match[1]), int(match[2]), int(match[3] or 0))
         except ValueError:
             pass
-        raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a time")
+        raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a time", code="invalid_time")
 
     def choice(self, key: str, choices: Choices) -> str | None:
         value = self.text(key)
@@ -297,14 +300,18 @@ class Row:
             return None
         choice = _by_folded_case(choices).get(value.casefold())
         if choice is None:
-            raise InvalidRowError(self.at(key), f"“{value[:40]}” is none of {', '.join(choices)}")
+            raise InvalidRowError(
+                self.at(key), f"“{value[:40]}” is not one of {', '.join(choices)}", code="invalid_choice"
+            )
         return choice
 
     def choices(self, key: str, choices: Choices) -> list[str]:
         values = self.texts(key)
         for text in values:
             if text not in choices:
-                raise InvalidRowError(self.at(key), f"“{text[:40]}” is none of {', '.join(choices)}")
+                raise InvalidRowError(
+                    self.at(key), f"“{text[:40]}” is not one of {', '.join(choices)}", code="invalid_choice"
+                )
         return list(dict.fromkeys(values))
 
     def uuid(self, key: str) -> UUID | None:
@@ -316,13 +323,15 @@ class Row:
                 return UUID(value.strip())
         except ValueError:
             pass
-        raise InvalidRowError(self.at(key), f"“{str(value)[:40]}” is not a UUID")
+        raise InvalidRowError(self.at(key), f"“{str(value)[:40]}” is not a UUID", code="invalid_uuid")
 
     def texts(self, key: str) -> list[str]:
         values = self._list(key)
         for value in values:
             if not isinstance(value, str):
-                raise InvalidRowError(self.at(key), f"must hold texts, not {_describe_type(value)}")
+                raise InvalidRowError(
+                    self.at(key), f"must contain only text, not {_describe_type(value)}", code="wrong_type"
+                )
         return [text for value in values if (text := strip_markup(value))]
 
     def object(self, key: str) -> "Row | None":
@@ -340,7 +349,7 @@ class Row:
         if value is None:
             return []
         if not isinstance(value, list):
-            raise InvalidRowError(self.at(key), f"must be a list, not {_describe_type(value)}")
+            raise InvalidRowError(self.at(key), f"must be a list, not {_describe_type(value)}", code="wrong_type")
         return value
 
     def extra(self) -> dict[str, Any]:
@@ -348,13 +357,13 @@ class Row:
         rest = {
             key: value for key, value in self.value.items() if key not in self.read and value not in (None, "", [], {})
         }
-        return rest | self.kept
+        return rest | self.retained
 
 
 def _describe_type(value: Any) -> str:
     match value:
         case None:
-            return "nothing"
+            return "null"
         case bool():
             return "true or false"
         case str():

@@ -32,7 +32,7 @@ from localoffer.models import (
     SourceRecord,
     Status,
 )
-from localoffer.privacy.actions import retain_former_address, redact_former_contacts, retain_vacated_location
+from localoffer.privacy.actions import redact_former_contacts, retain_former_address, retain_vacated_location
 
 # Listings written in one transaction, which holds SQLite's write lock.
 LISTINGS_PER_TRANSACTION = 50
@@ -42,7 +42,7 @@ LISTED = "listed"
 class Batch:
     """A batch of listings from one source.
 
-    Call `compare()`, then `write()` in a transaction. `found` holds each listing's comparison result, and `touched`
+    Call `compare()`, then `write()` in a transaction. `results` holds each listing's comparison result, and `touched`
     the listings to reindex after writing. Values that a person edited or confirmed are not overwritten unless
     accepted in `reviewed`, which is keyed by source ID. `lock` selects the listings for update and needs a
     transaction.
@@ -64,11 +64,11 @@ class Batch:
         self.on = on
         self.reviewed = reviewed or {}
         self.lock = lock
-        self.found: list[ComparisonResult] = []
+        self.results: list[ComparisonResult] = []
         self.touched: set[UUID] = set()
 
     def count(self, outcome: str) -> int:
-        return sum(result.outcome == outcome for result in self.found)
+        return sum(result.outcome == outcome for result in self.results)
 
     def compare(self) -> None:
         self.records = {
@@ -77,43 +77,45 @@ class Batch:
                 source_id__in=[item.source_id for item in self.listings]
             )
         }
-        self.said = {item.source_id: item.said() for item in self.listings}
-        self.found = [ComparisonResult(item) for item in self.listings]
+        self.digests = {item.source_id: item.field_digests() for item in self.listings}
+        self.results = [ComparisonResult(item) for item in self.listings]
         changed = []
-        for result in self.found:
+        for result in self.results:
             listing = result.listing
             if record := self.records.get(listing.source_id):
                 # An editor may have linked it to an existing listing with another ID.
                 listing.id = record.service_id
-                result.was_said = record.said
+                result.previous_digests = record.said
                 if record.gone_on is not None:
                     result.differences.append(
                         Difference(
                             LISTED, "Status in the source", f"Removed on {format_value(record.gone_on)}", "Listed again"
                         )
                     )
-            if result.was_said != self.said[listing.source_id]:
+            if result.previous_digests != self.digests[listing.source_id]:
                 changed.append(result)
         if changed:
             self.stored = StoredRows([result.listing for result in changed], lock=self.lock)
-            self.changes = ChangeSet(self.stored, said=self.said, reviewed=self.reviewed)
-            comparison = Comparison(self.stored, self.changes, source=self.source, terms=self.terms, said=self.said)
+            self.changes = ChangeSet(self.stored, digests=self.digests, reviewed=self.reviewed)
+            comparison = Comparison(
+                self.stored, self.changes, source=self.source, terms=self.terms, digests=self.digests
+            )
             for result in changed:
                 comparison.compare(result)
-            comparison.settle_shared()
-        self.news = changed
+            comparison.compare_shared()
+        self.changed = changed
 
     def write(self, reason: str, *, by: AbstractBaseUser | None = None) -> None:
         """Write the accepted changes, recording `reason` and `by` in the history."""
-        self.how: dict[str, Any] = {"reason": reason, "by": by}
-        if self.news:
+        self.history_options: dict[str, Any] = {"reason": reason, "by": by}
+        if self.changed:
             self._flush()
             self._hide_confidential_addresses()
         self._restore_relisted()
         self._save_source_records()
 
     def _flush(self) -> None:
-        added = [result.listing for result in self.news if result.is_new]
+        added = [result.listing for result in self.changed if result.is_new]
         slugs = ServiceSlug.take([(listing.id, listing.name) for listing in added])
         for service in self.changes.new[Service]:
             service.slug = slugs[service.pk]  # type: ignore[attr-defined]  # they are listings
@@ -123,18 +125,18 @@ class Batch:
             retain_former_address(before, self.stored.locations[before.pk])
         for model in ORDER:
             if rows := self.changes.new[model]:
-                create_with_history(rows, **self.how)
+                create_with_history(rows, **self.history_options)
             altered = [row for row in self.changes.altered[model].values() if not row._state.adding]
             if altered and self.changes.fields[model]:
-                update_with_history(altered, sorted(self.changes.fields[model]), **self.how)
+                update_with_history(altered, sorted(self.changes.fields[model]), **self.history_options)
         # Delete after writing, or the writes would restore text that deletion redacts.
-        for gone, rows in _by_model(self.changes.leaving).items():
+        for gone, rows in _by_model(self.changes.deleted).items():
             gone._default_manager.filter(pk__in=[row.pk for row in rows]).delete()
         redact_former_contacts(people, now=self.changes.altered[Contact])  # type: ignore[arg-type]  # they are such
         for at in vacated:
             retain_vacated_location(at.location, left_by=self.stored.services[at.service_id])
         Confirmation.objects.bulk_create(self.changes.confirmations, batch_size=500)
-        self.touched.update(result.listing.id for result in self.news if result.outcome != UNCHANGED)
+        self.touched.update(result.listing.id for result in self.changed if result.outcome != UNCHANGED)
         places = self.changes.touched_places | set(self.changes.altered[Location])
         shared = ServiceAtLocation.objects.filter(location_id__in=places)
         self.touched.update(shared.values_list("service_id", flat=True))
@@ -146,20 +148,22 @@ class Batch:
 
         One that the source had already marked confidential must have been made public locally, so it is left alone.
         """
-        results = {result.listing.id: result for result in self.news if self._has_new_value(result, HIDDEN_ADDRESSES)}
+        results = {
+            result.listing.id: result for result in self.changed if self._has_new_value(result, HIDDEN_ADDRESSES)
+        }
         if not results:
             return
         opened = Service.objects.filter(pk__in=results, places__location__mask_exact_address=False)
         for service in Service.objects.filter(pk__in=opened).with_parts():
             result = results[service.pk]
-            if hidden := hide_confidential_addresses(service, result.listing.places or (), **self.how):
+            if hidden := hide_confidential_addresses(service, result.listing.places or (), **self.history_options):
                 result.is_written = result.is_hidden = True
                 self.touched |= hidden
 
     def _has_new_value(self, result: ComparisonResult, name: str) -> bool:
         """Return whether the source's value for `name` is new since the last import."""
-        digest = self.said[result.listing.source_id].get(name)
-        return digest is not None and digest != (result.was_said or {}).get(name)
+        digest = self.digests[result.listing.source_id].get(name)
+        return digest is not None and digest != (result.previous_digests or {}).get(name)
 
     def _vacated_confidential_venues(self) -> list[ServiceAtLocation]:
         """Return the stored venue links that are about to move away from a confidential address."""
@@ -179,10 +183,10 @@ class Batch:
         Each returns to its previous status, unless the source now says that it is temporarily closed.
         """
         relisted: dict[UUID, ComparisonResult] = {}
-        for result in self.found:
+        for result in self.results:
             record = self.records.get(result.listing.source_id)
             choice = self.reviewed.get(result.listing.source_id)
-            if record and record.gone_on and (choice is None or LISTED in choice.takes):
+            if record and record.gone_on and (choice is None or LISTED in choice.accepted):
                 relisted[record.service_id] = result
         shown_again = []
         for service in Service.objects.filter(pk__in=relisted, status=Status.INACTIVE):
@@ -202,17 +206,17 @@ class Batch:
                 )
                 shown_again.append(service)
         if shown_again:
-            update_with_history(shown_again, ["status"], **self.how)
+            update_with_history(shown_again, ["status"], **self.history_options)
             self.touched.update(service.pk for service in shown_again)
 
     def _save_source_records(self) -> None:
         new: list[SourceRecord] = []
         altered: dict[int, SourceRecord] = {}
-        for result in self.news:
+        for result in self.changed:
             key = result.listing.source_id
-            digests = {name: digest for name, digest in self.said[key].items() if name not in result.waiting}
-            previous = result.was_said or {}
-            digests |= {name: previous[name] for name in result.waiting if name in previous}
+            digests = {name: digest for name, digest in self.digests[key].items() if name not in result.pending}
+            previous = result.previous_digests or {}
+            digests |= {name: previous[name] for name in result.pending if name in previous}
             record = self.records.get(key)
             if record is None:
                 record = SourceRecord(

@@ -27,19 +27,19 @@ class ChangeSet:
     current: ComparisonResult
 
     def __init__(
-        self, stored: StoredRows, *, said: dict[str, dict[str, str]], reviewed: Mapping[str, ReviewChoices]
+        self, stored: StoredRows, *, digests: dict[str, dict[str, str]], reviewed: Mapping[str, ReviewChoices]
     ) -> None:
         self.stored = stored
-        self.said = said
+        self.digests = digests
         self.reviewed = reviewed
         self.new: dict[type[models.Model], list[models.Model]] = defaultdict(list)
         self.altered: dict[type[models.Model], dict[Any, models.Model]] = defaultdict(dict)
         self.fields: dict[type[models.Model], set[str]] = defaultdict(set)
-        self.leaving: list[models.Model] = []
+        self.deleted: list[models.Model] = []
         self.confirmations: list[Confirmation] = []
         self.touched_places: set[UUID] = set()
 
-    def may(self, key: str, label: str, old: str, new: str, guard: str) -> bool:
+    def should_apply(self, key: str, label: str, old: str, new: str, guard: str) -> bool:
         """Record a difference and return whether to apply it."""
         result = self.current
         result.differences.append(Difference(key, label, old, new, guard))
@@ -47,14 +47,14 @@ class ChangeSet:
         if choice is None:
             accepted = not guard
         else:
-            accepted = choice.takes.get(key) == old and (not guard or key in choice.though_guarded)
-            if key in choice.takes and not accepted:
-                result.overtaken.append(label)
-        if not accepted and not (choice and key in choice.left):
-            result.waiting.add(key if key in self.said[result.listing.source_id] else key.split(".")[0])
+            accepted = choice.accepted.get(key) == old and (not guard or key in choice.overridden)
+            if key in choice.accepted and not accepted:
+                result.stale_fields.append(label)
+        if not accepted and not (choice and key in choice.skipped):
+            result.pending.add(key if key in self.digests[result.listing.source_id] else key.split(".")[0])
         return accepted
 
-    def may_change_children(
+    def should_apply_children(
         self,
         model: type[models.Model],
         owner: str,
@@ -66,27 +66,27 @@ class ChangeSet:
         *,
         guard: str = "",
     ) -> bool:
-        """Like `may()`, for a parent's whole set of child rows."""
+        """Like `should_apply()`, for a parent's whole set of child rows."""
         if parent._state.adding:
             return True
         guard = guard or self.current.confirmed
         if WHOLE in self.stored.edited_children[model, owner].get(parent.pk, ()):
             guard = guard or EDITED_LOCALLY
-        return self.may(key, label, old, new, guard)
+        return self.should_apply(key, label, old, new, guard)
 
-    def guard(self, row: models.Model, name: str) -> str:
+    def get_guard(self, row: models.Model, name: str) -> str:
         """Return the reason a field needs an editor's approval to overwrite, or an empty string."""
         model_field = row._meta.get_field(name)
         if not getattr(model_field, "editable", True):
             return ""
         return self.current.confirmed or (
-            EDITED_LOCALLY if name in self.stored.hands.get(type(row), {}).get(row.pk, ()) else ""
+            EDITED_LOCALLY if name in self.stored.edited_fields.get(type(row), {}).get(row.pk, ()) else ""
         )
 
     def assign(self, row: models.Model, values: Values, *, under: str = "", about: str = "") -> None:
         """Set the changed values that are unguarded or approved."""
         if row._state.adding:
-            self.put(row, values)
+            self.set_values(row, values)
             return
         accepted = {}
         for name, value in values.items():
@@ -96,11 +96,13 @@ class ChangeSet:
             model_field = row._meta.get_field(name)
             assert isinstance(model_field, models.Field)
             old, new = format_value(current, model_field), format_value(value, model_field)
-            if self.may(under + name, about + field_label(type(row), name), old, new, self.guard(row, name)):
+            if self.should_apply(
+                under + name, about + field_label(type(row), name), old, new, self.get_guard(row, name)
+            ):
                 accepted[name] = value
-        self.put(row, accepted)
+        self.set_values(row, accepted)
 
-    def put(self, row: models.Model, values: Values, *, if_written: bool = False) -> None:
+    def set_values(self, row: models.Model, values: Values, *, if_written: bool = False) -> None:
         """Set changed values unconditionally. With `if_written`, only if the listing has other changes."""
         differing = {name: value for name, value in values.items() if getattr(row, name) != value}
         if not differing or (if_written and not (self.current.is_written or self.current.is_new)):
@@ -114,7 +116,7 @@ class ChangeSet:
             self.fields[type(row)] |= differing.keys()
             self.current.journal.append(Changed(row, old))
 
-    def make(self, row: models.Model, *, on: models.Model | None = None) -> None:
+    def create(self, row: models.Model, *, on: models.Model | None = None) -> None:
         """Queue a new row. A child of a new parent `on` needs no undo log entry of its own."""
         self.new[type(row)].append(row)
         self.current.is_written = True
@@ -122,7 +124,7 @@ class ChangeSet:
             self.current.journal.append(Created(row))
 
     def remove(self, row: models.Model) -> None:
-        self.leaving.append(row)
+        self.deleted.append(row)
         self.current.is_written = True
         self.current.journal.append(Removed(row))
 
@@ -130,7 +132,7 @@ class ChangeSet:
         self,
         model: type[models.Model],
         parent: Parent,
-        held: list[Any],
+        stored: list[Any],
         wanted: list[Values],
         *,
         under: str,
@@ -138,7 +140,7 @@ class ChangeSet:
         key: str = "oruk_id",
     ) -> bool:
         """Update the children of `parent` to match `wanted`, reusing rows. Return whether anything changed."""
-        pairs = list(_pair_rows(held, wanted, key if hasattr(model, key) else ""))
+        pairs = list(_pair_rows(stored, wanted, key if hasattr(model, key) else ""))
         if all(
             existing is not None
             and values is not None
@@ -147,15 +149,15 @@ class ChangeSet:
         ):
             return False
         owner = f"{parent[0]}_id"
-        words = about + str(model._meta.verbose_name_plural)
-        label = words[:1].upper() + words[1:]
-        if not parent[1]._state.adding and not self.may_change_children(
+        plural = about + str(model._meta.verbose_name_plural)
+        label = plural[:1].upper() + plural[1:]
+        if not parent[1]._state.adding and not self.should_apply_children(
             model,
             owner,
             parent[1],
             under,
             label,
-            format_rows(model, map(field_values, held)),
+            format_rows(model, map(field_values, stored)),
             format_rows(model, wanted),
         ):
             return False
@@ -163,9 +165,9 @@ class ChangeSet:
             if values is None:
                 self.remove(existing)
             elif existing is None:
-                self.make(model(**{parent[0]: parent[1]}, **values), on=parent[1])
+                self.create(model(**{parent[0]: parent[1]}, **values), on=parent[1])
             else:
-                self.put(
+                self.set_values(
                     existing, values | _reset_consent(existing, values) | _preserve_cancellations(existing, values)
                 )
         return True

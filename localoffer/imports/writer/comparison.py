@@ -34,35 +34,35 @@ CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"
 class Comparison:
     """Compare incoming listings with `stored` and add the differences to `changes`.
 
-    Call `compare()` for each listing, then `settle_shared()` once."""
+    Call `compare()` for each listing, then `compare_shared()` once."""
 
     def __init__(
-        self, stored: StoredRows, changes: ChangeSet, *, source: str, terms: Terms, said: dict[str, dict[str, str]]
+        self, stored: StoredRows, changes: ChangeSet, *, source: str, terms: Terms, digests: dict[str, dict[str, str]]
     ) -> None:
         self.stored = stored
         self.changes = changes
         self.source = source
         self.terms = terms
-        self.said = said
+        self.digests = digests
         self.identifiers: dict[UUID, tuple[list[Values], ComparisonResult]] = {}
         self.facts: dict[UUID, tuple[list[Values], ComparisonResult]] = {}
 
-    def compare(self, found: ComparisonResult) -> None:
+    def compare(self, result: ComparisonResult) -> None:
         """Queue the changes that the source has made to one listing since the last import."""
-        self.changes.current, listing, digests = found, found.listing, self.said[found.listing.source_id]
+        self.changes.current, listing, digests = result, result.listing, self.digests[result.listing.source_id]
         service = self.stored.services.get(listing.id)
-        found.is_new = service is None
+        result.is_new = service is None
         if service is None:
             service = Service(id=listing.id)
-        before = found.was_said or {}
-        found.confirmed = _describe_local_confirmation(service, before)
+        before = result.previous_digests or {}
+        result.confirmed = _describe_local_confirmation(service, before)
         changed = {name for name, digest in digests.items() if before.get(name) != digest}
         dropped = before.keys() - digests.keys()
 
         values = {name: listing.values[name] for name in changed if name in listing.values}
         values |= {name: _default(Service, name) for name in dropped if name in _names(Service)}
         values |= self._organisation(listing, changed, dropped)
-        if found.confirmed and _is_before(listing.values.get("checked_on"), service.checked_on):
+        if result.confirmed and _is_before(listing.values.get("checked_on"), service.checked_on):
             # The local confirmation is newer than the source's, or the source has withdrawn its own.
             values = {name: value for name, value in values.items() if name not in CHECKED}
         if "organization_id" in values:
@@ -75,10 +75,10 @@ class Comparison:
             self._store_unresolved_ids(service, "organization_id", self._unknown_organisation(listing))
         self._parts(listing, service, changed | dropped)
         self._retry_unresolved(listing, digests)
-        self.changes.put(service, {"source": self.source, "source_id": listing.source_id}, if_written=True)
-        if found.is_new:
+        self.changes.set_values(service, {"source": self.source, "source_id": listing.source_id}, if_written=True)
+        if result.is_new:
             self.changes.new[Service].append(service)
-            found.journal.append(Created(service))
+            result.journal.append(Created(service))
 
     def _confirm(self, service: Service, on: date) -> None:
         """Record the confirmation that the source reports."""
@@ -123,7 +123,7 @@ class Comparison:
         existing = self.stored.organisations.get(row.id)
         if existing is None:
             self.stored.organisations[row.id] = existing = Organization(id=row.id, source=self.source, **row.values)
-            self.changes.make(existing)
+            self.changes.create(existing)
         else:
             self.changes.assign(existing, row.values, under="organisation.", about="Organisation: ")
         self.identifiers[row.id] = (row.identifiers, self.changes.current)
@@ -132,19 +132,19 @@ class Comparison:
     def _assign_organisation(self, service: Service, wanted: UUID | None) -> None:
         """Change the listing's organisation, showing the difference by name."""
         if service._state.adding or service.organization_id == wanted:
-            self.changes.put(service, {"organization_id": wanted})
+            self.changes.set_values(service, {"organization_id": wanted})
             return
         incoming = self.stored.organisations.get(wanted) if wanted else None
         current = service.organization
-        guard = self.changes.guard(service, "organization_id")
-        if self.changes.may(
+        guard = self.changes.get_guard(service, "organization_id")
+        if self.changes.should_apply(
             "organisation",
             "Organisation",
             format_value(current and current.name),
             format_value(incoming and incoming.name),
             guard,
         ):
-            self.changes.put(service, {"organization_id": wanted})
+            self.changes.set_values(service, {"organization_id": wanted})
 
     def _unknown_organisation(self, listing: Listing) -> str | None:
         """Return the organisation's ID if it is referenced but has not been imported yet."""
@@ -159,7 +159,7 @@ class Comparison:
 
     def _store_unresolved_ids(self, service: Service, name: str, ids: str | list[str] | None) -> None:
         """Store unresolved IDs in the listing's `extra`."""
-        self.changes.put(
+        self.changes.set_values(
             service,
             {
                 "extra": {key: value for key, value in service.extra.items() if key != name}
@@ -196,11 +196,11 @@ class Comparison:
             if existing is None:
                 existing = ServiceAtLocation(service=service, **values)
                 guard = self._protect_replacement(location) if was_confidential else ""
-                if not self.changes.may_change_children(
+                if not self.changes.should_apply_children(
                     ServiceAtLocation, "service_id", service, f"{under}place", "Venue", "", about, guard=guard
                 ):
                     continue
-                self.changes.make(existing, on=service)
+                self.changes.create(existing, on=service)
             else:
                 self._move(existing, location, under=under)
                 del values["location_id"]
@@ -218,7 +218,7 @@ class Comparison:
                 )
         for place in (place for places in stored_places.values() for place in places):
             about = str(place.location)
-            if self.changes.may_change_children(
+            if self.changes.should_apply_children(
                 ServiceAtLocation, "service_id", service, f"places.{place.location_id}.place", "Venue", about, ""
             ):
                 # Its child rows are deleted with it.
@@ -230,11 +230,11 @@ class Comparison:
         """Move a venue to another location, showing the difference by name."""
         if at.location_id == location.pk:
             return
-        guard = self.changes.guard(at, "location_id")
+        guard = self.changes.get_guard(at, "location_id")
         if at.location.mask_exact_address:
             guard = self._protect_replacement(location) or guard
-        if self.changes.may(f"{under}location_id", "Venue", str(at.location), str(location), guard):
-            self.changes.put(at, {"location_id": location.pk})
+        if self.changes.should_apply(f"{under}location_id", "Venue", str(at.location), str(location), guard):
+            self.changes.set_values(at, {"location_id": location.pk})
 
     @staticmethod
     def _protect_replacement(location: Location) -> str:
@@ -257,7 +257,7 @@ class Comparison:
         if location is None:
             location = Location(id=place.location_id, source=self.source, **values)
             self.stored.locations[place.location_id] = location
-            self.changes.make(location)
+            self.changes.create(location)
             return
         if location.source == self.source:
             values = {name: _default(Location, name) for name in LOCATION_FIELDS} | values
@@ -271,7 +271,7 @@ class Comparison:
         rest = {name: value for name, value in fact.items() if name != "point"}
         return rest | {"point_id": self.terms.ids.get(("access", fact["point"]))}
 
-    def settle_shared(self) -> None:
+    def compare_shared(self) -> None:
         """Sync the child rows of organisations and locations, which several listings may share."""
         stored_rows = group_by(
             OrganizationIdentifier.objects.filter(organization_id__in=list(self.identifiers)), "organization_id"

@@ -7,7 +7,7 @@ from uuid import UUID
 from localoffer.imports.types import PlaceRow
 from localoffer.lib import clusters
 from localoffer.models import Location, LocationType, Service, ServiceAtLocation
-from localoffer.models.locations import outcode_of, format_postcode
+from localoffer.models.locations import format_postcode, outcode_of
 from localoffer.providers import editable_fields
 
 HIDDEN = "The address is now confidential, as it is in the source."

@@ -14,13 +14,13 @@ ADDED, CHANGED, UNCHANGED = "added", "changed", "unchanged"
 class ReviewChoices:
     """An editor's choices for one listing.
 
-    `takes` maps each accepted difference to the old value that the editor saw. `left` holds the skipped ones, and
-    `though_guarded` those accepted despite a local edit or confirmation.
+    `accepted` maps each accepted difference to the old value that the editor saw. `skipped` holds the rejected keys, and
+    `overridden` those accepted despite a local edit or confirmation.
     """
 
-    takes: Mapping[str, str] = field(default_factory=dict)
-    left: frozenset[str] = frozenset()
-    though_guarded: frozenset[str] = frozenset()
+    accepted: Mapping[str, str] = field(default_factory=dict)
+    skipped: frozenset[str] = frozenset()
+    overridden: frozenset[str] = frozenset()
 
 
 @dataclass(slots=True)
@@ -34,13 +34,13 @@ class ComparisonResult:
     confirmed: str = ""
     differences: list[Difference] = field(default_factory=list)
     # Fields that were neither applied nor skipped by an editor. The next import compares them again.
-    waiting: set[str] = field(default_factory=set)
+    pending: set[str] = field(default_factory=set)
     # Accepted fields that were not applied, because they were edited after the preview.
-    overtaken: list[str] = field(default_factory=list)
+    stale_fields: list[str] = field(default_factory=list)
     # Whether an address was made confidential in addition to the accepted changes.
     is_hidden: bool = False
     journal: list[Entry] = field(default_factory=list)
-    was_said: dict[str, str] | None = None
+    previous_digests: dict[str, str] | None = None
 
     @property
     def is_reportable(self) -> bool:

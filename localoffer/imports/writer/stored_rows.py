@@ -24,16 +24,16 @@ from localoffer.models import (
 
 
 class StoredRows:
-    """The stored rows for the listings in `news`, and which of their fields a person last edited or confirmed.
+    """The stored rows for `listings`, and which of their fields a person last edited or confirmed.
 
     With `lock`, which needs a transaction, the listings are selected for update."""
 
-    def __init__(self, news: list[Listing], *, lock: bool) -> None:
+    def __init__(self, listings: list[Listing], *, lock: bool) -> None:
         services = Service.objects.select_for_update() if lock else Service.objects.all()
-        self.services = services.in_bulk([listing.id for listing in news])
-        places = [place for listing in news for place in listing.places or ()]
-        organisations = {listing.organisation.id for listing in news if listing.organisation}
-        organisations |= {listing.organisation_id for listing in news if listing.organisation_id}
+        self.services = services.in_bulk([listing.id for listing in listings])
+        places = [place for listing in listings for place in listing.places or ()]
+        organisations = {listing.organisation.id for listing in listings if listing.organisation}
+        organisations |= {listing.organisation_id for listing in listings if listing.organisation_id}
         self.organisations = Organization.objects.in_bulk(list(organisations))
         self.locations = Location.objects.in_bulk(list({place.location_id for place in places}))
         service_ids = list(self.services)
@@ -63,7 +63,7 @@ class StoredRows:
             (Location, list(self.locations)),
             (ServiceAtLocation, place_ids),
         )
-        self.hands: dict[type[models.Model], dict[Any, set[str]]] = {
+        self.edited_fields: dict[type[models.Model], dict[Any, set[str]]] = {
             model: get_manually_edited_fields(model, "id", keys) if keys else {} for model, keys in rows
         }
         owned: list[tuple[type[models.Model], str, list[Any]]] = [
@@ -74,7 +74,8 @@ class StoredRows:
         owned += [(model, "service_id", service_ids) for model in of_listings]
         owned += [(PARTS[name], "service_at_location_id", place_ids) for name in PLACE_PARTS]
         self.edited_children = {
-            (model, owner): get_manually_edited_fields(model, owner, keys, whole=True) if keys else {} for model, owner, keys in owned
+            (model, owner): get_manually_edited_fields(model, owner, keys, whole=True) if keys else {}
+            for model, owner, keys in owned
         }
         self._load_confirmed(place_ids)
 
@@ -98,7 +99,7 @@ class StoredRows:
             self.edited_children[AccessFact, "location_id"].setdefault(key, set()).add(WHOLE)
         places = confirmations.filter(place__in=place_ids).values_list("place_id", "place__location_id")
         for place, location in places:
-            self.hands[Location].setdefault(location, set()).update(LOCATION_FIELDS)
+            self.edited_fields[Location].setdefault(location, set()).update(LOCATION_FIELDS)
             for name in PLACE_PARTS:
                 self.edited_children[PARTS[name], "service_at_location_id"].setdefault(place, set()).add(WHOLE)
 

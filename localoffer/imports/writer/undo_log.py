@@ -16,7 +16,7 @@ class Created:
 
     row: models.Model
 
-    def kept(self) -> list[Any]:
+    def to_json(self) -> list[Any]:
         return ["made", self.row._meta.model_name, _serialize(self.row.pk)]
 
 
@@ -27,7 +27,7 @@ class Changed:
     row: models.Model
     old: dict[str, Any]
 
-    def kept(self) -> list[Any]:
+    def to_json(self) -> list[Any]:
         return ["changed", self.row._meta.model_name, _serialize(self.row.pk), _serialize_values(self.old)]
 
 
@@ -38,7 +38,7 @@ class Removed:
         self.row = row
         self.values = _serialize_values(field_values(row))
 
-    def kept(self) -> list[Any]:
+    def to_json(self) -> list[Any]:
         return ["removed", self.row._meta.model_name, self.values]
 
 

@@ -15,4 +15,4 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(f"{send_safeguarding_reminders(now=timezone.now())} comments nobody has read in time")
+        self.stdout.write(f"{send_safeguarding_reminders(now=timezone.now())} comments not read in time")

@@ -9,7 +9,7 @@ from search.lib import dates
 
 
 class Command(BaseCommand):
-    help = "For a nightly run: finds the links of listings and guides that lead nowhere, for who looks after them."
+    help = "Run nightly. Checks listings and guides for broken links, and records them for editors."
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.stdout.write(str(check_links(today=dates.today())))

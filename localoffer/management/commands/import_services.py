@@ -15,15 +15,15 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 class Command(BaseCommand):
     help = (
-        "Takes in services from a file (Open Referral UK or Outpost JSON, .ndjson, a CSV table) or a feed’s address. "
-        "What a person checked is not overwritten. What was done stands under Imports, where it can be undone."
+        "Imports services from a file (Open Referral UK or Outpost JSON, NDJSON or CSV) or a feed URL. Details that "
+        "were confirmed or edited locally are not overwritten. The import can be undone under Imports in the admin."
     )
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("file", help="a file, or the address of a feed")
-        parser.add_argument("--source", help="the name of the source; the file’s name or the address unless given")
-        parser.add_argument("--mapping", type=Path, help="CSV or JSON: their term, our code")
-        parser.add_argument("--dry-run", action="store_true", help="say what would happen and change nothing")
+        parser.add_argument("file", help="a file path or feed URL")
+        parser.add_argument("--source", help="the source name (default: the file name or URL)")
+        parser.add_argument("--mapping", type=Path, help="a CSV or JSON file that maps source terms to category codes")
+        parser.add_argument("--dry-run", action="store_true", help="report the changes without saving them")
 
     def handle(self, *args: Any, **options: Any) -> None:
         place = options["file"]

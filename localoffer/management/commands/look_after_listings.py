@@ -20,9 +20,10 @@ from search.models import CrisisContact
 
 class Command(BaseCommand):
     help = (
-        "For a daily run: asks providers whether their listings are still right, hides what a rule says, erases "
-        "the e-mail or phone of everyone whose comment was answered, and where paper was sent, 28 days ago, reads the sources whose day it is "
-        "(what they would change waits for an editor), erases what old imports read, old links, old claims and the addresses of former providers, renews the search index for the day, and names the numbers for people in danger that somebody has to confirm within a month."
+        "Run daily. Asks providers to confirm their listings and hides overdue ones. Erases commenters' contact details "
+        "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
+        "emails. Prepares scheduled imports for review, lists crisis contacts that need confirming within a month, "
+        "and refreshes the search index."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -32,12 +33,16 @@ class Command(BaseCommand):
         self.stdout.write(f"{hide_overdue(today=today)} listings hidden")
         erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
         self.stdout.write(f"{erased} contacts erased")
-        self.stdout.write(f"{delete_expired_links()} links to sign in deleted, {erase_expired_claims(today=today)} old claims erased")
-        self.stdout.write(f"{erase_former_providers(today=today)} addresses of former providers erased")
+        self.stdout.write(
+            f"{delete_expired_links()} sign-in links deleted, {erase_expired_claims(today=today)} old claims erased"
+        )
+        self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())
-        self.stdout.write(f"{len(plans)} imports to look at, {purge_old_import_data(today=today)} old imports erased")
-        for problem in crisis_checks.validate_contacts(CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD):
-            self.stdout.write(f"To put right within a month, for people in danger: {problem}")
-        self.stdout.write(f"{indexing_actions.sync().done} entries of the search index renewed")
+        self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data(today=today)} old imports erased")
+        for problem in crisis_checks.validate_contacts(
+            CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD
+        ):
+            self.stdout.write(f"Crisis contact to fix within a month: {problem}")
+        self.stdout.write(f"{indexing_actions.sync().done} search index entries updated")

@@ -6,12 +6,12 @@ from django.core.management.base import BaseCommand
 from django.utils import timezone
 
 from localoffer.webhooks.delivery import deliver
-from localoffer.webhooks.events import purge_old_events, process_queued_changes
+from localoffer.webhooks.events import process_queued_changes, purge_old_events
 from search.lib import dates
 
 
 class Command(BaseCommand):
-    help = "For a run every few minutes: finds out which listings changed and tells the webhooks of it."
+    help = "Run every few minutes. Records changes to listings and delivers webhook messages."
 
     def handle(self, *args: Any, **options: Any) -> None:
         changes = process_queued_changes()

@@ -12,10 +12,10 @@ from signpost.inputs.limits import LimitError
 
 
 class Command(BaseCommand):
-    help = "Reads delivery reports (files, or one from the standard input), and adds who they name to the call list."
+    help = "Reads bounce reports from files or standard input, and adds the affected providers to the call list."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("files", nargs="*", type=Path, help="one message each, as a mail server keeps them")
+        parser.add_argument("files", nargs="*", type=Path, help="raw email messages, one per file")
 
     def handle(self, *args: Any, **options: Any) -> None:
         added = refused = 0

@@ -144,7 +144,7 @@ def test_unknown_topic_is_skipped_until_mapped(
     output, code = run("import_guides", folder)
 
     assert code == 0
-    assert output[0].startswith("unknown ask-for-a-plan: topics: “Parents” is none of our needs or topics")
+    assert output[0].startswith("unknown ask-for-a-plan: topics: “Parents” is not a known need or topic")
     assert [term.name for term in GuidePage.objects.get().topics()] == ["Your rights and disagreements"]
     TermMapping.objects.create(theirs="parents", term=Term.objects.get(code="parents-carers-and-siblings"))
     assert run("import_guides", folder) == (["0 added, 1 changed, 0 unchanged, 0 gone, 0 refused"], 0)

@@ -13,7 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.row import InvalidRowError, sanitize_json
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
-from tests.localoffer.support.feeds import a_service, at_a_place, write_feed, run
+from tests.localoffer.support.feeds import a_service, at_a_place, run, write_feed
 from tests.properties import examples
 
 pytestmark = pytest.mark.django_db

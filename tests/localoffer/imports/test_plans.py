@@ -43,6 +43,7 @@ from localoffer.models import (
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_access, confirm_place
 from localoffer.taxonomy.actions import merge
 from search.models import Note
+from tests.errors import raises_code
 from tests.localoffer.imports.test_run import count_rows_by_model
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -304,7 +305,7 @@ def test_listing_deleted_after_preview_is_not_recreated(editor: User) -> None:
 def test_a_plan_is_applied_once(editor: User) -> None:
     plan = apply_rows([a_service()], editor)
 
-    with pytest.raises(PlanStateError, match="no longer awaiting review"):
+    with raises_code(PlanStateError, "not_awaiting_review"):
         apply(plan=plan, by=editor)
 
 
@@ -914,7 +915,7 @@ def test_undo_keeps_location_used_by_another_listing(editor: User) -> None:
 
 
 def test_an_import_that_was_not_applied_cannot_be_undone(editor: User) -> None:
-    with pytest.raises(PlanStateError, match="applied"):
+    with raises_code(PlanStateError, "not_applied"):
         undo(plan=make_plan([a_service()]), by=editor)
 
 

@@ -35,7 +35,7 @@ from localoffer.privacy.masking import masked
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search.documents import service_document
 from search.models import Note
-from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, write_feed, run
+from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, run, write_feed
 
 pytestmark = pytest.mark.django_db
 
@@ -346,7 +346,9 @@ def test_mapping_to_unknown_code_is_rejected(tmp_path: Path) -> None:
 
 
 def test_dry_run_reports_without_saving(tmp_path: Path) -> None:
-    file = write_feed(tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)])
+    file = write_feed(
+        tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)]
+    )
     before = count_rows_by_model()
 
     output, code = run("import_services", file, dry_run=True)
@@ -447,8 +449,9 @@ def test_renaming_a_contact_requires_new_consent() -> None:
     contact = Contact.objects.get()
     contact.name = "Tom Hart"
 
-    with pytest.raises(ValidationError, match="The consent was given by Jane Lee, not Tom Hart"):
+    with pytest.raises(ValidationError) as raised:
         contact.full_clean()
+    assert "consent_mismatch" in [error.code for error in raised.value.error_dict["agreed_with"]]
 
     contact.agreed_with = "Tom Hart, by e-mail"
     contact.full_clean()

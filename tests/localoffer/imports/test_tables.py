@@ -69,9 +69,9 @@ def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory:
     assert service.extra["Colour (column)"] == "red"
 
 
-@pytest.mark.parametrize(("said", "secret"), [("Yes", True), ("hidden", True), ("no", False), ("", False)])
-def test_confidential_address_column(tmp_path: Path, said: str, secret: bool) -> None:
-    text = f"Name,Address,Postcode,Hide address\nChildminder,1 Quiet Road,CV1 1AA,{said}\n"
+@pytest.mark.parametrize(("cell", "secret"), [("Yes", True), ("hidden", True), ("no", False), ("", False)])
+def test_confidential_address_column(tmp_path: Path, cell: str, secret: bool) -> None:
+    text = f"Name,Address,Postcode,Hide address\nChildminder,1 Quiet Road,CV1 1AA,{cell}\n"
 
     import_services(rows(write_csv(tmp_path / "them.csv", text), source="them"), source="them")
 
@@ -109,7 +109,7 @@ def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> N
 
 
 @pytest.mark.parametrize(
-    ("said", "ages"),
+    ("cell", "ages"),
     [
         ("6 years - 14 years", (6, 14)),
         ("11+", (11, None)),
@@ -130,8 +130,8 @@ def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> N
         ("Nov-16", (11, 16)),  # and 11-16
     ],
 )
-def test_age_formats(tmp_path: Path, said: str, ages: tuple[float | None, float | None]) -> None:
-    run("import_services", write_csv(tmp_path / "clubs.csv", f"Name,Ages\nSunbeams,{said}\n"))
+def test_age_formats(tmp_path: Path, cell: str, ages: tuple[float | None, float | None]) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", f"Name,Ages\nSunbeams,{cell}\n"))
 
     assert (Service.objects.get().minimum_age, Service.objects.get().maximum_age) == ages
 
@@ -146,7 +146,7 @@ def test_unparsed_ages_go_in_eligibility(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "when"),
+    ("cell", "when"),
     [
         ("Sat and Sunday", ("WEEKLY", "SA,SU", "")),
         ("Mon-Fri", ("WEEKLY", "MO,TU,WE,TH,FR", "")),
@@ -165,8 +165,8 @@ def test_unparsed_ages_go_in_eligibility(tmp_path: Path) -> None:
         ("1st Monday and 3rd Tuesday", ("", "", "1st Monday and 3rd Tuesday")),
     ],
 )
-def test_day_formats(tmp_path: Path, said: str, when: tuple[str, str, str]) -> None:
-    run("import_services", write_csv(tmp_path / "clubs.csv", f'Name,Day\nSunbeams,"{said}"\n'))
+def test_day_formats(tmp_path: Path, cell: str, when: tuple[str, str, str]) -> None:
+    run("import_services", write_csv(tmp_path / "clubs.csv", f'Name,Day\nSunbeams,"{cell}"\n'))
 
     schedule = Service.objects.get().schedules.get()
     assert (schedule.freq, schedule.byday, schedule.description) == when

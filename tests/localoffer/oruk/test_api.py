@@ -18,7 +18,7 @@ from localoffer.taxonomy.identifiers import taxonomy_id, term_id
 from search.models import Postcode
 from tests.localoffer.support.council import access_term, at, key, needs, topics
 from tests.localoffer.support.feeds import a_service
-from tests.localoffer.support.oruk_feed import FEED, get_all_items, get, names
+from tests.localoffer.support.oruk_feed import FEED, get, get_all_items, names
 
 LISTINGS = [
     a_service(
@@ -61,7 +61,7 @@ def feed(directory):
 
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize(
-    ("question", "found"),
+    ("params", "expected"),
     [
         ({}, {"Saturday swimming", "Fair day", "Advice line", "Closed pool"}),
         ({"search": "swimming"}, {"Saturday swimming", "Advice line"}),
@@ -83,13 +83,13 @@ def feed(directory):
         ({"postcode": "CV6 1AA", "proximity": 5000}, {"Saturday swimming", "Fair day"}),
     ],
 )
-def test_service_filters(client, question, found):
-    assert names(client, **question) == found
+def test_service_filters(client, params, expected):
+    assert names(client, **params) == expected
 
 
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize(
-    ("question", "found"),
+    ("params", "expected"),
     [
         ({}, {"Saturday swimming", "Fair day"}),
         ({"day": "SA"}, {"Saturday swimming"}),
@@ -98,8 +98,8 @@ def test_service_filters(client, question, found):
         ({"postcode": "CV6 1AA"}, {"Saturday swimming"}),
     ],
 )
-def test_service_at_location_filters(client, question, found):
-    assert names(client, "/service_at_locations", **question) == found
+def test_service_at_location_filters(client, params, expected):
+    assert names(client, "/service_at_locations", **params) == expected
 
 
 @pytest.mark.usefixtures("feed")
@@ -265,7 +265,7 @@ def test_invalid_parameter_returns_400(client, parameter, value):
 
     assert response.status_code == 400
     assert response.json()["parameter"] == parameter
-    assert response.json()["error"].startswith("Write ")
+    assert response.json()["error"].startswith("Use ")
     assert response.headers["Access-Control-Allow-Origin"] == "*"
 
 
@@ -314,7 +314,7 @@ def test_api_is_read_only(client, directory):
     assert preflight.status_code == 204
     assert "If-None-Match" in preflight.headers["Access-Control-Allow-Headers"]
     response = Client(enforce_csrf_checks=True).post(f"{FEED}/services")
-    assert (response.status_code, response.json()["error"]) == (405, "This address can only be read. Use GET.")
+    assert (response.status_code, response.json()["error"]) == (405, "This API is read-only. Use GET.")
     assert client.head(f"{FEED}/services").status_code == 200
 
 

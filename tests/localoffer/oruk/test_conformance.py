@@ -11,7 +11,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import Contact, Service
 from search.lib.dates import today
 from tests.conftest import fresh_copy
-from tests.localoffer.support.oruk_feed import FEED, schema_errors, get_all_items, get, nested, pages
+from tests.localoffer.support.oruk_feed import FEED, get, get_all_items, nested, pages, schema_errors
 
 KINDS = {
     "services": "service",

@@ -502,8 +502,9 @@ def test_contact_is_published_with_consent(client: Client, harbour: Service) -> 
 
 def test_personal_name_requires_is_personal(harbour: Service) -> None:
     contact = Contact(service=harbour, name="Jane Smith", phone="07700 900123")
-    with pytest.raises(ValidationError, match="Tick this box if these are personal details"):
+    with pytest.raises(ValidationError) as raised:
         contact.full_clean()
+    assert "personal_name" in [error.code for error in raised.value.error_dict["is_personal"]]
     contact.is_personal = True
     contact.full_clean()
     assert not contact.is_public
@@ -513,8 +514,9 @@ def test_personal_name_requires_is_personal(harbour: Service) -> None:
     team.save()
     assert team.is_public
     team.name = "Jane Smith"
-    with pytest.raises(ValidationError, match="Tick this box if these are personal details"):
+    with pytest.raises(ValidationError) as raised:
         team.full_clean()
+    assert "personal_name" in [error.code for error in raised.value.error_dict["is_personal"]]
 
 
 def test_masked_listing_cannot_be_saved(harbour: Service) -> None:

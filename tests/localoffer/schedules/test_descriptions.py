@@ -13,7 +13,7 @@ SATURDAY = date(2026, 11, 28)
 
 
 @pytest.mark.parametrize(
-    ("values", "said"),
+    ("values", "expected"),
     [
         ({"freq": "WEEKLY", "byday": "SU"}, "Every Sunday"),
         ({"freq": "WEEKLY", "byday": "WE,MO"}, "Every Monday and Wednesday"),
@@ -33,8 +33,8 @@ SATURDAY = date(2026, 11, 28)
         ({"freq": "WEEKLY", "byday": "soon"}, ""),
     ],
 )
-def test_pattern_descriptions(values, said):
-    assert pattern(Schedule(**values)) == said
+def test_pattern_descriptions(values, expected):
+    assert pattern(Schedule(**values)) == expected
 
 
 def test_a_one_off_has_a_day():

@@ -69,8 +69,8 @@ def listings_with(term: Term) -> set[str]:
     return set(ServiceTerm.objects.filter(term=term).values_list("service__name", flat=True))
 
 
-def search_titles(client: Client, **asked: str) -> set[str]:
-    return {hit["title"] for hit in client.get("/local-offer/search.json", asked).json()["results"]}
+def search_titles(client: Client, **params: str) -> set[str]:
+    return {hit["title"] for hit in client.get("/local-offer/search.json", params).json()["results"]}
 
 
 @pytest.mark.slow
@@ -196,7 +196,7 @@ def test_merges_are_undone_in_reverse_order(adhd: Term, autism: Term, merge_user
         undo(merged=first, by=merge_user)
     with raises_code(ActionError, "already_merged"):
         merge(term=adhd, into=dyslexia, by=merge_user)
-    with pytest.raises(ActionError, match="Choose a category from"):
+    with raises_code(ActionError, "different_vocabulary"):
         merge(term=dyslexia, into=Term.objects.of("topic").tops()[0], by=merge_user)
 
 
