@@ -44,8 +44,8 @@ class LinesFormField(forms.CharField):
 
     widget = forms.Textarea(attrs={"rows": 3})
 
-    def __init__(self, *, each: Callable[[str], str], **kwargs: Any) -> None:
-        self.each = each
+    def __init__(self, *, clean_line: Callable[[str], str], **kwargs: Any) -> None:
+        self.clean_line = clean_line
         super().__init__(**kwargs)
 
     def prepare_value(self, value: Any) -> Any:
@@ -53,7 +53,7 @@ class LinesFormField(forms.CharField):
 
     def to_python(self, value: Any) -> Any:
         lines = value if isinstance(value, list) else (value or "").splitlines()
-        return [self.each(line.strip()) for line in lines if line.strip()]
+        return [self.clean_line(line.strip()) for line in lines if line.strip()]
 
     def has_changed(self, initial: Any, data: Any) -> bool:
         try:
@@ -72,14 +72,14 @@ class Lines(models.JSONField):
 
     def formfield(self, **kwargs: Any) -> forms.Field:
         return LinesFormField(
-            each=self.checked,
+            clean_line=self.clean_line,
             required=not self.blank,
             label=kwargs.get("label", self.verbose_name.capitalize()),
             help_text=self.help_text or "One per line.",
         )
 
     @staticmethod
-    def checked(line: str) -> str:
+    def clean_line(line: str) -> str:
         """Validate and normalise one line."""
         return line
 
@@ -88,7 +88,7 @@ class Dates(Lines):
     """A list of dates, stored as ISO strings."""
 
     @staticmethod
-    def checked(line: str) -> str:
+    def clean_line(line: str) -> str:
         try:
             return date.fromisoformat(line).isoformat()
         except ValueError:

@@ -57,7 +57,7 @@ class AnswerForm:
         return not (self.problem or any(field.words_problem for field in self.fields))
 
     @property
-    def given(self) -> Mapping[UUID, Reply]:
+    def replies(self) -> Mapping[UUID, Reply]:
         """Replies by listing ID. Confirm-all covers accessibility only where its box is ticked."""
         if self.everything:
             shown = [field for field in self.fields if field.service.pk.hex in self.everything]
@@ -75,14 +75,14 @@ class AnswerForm:
 
     @property
     def said_right(self) -> list[Service]:
-        right = {key for key, field in self.given.items() if field.answer == Answer.RIGHT}
+        right = {key for key, field in self.replies.items() if field.answer == Answer.RIGHT}
         return [field.service for field in self.fields if field.service.pk in right]
 
     def _problem(self) -> str:
         reports_change = any(field.words or field.answer not in ("", Answer.RIGHT) for field in self.fields)
         if self.everything and reports_change:
             return "You also told us that something has changed. Press the last button to send that, or take it out."
-        if not self.given:
+        if not self.replies:
             return "Choose an answer, or press “Still right”."
         return ""
 

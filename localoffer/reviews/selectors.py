@@ -21,12 +21,12 @@ class Forecast:
     a_week: float
 
 
-def forecast(held: Rules, *, today: date) -> Forecast:
+def forecast(review_rules: Rules, *, today: date) -> Forecast:
     """Forecast the overdue count for the first day of the month, three months ahead."""
     by = first_of_month(today, MONTHS_AHEAD)
     per_day = get_confirmation_rate(today)
     running = Service.objects.shown_or_hidden().not_over(today).values_list("kind", "checked_on")
-    days = (held.of(kind).overdue_on(on) if on else today for kind, on in running)
+    days = (review_rules.of(kind).overdue_on(on) if on else today for kind, on in running)
     return Forecast(by, overdue_by(days, a_day=per_day, today=today, by=by), per_day * 7)
 
 
@@ -79,7 +79,7 @@ class FreshnessSummary:
     kinds: tuple[FreshnessGroup, ...]
 
 
-def summarise_freshness(held: Rules, *, today: date) -> FreshnessSummary:
+def summarise_freshness(review_rules: Rules, *, today: date) -> FreshnessSummary:
     """Summarise freshness in two queries. A listing counts under each of its topics and their parents."""
     running = list(
         Service.objects.shown_or_hidden()
@@ -88,7 +88,8 @@ def summarise_freshness(held: Rules, *, today: date) -> FreshnessSummary:
         .only("pk", "kind", "checked_on", "flagged_on", "hidden_on")
     )
     state = {
-        listing.pk: (held.freshness(listing, today=today), held.is_overdue(listing, today=today)) for listing in running
+        listing.pk: (review_rules.freshness(listing, today=today), review_rules.is_overdue(listing, today=today))
+        for listing in running
     }
     links = ServiceTerm.objects.filter(term__vocabulary__code="topic", service__in=Service.objects.shown_or_hidden())
     pairs = {

@@ -53,7 +53,7 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
     if not form.is_valid:
         return _render_form(request, token, link, form)
     with suppress(LinkExpiredError):  # submitted twice
-        record_replies(link=link, given=form.given, role=form.role)
+        record_replies(link=link, replies=form.replies, role=form.role)
     names = ", ".join(field.service.name for field in form.fields if field.words)
     concern = screen_submission(
         text=form.free_text, source=f"Reply to a listing check: {names}", contact=link.request.name

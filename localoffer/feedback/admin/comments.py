@@ -104,13 +104,13 @@ class DueFilter(ToDoFilter):
     """Filter comments by outstanding task."""
 
     finders: dict[str, Callable[[CommentQuerySet], CommentQuerySet]] = {
-        "waiting": lambda found: found.waiting(),
-        "overdue": lambda found: found.overdue(dates.today()),
-        "promised": lambda found: found.promised(dates.today()),
-        "ring": lambda found: found.needing_call(),
-        "disclosures": lambda found: found.disclosures(),
-        "unread": lambda found: found.unread_disclosures(),
-        "flagged": lambda found: found.unread_flagged(),
+        "waiting": lambda comments: comments.waiting(),
+        "overdue": lambda comments: comments.overdue(dates.today()),
+        "promised": lambda comments: comments.promised(dates.today()),
+        "ring": lambda comments: comments.needing_call(),
+        "disclosures": lambda comments: comments.disclosures(),
+        "unread": lambda comments: comments.unread_disclosures(),
+        "flagged": lambda comments: comments.unread_flagged(),
     }
 
     def __init__(self) -> None:

@@ -276,7 +276,7 @@ class _Rules:
 
     def at_once(self, row: PatchRow) -> bool:
         field = editable_fields.get_field(row.key)
-        hidden = field.hidden(row.based_on, row.proposed)
+        hidden = field.with_address_masked(row.based_on, row.proposed)
         if field.is_withdrawn(row.proposed) or (
             hidden is not None and editable_fields.values_equal(hidden, row.proposed)
         ):
@@ -301,7 +301,7 @@ def _compare_row(row: PatchRow, service: Service, rules: _Rules) -> DraftRow:
     live = editable_fields.read(service, row.key)
     moved = not editable_fields.values_equal(live, row.based_on)
     old, new, now = (editable_fields.format_value(row.key, value) for value in (row.based_on, row.proposed, live))
-    hides = editable_fields.get_field(row.key).hidden(live, row.proposed) is not None
+    hides = editable_fields.get_field(row.key).with_address_masked(live, row.proposed) is not None
     return DraftRow(row, old, new, now, moved, at_once=not moved and rules.at_once(row), hides=hides)
 
 
@@ -327,7 +327,7 @@ def lock_listing(pk: Any) -> Service:
 def _mask_address_now(patch: Patch, service: Service, row: PatchRow, *, waiting: Iterable[PatchRow]) -> None:
     """Make an address confidential immediately, while the rest of the venue change awaits review."""
     live = editable_fields.read(service, row.key)
-    hidden = editable_fields.get_field(row.key).hidden(live, row.proposed)
+    hidden = editable_fields.get_field(row.key).with_address_masked(live, row.proposed)
     if hidden is None:
         return
     _write(service, {row.key: hidden}, by=None, reason=_history_reason(patch), waiting=waiting)

@@ -172,7 +172,7 @@ class ChangeView(ChangeRequestMixin, TemplateView):
             return form(None)
         bound = form(data)
         is_chosen = data.get(f"row-{row.pk}-act") == AMEND
-        is_edited = bound.is_valid() and not editable_fields.values_equal(bound.given.get(row.key), row.proposed)
+        is_edited = bound.is_valid() and not editable_fields.values_equal(bound.submitted.get(row.key), row.proposed)
         return bound if is_chosen or is_edited else form(None)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -255,7 +255,7 @@ class ChangeView(ChangeRequestMixin, TemplateView):
     def _choice(shown: ReviewRow, act: str) -> changes.RowDecision:
         assert shown.form is not None
         cleaned = shown.form.cleaned_data
-        value = shown.amend.given[shown.row.key] if act == AMEND and shown.amend else None
+        value = shown.amend.submitted[shown.row.key] if act == AMEND and shown.amend else None
         return changes.RowDecision(RowState(act), cleaned.get("live"), value, cleaned["reason"])
 
 

@@ -29,8 +29,8 @@ class Change:
     key: str
     label: str
 
-    def shown(self, value: Value) -> str:
-        return self.field.shown(value)
+    def format(self, value: Value) -> str:
+        return self.field.format(value)
 
 
 class Field:
@@ -61,14 +61,14 @@ class Field:
         """Yield a Change for each instance of this field on `service`."""
         raise NotImplementedError
 
-    def label_of(self, key: str, value: Value) -> str:
+    def get_label(self, key: str, value: Value) -> str:
         return self.label
 
-    def label_on(self, service: Service, key: str, value: Value) -> str:
+    def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Return the label in the context of a listing."""
-        return self.label_of(key, value)
+        return self.get_label(key, value)
 
-    def goes_along(self, service: Service, key: str) -> list[str]:
+    def describe_dependents(self, service: Service, key: str) -> list[str]:
         """Describe the rows that would be deleted with this one."""
         return []
 
@@ -80,11 +80,11 @@ class Field:
         """Set the value in memory only. Raises DeletedRowError."""
         raise NotImplementedError
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         """Save the value with history. Raises DeletedRowError."""
         raise NotImplementedError
 
-    def hidden(self, live: Value, proposed: Value) -> Value:
+    def with_address_masked(self, live: Value, proposed: Value) -> Value:
         """Return `live` with its address made confidential if `proposed` does that, otherwise None.
 
         This is applied without review, because someone at risk cannot wait for office hours.
@@ -106,7 +106,7 @@ class Field:
         """Return the value from cleaned data. Raises ValidationError, keyed by input name."""
         raise NotImplementedError
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         raise NotImplementedError
 
 

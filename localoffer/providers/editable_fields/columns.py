@@ -72,7 +72,7 @@ class Column(Field):
         value = cleaned.get("")
         return clean_text(value) if isinstance(value, str) else value
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         if value in (None, "", []):
             return ""
         match self.kind:

@@ -19,13 +19,13 @@ from search.lib import dates
 class PhonesField(RelatedField):
     model, relation, noun = Phone, "phones", "number"
 
-    def of(self, part: Phone) -> dict[str, Any]:
+    def serialize(self, part: Phone) -> dict[str, Any]:
         return {"number": part.number, "for": part.description}
 
-    def set(self, part: Phone, value: dict[str, Any]) -> None:
+    def deserialize(self, part: Phone, value: dict[str, Any]) -> None:
         part.number, part.description = value["number"], value["for"]
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         return {
             "number": forms.CharField(label="Phone number", max_length=100, required=False),
             "for": forms.CharField(
@@ -36,11 +36,11 @@ class PhonesField(RelatedField):
             ),
         }
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         return {"number": clean_text(cleaned.get("number") or ""), "for": clean_text(cleaned.get("for") or "")}
 
-    def check(self, given: dict[str, Any]) -> None:
-        if sum(char.isdigit() for char in given["number"]) < 3:
+    def validate(self, value: dict[str, Any]) -> None:
+        if sum(char.isdigit() for char in value["number"]) < 3:
             raise ValidationError(
                 {
                     "number": ValidationError(
@@ -49,11 +49,11 @@ class PhonesField(RelatedField):
                 }
             )
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         return "" if value is None else ": ".join(filter(None, (value["for"], value["number"])))
 
-    def label_of(self, key: str, value: Value) -> str:
-        return f"Phone: {self.shown(value)}" if value else "A new phone number"
+    def get_label(self, key: str, value: Value) -> str:
+        return f"Phone: {self.format(value)}" if value else "A new phone number"
 
 
 class ContactsField(RelatedField):
@@ -68,29 +68,29 @@ class ContactsField(RelatedField):
     def is_withdrawn(self, proposed: Value) -> bool:
         return proposed is None
 
-    def take_away(self, part: Contact) -> None:
+    def delete_row(self, part: Contact) -> None:
         """Withdraw consent first, so that their details are also removed from the listing's text."""
         withdraw_consent(part)
-        super().take_away(part)
+        super().delete_row(part)
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         """Treat replacing a contact with someone else as withdrawing their consent."""
-        before = self._found(service, key)
+        before = self._find_row(service, key)
         if before and value and value["name"] != before.name:
             withdraw_consent(copy(before))  # a copy, so that the original can still be found and updated
-        super().keep(service, key, value, by=by, reason=reason)
+        super().save(service, key, value, by=by, reason=reason)
 
-    def of(self, part: Contact) -> dict[str, Any]:
+    def serialize(self, part: Contact) -> dict[str, Any]:
         fields = {"name": part.name, "role": part.title, "phone": part.phone, "email": part.email}
         return fields | {"agreed": part.agreed_on.isoformat() if part.agreed_on else None}
 
-    def set(self, part: Contact, value: dict[str, Any]) -> None:
+    def deserialize(self, part: Contact, value: dict[str, Any]) -> None:
         part.name, part.title, part.phone, part.email = (value[name] for name in self.words)
         part.is_personal = part.is_personal or is_a_person(part.name)
         part.agreed_on = date.fromisoformat(value["agreed"])
         part.agreed_with = f"{part}, as the provider says"[:255]
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         return {
             "name": forms.CharField(label="Name", max_length=255, required=False),
             "role": forms.CharField(
@@ -104,7 +104,7 @@ class ContactsField(RelatedField):
     def initial(self, value: Value) -> dict[str, Any]:
         return super().initial(value) | {"agreed": False}
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         fields: dict[str, Any] = {name: clean_text(cleaned.get(name) or "") for name in self.words}
         if old and all(fields[name] == old[name] for name in self.words):
             return dict(old)
@@ -114,8 +114,8 @@ class ContactsField(RelatedField):
             )
         return fields | {"agreed": dates.today().isoformat() if any(fields.values()) else None}
 
-    def check(self, given: dict[str, Any]) -> None:
-        if not any(given[name] for name in self.words):
+    def validate(self, value: dict[str, Any]) -> None:
+        if not any(value[name] for name in self.words):
             raise ValidationError(
                 {
                     "name": ValidationError(
@@ -124,11 +124,11 @@ class ContactsField(RelatedField):
                 }
             )
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         return "" if value is None else ", ".join(filter(None, (value[name] for name in self.words)))
 
-    def label_of(self, key: str, value: Value) -> str:
-        return f"Whom to ask for: {value['name'] or value['role'] or self.shown(value)}" if value else "Somebody new"
+    def get_label(self, key: str, value: Value) -> str:
+        return f"Whom to ask for: {value['name'] or value['role'] or self.format(value)}" if value else "Somebody new"
 
 
 class LanguagesField(RelatedField):
@@ -136,31 +136,31 @@ class LanguagesField(RelatedField):
 
     model, relation, noun, at_places = Language, "languages", "language", False
 
-    def of(self, part: Language) -> dict[str, Any]:
+    def serialize(self, part: Language) -> dict[str, Any]:
         return {"name": str(part)}
 
-    def set(self, part: Language, value: dict[str, Any]) -> None:
+    def deserialize(self, part: Language, value: dict[str, Any]) -> None:
         if str(part) != value["name"]:
             known = Term.objects.of("language").filter(name__iexact=value["name"]).first()
             part.name, part.code = value["name"], known.code if known else ""
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         return {"name": forms.CharField(label="Language", max_length=100, required=False)}
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         return {"name": clean_text(cleaned.get("name") or "")}
 
-    def check(self, given: dict[str, Any]) -> None:
-        if not given["name"]:
+    def validate(self, value: dict[str, Any]) -> None:
+        if not value["name"]:
             raise ValidationError(
                 {"name": ValidationError("Write the language, or tick that it is to be taken away.", code="required")}
             )
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         return "" if value is None else str(value["name"])
 
-    def label_of(self, key: str, value: Value) -> str:
-        return f"Language: {self.shown(value)}" if value else "A new language"
+    def get_label(self, key: str, value: Value) -> str:
+        return f"Language: {self.format(value)}" if value else "A new language"
 
 
 PHONES = PhonesField("phone", "contact", "Phone numbers")

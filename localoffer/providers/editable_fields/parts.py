@@ -16,23 +16,23 @@ class RelatedField(Field):
     model: type[Any]
     relation: str
     at_places = True  # whether venues can have their own rows
-    gone_hint = ""
+    delete_hint = ""
 
     def changes(self, service: Service) -> Iterator[Change]:
         for part in self.parts(service):
             key = f"{self.code}-{part.pk}"
-            yield Change(self, key, self.label_on(service, key, self.of(part)))
+            yield Change(self, key, self.get_listing_label(service, key, self.serialize(part)))
         yield Change(self, f"{self.code}-{NEW}", f"Add another {self.noun}")
 
     noun = ""
 
-    def label_on(self, service: Service, key: str, value: Value) -> str:
+    def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Include the venue in the label if the listing has several."""
         places = clusters.parts(service, "places")
-        part = self._found(service, key)
+        part = self._find_row(service, key)
         place = getattr(part, "service_at_location_id", None) or (value or {}).get("place")
         venue_labels = [place_label(venue.location) for venue in places if str(venue.pk) == str(place)]
-        label = self.label_of(key, value)
+        label = self.get_label(key, value)
         return f"{label}, at {venue_labels[0]}" if venue_labels and len(places) > 1 else label
 
     def parts(self, service: Service) -> list[Any]:
@@ -41,24 +41,24 @@ class RelatedField(Field):
             rows += clusters.parts(place, self.relation)
         return rows
 
-    def of(self, part: Any) -> dict[str, Any]:
+    def serialize(self, part: Any) -> dict[str, Any]:
         """Serialise a row."""
         raise NotImplementedError
 
-    def set(self, part: Any, value: dict[str, Any]) -> None:
+    def deserialize(self, part: Any, value: dict[str, Any]) -> None:
         """Set a row's fields from a value."""
         raise NotImplementedError
 
-    def _found(self, service: Service, key: str) -> Any:
+    def _find_row(self, service: Service, key: str) -> Any:
         number = key.removeprefix(f"{self.code}-")
         return next((part for part in self.parts(service) if str(part.pk) == number), None)
 
     def read(self, service: Service, key: str) -> Value:
-        part = self._found(service, key)
-        return None if part is None else self.of(part)
+        part = self._find_row(service, key)
+        return None if part is None else self.serialize(part)
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        part = self._part_to_set(service, key, value)
+        part = self._get_target_row(service, key, value)
         if part is None:
             return
         owner = getattr(part, "service_at_location", None) or service
@@ -66,37 +66,37 @@ class RelatedField(Field):
         if value is None:
             rows.remove(part)
             return
-        self.set(part, value)
+        self.deserialize(part, value)
         if part.pk is None:
             rows.append(part)
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
-        part = self._part_to_set(service, key, value)
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+        part = self._get_target_row(service, key, value)
         if part is None:
             return
         part._history_user, part._change_reason = by, reason
         if value is None:
-            self.take_away(part)
+            self.delete_row(part)
             return
-        self.set(part, value)
+        self.deserialize(part, value)
         part.save()
 
-    def take_away(self, part: Any) -> None:
+    def delete_row(self, part: Any) -> None:
         part.delete()
 
-    def _part_to_set(self, service: Service, key: str, value: Value) -> Any:
+    def _get_target_row(self, service: Service, key: str, value: Value) -> Any:
         if key == f"{self.code}-{NEW}":
-            return None if value is None else self._made(service, value.get("place", ""))
-        part = self._found(service, key)
+            return None if value is None else self._new_row(service, value.get("place", ""))
+        part = self._find_row(service, key)
         if part is None and value is not None:
-            raise DeletedRowError(f"{self.label_of(key, value)}: this has been deleted.", code="row_deleted")
+            raise DeletedRowError(f"{self.get_label(key, value)}: this has been deleted.", code="row_deleted")
         return part
 
-    def _made(self, service: Service, place: str) -> Any:
+    def _new_row(self, service: Service, place: str) -> Any:
         venue = next((candidate for candidate in clusters.parts(service, "places") if str(candidate.pk) == place), None)
         return self.model(service_at_location=venue) if venue else self.model(service=service)
 
-    def where(self, service: Service) -> Input:
+    def get_venue_input(self, service: Service) -> Input:
         """Return a venue choice for a new row, if there are several venues."""
         places: Sequence[ServiceAtLocation] = clusters.parts(service, "places")
         if len(places) < 2 or not self.at_places:
@@ -109,13 +109,13 @@ class RelatedField(Field):
         }
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        inputs = self.asked(value)
+        inputs = self.get_row_inputs(value)
         if key == f"{self.code}-{NEW}":
-            return inputs | self.where(service)
-        delete = forms.BooleanField(label=f"Take this {self.noun} away", help_text=self.gone_hint, required=False)
+            return inputs | self.get_venue_input(service)
+        delete = forms.BooleanField(label=f"Take this {self.noun} away", help_text=self.delete_hint, required=False)
         return inputs | {"gone": delete}
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         raise NotImplementedError
 
     def initial(self, value: Value) -> dict[str, Any]:
@@ -125,20 +125,23 @@ class RelatedField(Field):
         """Return the submitted value, or None for a deleted row or an empty new one."""
         if cleaned.get("gone"):
             return None
-        submitted = self.given(cleaned, old)
-        content = {name: value for name, value in submitted.items() if name not in self.says_nothing}
+        submitted = self.clean_row(cleaned, old)
+        content = {name: value for name, value in submitted.items() if name not in self.ignored_when_empty}
         if old is None and not any(content.values()):
             return None
         if place := cleaned.get("place"):
             submitted["place"] = place
-        if submitted not in (old, self.hidden(old, submitted)):  # skip if unchanged, or if only made confidential
-            self.check(submitted)
+        if submitted not in (
+            old,
+            self.with_address_masked(old, submitted),
+        ):  # skip if unchanged, or if only made confidential
+            self.validate(submitted)
         return submitted
 
-    says_nothing: tuple[str, ...] = ()
+    ignored_when_empty: tuple[str, ...] = ()
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         raise NotImplementedError
 
-    def check(self, given: dict[str, Any]) -> None:
+    def validate(self, value: dict[str, Any]) -> None:
         """Raise ValidationError if the value is invalid."""

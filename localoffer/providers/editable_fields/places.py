@@ -32,21 +32,21 @@ class VenuesField(RelatedField):
     """
 
     model, relation, noun, at_places = ServiceAtLocation, "places", "place", False
-    says_nothing = ("secret",)
-    gone_hint = "Its times, prices and phone numbers go too. Have you moved? Then write the new address above."
+    ignored_when_empty = ("secret",)
+    delete_hint = "Its times, prices and phone numbers go too. Have you moved? Then write the new address above."
 
     def parts(self, service: Service) -> list[Any]:
         return [at for at in super().parts(service) if at.location.location_type != LocationType.VIRTUAL]
 
-    def of(self, part: ServiceAtLocation) -> dict[str, Any]:
+    def serialize(self, part: ServiceAtLocation) -> dict[str, Any]:
         location = part.location
         fields = {"name": location.name, "street": location.address_1, "town": location.city}
         return fields | {"postcode": format_postcode(location.postal_code), "secret": location.mask_exact_address}
 
-    def set(self, part: ServiceAtLocation, value: dict[str, Any]) -> None:
+    def deserialize(self, part: ServiceAtLocation, value: dict[str, Any]) -> None:
         location = part.location
         same_postcode = format_postcode(location.postal_code) == value["postcode"]
-        only_hides = self.hidden(self.of(part), value) == value
+        only_hides = self.with_address_masked(self.serialize(part), value) == value
         if not location._state.adding and not (same_postcode and _is_unshared(part, of_its_organization=only_hides)):
             part.moved_from = location.pk.hex
             original = location if same_postcode else None
@@ -57,32 +57,35 @@ class VenuesField(RelatedField):
         location.postal_code, location.mask_exact_address = value["postcode"], value["secret"]
         part.location = location
 
-    def goes_along(self, service: Service, key: str) -> list[str]:
-        at = self._found(service, key)
+    def describe_dependents(self, service: Service, key: str) -> list[str]:
+        at = self._find_row(service, key)
         kinds = (TIMES, PRICES, PHONES)
         return [
-            kind.shown(kind.of(part)) for kind in kinds if at is not None for part in clusters.parts(at, kind.relation)
+            kind.format(kind.serialize(part))
+            for kind in kinds
+            if at is not None
+            for part in clusters.parts(at, kind.relation)
         ]
 
-    def hidden(self, live: Value, proposed: Value) -> Value:
+    def with_address_masked(self, live: Value, proposed: Value) -> Value:
         if live and proposed and proposed["secret"] and not live["secret"]:
             return live | {"secret": True}
         return None
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         if value is None:
-            super().keep(service, key, value, by=by, reason=reason)
+            super().save(service, key, value, by=by, reason=reason)
             return
-        part = self._part_to_set(service, key, value)
-        self.set(part, value)
+        part = self._get_target_row(service, key, value)
+        self.deserialize(part, value)
         for record in (part.location, part):
             record._history_user, record._change_reason = by, reason
             record.save()
 
-    def _made(self, service: Service, place: str) -> ServiceAtLocation:
+    def _new_row(self, service: Service, place: str) -> ServiceAtLocation:
         return ServiceAtLocation(service=service, location=Location(organization=service.organization))
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         return {
             "name": forms.CharField(label="Name of the place", max_length=255, required=False),
             "street": forms.CharField(label="Number and street", max_length=255, required=False),
@@ -91,15 +94,15 @@ class VenuesField(RelatedField):
             "secret": forms.BooleanField(label="Keep this address secret: it is a home or a refuge", required=False),
         }
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         fields = {name: clean_text(cleaned.get(name) or "") for name in ("name", "street", "town")}
         return fields | {
             "postcode": format_postcode(cleaned.get("postcode") or ""),
             "secret": bool(cleaned.get("secret")),
         }
 
-    def check(self, given: dict[str, Any]) -> None:
-        if not FULL_POSTCODE.fullmatch(given["postcode"].replace(" ", "")):
+    def validate(self, value: dict[str, Any]) -> None:
+        if not FULL_POSTCODE.fullmatch(value["postcode"].replace(" ", "")):
             raise ValidationError(
                 {
                     "postcode": ValidationError(
@@ -107,21 +110,21 @@ class VenuesField(RelatedField):
                     )
                 }
             )
-        if error := get_postcode_error(given["postcode"]):
+        if error := get_postcode_error(value["postcode"]):
             raise ValidationError({"postcode": ValidationError(error, code="unknown_district")})
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         if value is None:
             return ""
         text = ", ".join(filter(None, (value[name] for name in ("name", "street", "town", "postcode"))))
         return f"{text} (address kept secret)" if value["secret"] else text
 
-    def label_of(self, key: str, value: Value) -> str:
+    def get_label(self, key: str, value: Value) -> str:
         return f"Place: {value['name'] or value['postcode']}" if value else "A new place"
 
-    def label_on(self, service: Service, key: str, value: Value) -> str:
+    def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Label postal addresses, so that they are not mistaken for the venue."""
-        venue, label = self._found(service, key), super().label_on(service, key, value)
+        venue, label = self._find_row(service, key), super().get_listing_label(service, key, value)
         is_postal = venue is not None and venue.location.location_type == LocationType.POSTAL
         return f"{label} (for letters only)" if is_postal else label
 
@@ -156,9 +159,9 @@ class AccessibilityField(Field):
             if location.location_type == LocationType.PHYSICAL:
                 for point in dict.fromkeys(self._points(service).values()):
                     key = f"{self.code}-{location.pk.hex}-{point.code}"
-                    yield Change(self, key, self.label_on(service, key, None))
+                    yield Change(self, key, self.get_listing_label(service, key, None))
 
-    def label_on(self, service: Service, key: str, value: Value) -> str:
+    def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Include the venue in the label if the listing has several."""
         places = {at.location_id.hex: at.location for at in clusters.parts(service, "places")}
         location, label = places.get(key.split("-", 2)[1]), self._point(service, key).public_name
@@ -208,7 +211,7 @@ class AccessibilityField(Field):
             facts.append(fact)
         fact.answer, fact.description = value["answer"], value["words"]
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         fact = self._fact(service, key)
         fact.answer, fact.description = value["answer"], value["words"]
         fact.checked_on = None  # the new answer has not been confirmed
@@ -234,7 +237,7 @@ class AccessibilityField(Field):
             )
         return value
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         if value is None:
             return ""
         return ". ".join(filter(None, (str(dict(Answer.choices)[value["answer"]]), value["words"])))

@@ -16,17 +16,17 @@ from localoffer.providers.form_fields import PoundsField
 
 class PricesField(RelatedField):
     model, relation, noun = CostOption, "cost_options", "price"
-    says_nothing = ("payer",)
+    ignored_when_empty = ("payer",)
 
-    def of(self, part: CostOption) -> dict[str, Any]:
+    def serialize(self, part: CostOption) -> dict[str, Any]:
         amount = None if part.amount is None else f"{part.amount:.2f}"
         return {"option": part.option, "amount": amount, "per": part.amount_description, "payer": part.payer}
 
-    def set(self, part: CostOption, value: dict[str, Any]) -> None:
+    def deserialize(self, part: CostOption, value: dict[str, Any]) -> None:
         part.option, part.amount_description, part.payer = value["option"], value["per"], value["payer"]
         part.amount = None if value["amount"] is None else Decimal(value["amount"])
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         payers = [("", "Nobody in particular"), *Payer.choices]
         return {
             "option": forms.CharField(label="What is it for?", max_length=255, required=False),
@@ -47,7 +47,7 @@ class PricesField(RelatedField):
             "payer": forms.ChoiceField(label="Who pays it?", choices=payers, widget=forms.RadioSelect, required=False),
         }
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         amount = cleaned.get("amount")
         return {
             "option": clean_text(cleaned.get("option") or ""),
@@ -56,8 +56,8 @@ class PricesField(RelatedField):
             "payer": cleaned.get("payer") or "",
         }
 
-    def check(self, given: dict[str, Any]) -> None:
-        if given["amount"] is None and not given["per"]:
+    def validate(self, value: dict[str, Any]) -> None:
+        if value["amount"] is None and not value["per"]:
             raise ValidationError(
                 {
                     "amount": ValidationError(
@@ -66,7 +66,7 @@ class PricesField(RelatedField):
                 }
             )
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         if value is None:
             return ""
         amount = "" if value["amount"] is None else f"£{value['amount']}"
@@ -75,8 +75,8 @@ class PricesField(RelatedField):
             filter(None, (format_price_label(payer, value["option"]), " ".join(filter(None, (amount, value["per"])))))
         )
 
-    def label_of(self, key: str, value: Value) -> str:
-        return f"Price: {self.shown(value)}" if value else "A new price"
+    def get_label(self, key: str, value: Value) -> str:
+        return f"Price: {self.format(value)}" if value else "A new price"
 
 
 PRICES = PricesField("price", "cost", "Prices", harm=COST)

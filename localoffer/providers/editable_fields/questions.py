@@ -42,7 +42,7 @@ class AnswersField(Field):
         for question in self._questions(service):
             yield Change(self, self._key(question), question)
 
-    def label_on(self, service: Service, key: str, value: Value) -> str:
+    def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         matches = (
             question
             for question in (*self._questions(service), SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS)
@@ -50,32 +50,32 @@ class AnswersField(Field):
         )
         return next(matches, self.label)[:300]
 
-    def _found(self, service: Service, key: str) -> ServiceAnswer | None:
+    def _find_row(self, service: Service, key: str) -> ServiceAnswer | None:
         answers: list[ServiceAnswer] = clusters.parts(service, "answers")
         return next((answer for answer in answers if self._key(answer.question) == key), None)
 
-    def _to_set(self, service: Service, key: str) -> ServiceAnswer:
+    def _get_target_row(self, service: Service, key: str) -> ServiceAnswer:
         question = next(
             (text for text in (*OUTPOST_QUESTIONS, SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(text) == key),
             "",
         )
-        answer = self._found(service, key)
+        answer = self._find_row(service, key)
         if answer is None and not question:
             raise DeletedRowError("This question is no longer used.", code="question_deleted")
         return answer or ServiceAnswer(service=service, question=question)
 
     def read(self, service: Service, key: str) -> Value:
-        answer = self._found(service, key)
+        answer = self._find_row(service, key)
         return clean_text(answer.answer) if answer else ""
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        answers, answer = clusters.parts(service, "answers"), self._to_set(service, key)
+        answers, answer = clusters.parts(service, "answers"), self._get_target_row(service, key)
         answer.answer = value
         if answer not in answers:
             answers.append(answer)
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
-        answer = self._to_set(service, key)
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+        answer = self._get_target_row(service, key)
         answer._history_user, answer._change_reason = by, reason
         answer.answer = value
         if value:
@@ -84,7 +84,7 @@ class AnswersField(Field):
             answer.delete()
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        label = self.label_on(service, key, value)
+        label = self.get_listing_label(service, key, value)
         rows = forms.Textarea(attrs={"rows": 3})
         return {"": forms.CharField(label=label, max_length=MAX_TEXT_LENGTH, required=False, widget=rows)}
 
@@ -94,5 +94,5 @@ class AnswersField(Field):
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
         return clean_text(cleaned.get("") or "")
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         return value or ""

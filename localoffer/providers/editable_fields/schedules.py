@@ -24,9 +24,9 @@ class SchedulesField(RelatedField):
     """A weekly, monthly or one-off schedule. The days of any other pattern cannot be edited."""
 
     model, relation, noun = Schedule, "schedules", "time"
-    says_nothing = ("season", "week")
+    ignored_when_empty = ("season", "week")
 
-    def of(self, part: Schedule) -> dict[str, Any]:
+    def serialize(self, part: Schedule) -> dict[str, Any]:
         value: dict[str, Any] = {}
         if part.is_one_off:
             value["day"] = part.valid_from.isoformat() if part.valid_from else None
@@ -40,7 +40,7 @@ class SchedulesField(RelatedField):
             "season": part.season,
         }
 
-    def set(self, part: Schedule, value: dict[str, Any]) -> None:
+    def deserialize(self, part: Schedule, value: dict[str, Any]) -> None:
         if "byday" in value:
             week = value.get("week", "")
             part.byday = ",".join(week + day for day in value["byday"])
@@ -50,7 +50,7 @@ class SchedulesField(RelatedField):
         part.opens_at, part.closes_at = _parse_time(value["opens"]), _parse_time(value["closes"])
         part.season = value["season"]
 
-    def asked(self, value: Value) -> Input:
+    def get_row_inputs(self, value: Value) -> Input:
         days: Input = {}
         if value is None or "byday" in value:
             days["byday"] = forms.MultipleChoiceField(
@@ -80,7 +80,7 @@ class SchedulesField(RelatedField):
     def initial(self, value: Value) -> dict[str, Any]:
         return super().initial(value) | {"overnight": value is not None and _is_overnight(value)}
 
-    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+    def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         value: dict[str, Any] = {}
         days = [day for day in DAYS if day in cleaned.get("byday", [])]
         day = cleaned["day"].isoformat() if cleaned.get("day") else None
@@ -103,8 +103,8 @@ class SchedulesField(RelatedField):
             raise ValidationError({"closes": ValidationError(message, code="end_before_start")})
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
-    def check(self, given: dict[str, Any]) -> None:
-        if "byday" in given and not given["byday"]:
+    def validate(self, value: dict[str, Any]) -> None:
+        if "byday" in value and not value["byday"]:
             raise ValidationError(
                 {
                     "byday": ValidationError(
@@ -112,9 +112,9 @@ class SchedulesField(RelatedField):
                     )
                 }
             )
-        if "day" in given and not given["day"]:
+        if "day" in value and not value["day"]:
             raise ValidationError({"day": ValidationError("Say on which day it is.", code="required")})
-        if "day" in given and "byday" in given:
+        if "day" in value and "byday" in value:
             raise ValidationError(
                 {
                     "day": ValidationError(
@@ -123,10 +123,10 @@ class SchedulesField(RelatedField):
                     )
                 }
             )
-        if given["closes"] and not given["opens"]:
+        if value["closes"] and not value["opens"]:
             raise ValidationError({"opens": ValidationError("Say when it starts.", code="required")})
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         if value is None:
             return ""
         day = format_weekday_date(date.fromisoformat(value["day"])) if value.get("day") else ""
@@ -139,8 +139,8 @@ class SchedulesField(RelatedField):
         season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
         return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
 
-    def label_of(self, key: str, value: Value) -> str:
-        return f"Time: {self.shown(value)}" if value else "A new time"
+    def get_label(self, key: str, value: Value) -> str:
+        return f"Time: {self.format(value)}" if value else "A new time"
 
 
 TIMES = SchedulesField("schedule", "times", "Days and times", at_once=True)
@@ -150,7 +150,7 @@ class CancelledDatesField(Field):
     """A schedule's cancelled dates. They are changed by quick updates, not by a form."""
 
     def _schedule(self, service: Service, key: str) -> Schedule | None:
-        return TIMES._found(service, key.replace(self.code, TIMES.code, 1))
+        return TIMES._find_row(service, key.replace(self.code, TIMES.code, 1))
 
     def changes(self, service: Service) -> Iterator[Change]:
         return iter(())
@@ -165,7 +165,7 @@ class CancelledDatesField(Field):
             raise DeletedRowError("This time has been deleted.", code="row_deleted")
         schedule.except_dates = value
 
-    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+    def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         self.write(service, key, value)
         schedule = self._schedule(service, key)
         assert schedule is not None
@@ -175,7 +175,7 @@ class CancelledDatesField(Field):
     def inputs(self, value: Value, key: str, service: Service) -> Input:
         return {}
 
-    def shown(self, value: Value) -> str:
+    def format(self, value: Value) -> str:
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
 
 

@@ -16,14 +16,14 @@ from localoffer.providers.editable_fields.registry import get_field
 def get_row_label(service: Service, key: str, seen: Value, value: Value) -> str:
     """Return the label for a change from `seen` to `value`. A deletion also lists the rows deleted with it."""
     field = get_field(key)
-    label = field.label_on(service, key, seen or value)
-    dependents = field.goes_along(service, key) if value is None else []
+    label = field.get_listing_label(service, key, seen or value)
+    dependents = field.describe_dependents(service, key) if value is None else []
     return (f"{label}, with {'; '.join(dependents)}" if dependents else label)[:300]
 
 
 def format_value(key: str, value: Value) -> str:
     """Format a value for display."""
-    return get_field(key).shown(value)
+    return get_field(key).format(value)
 
 
 def read(service: Service, key: str) -> Value:
@@ -58,7 +58,7 @@ def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reaso
         fresh.save()
     for key, value in values.items():
         if key not in columns:
-            get_field(key).keep(service, key, value, by=by, reason=reason)
+            get_field(key).save(service, key, value, by=by, reason=reason)
 
 
 def get_validation_errors(service: Service) -> dict[str, list[str]]:

@@ -75,7 +75,7 @@ class FieldForm(forms.Form):
         super().__init__(data, prefix=prefix)
         self.changes = changes
         self.seen = dict(values if seen is None else seen)
-        self.given: dict[str, Value] = {}
+        self.submitted: dict[str, Value] = {}
         self.names: dict[str, list[str]] = {}
         self.start = {change.key: values.get(change.key) for change in changes}
         for change in changes:
@@ -102,14 +102,14 @@ class FieldForm(forms.Form):
             key = change.key
             names = {name: input_name(key, name) for name in self.names[key]}
             if not any(map(self._is_touched, names.values())):  # do not validate an existing value that was left alone
-                self.given[key] = self.start[key]
+                self.submitted[key] = self.start[key]
                 for field_name in names.values():
                     self.errors.pop(field_name, None)
                 continue
             if any(field_name in self.errors for field_name in names.values()):
                 continue
             try:
-                self.given[key] = change.field.value(
+                self.submitted[key] = change.field.value(
                     {name: cleaned.get(field_name) for name, field_name in names.items()}, self.seen.get(key)
                 )
             except ValidationError as error:
@@ -136,21 +136,21 @@ def get_page_fields(page: str, service: Service) -> list[Change]:
 
 
 class PageForm(FieldForm):
-    """One page of the form. `kept` is the draft so far, mapping each key to (original value, new value)."""
+    """One page of the form. `draft` is the draft so far, mapping each key to (original value, new value)."""
 
-    def __init__(self, page: str, service: Service, kept: Mapping[str, tuple[Value, Value]], data: Any = None) -> None:
+    def __init__(self, page: str, service: Service, draft: Mapping[str, tuple[Value, Value]], data: Any = None) -> None:
         changes = get_page_fields(page, service)
         seen = {change.key: change.field.read(service, change.key) for change in changes}
-        seen |= {key: was for key, (was, _) in kept.items() if key in seen}
+        seen |= {key: was for key, (was, _) in draft.items() if key in seen}
         if data is not None:
             seen |= _parse_seen(data, seen)
-        values = seen | {key: given for key, (_, given) in kept.items() if key in seen}
+        values = seen | {key: submitted for key, (_, submitted) in draft.items() if key in seen}
         super().__init__(changes, service, values, data, seen=seen)
         self.service = service
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
-        columns = {key: value for key, value in self.given.items() if key in BY_CODE}
+        columns = {key: value for key, value in self.submitted.items() if key in BY_CODE}
         for name, reasons in get_validation_errors(preview(copy(self.service), columns)).items():
             if name in columns:
                 self.add_error(name, [prefix_with_label(self.fields[name], reason) for reason in reasons])
@@ -163,7 +163,7 @@ class PageForm(FieldForm):
 
     def page(self) -> list[tuple[str, Value, Value]]:
         """Return (key, original value, new value) for each field, once the form is valid."""
-        return [(key, self.seen.get(key), value) for key, value in self.given.items()]
+        return [(key, self.seen.get(key), value) for key, value in self.submitted.items()]
 
 
 def _parse_seen(data: Any, known: Mapping[str, Value]) -> dict[str, Value]:

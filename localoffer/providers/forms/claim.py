@@ -76,8 +76,8 @@ class ProposeForm(ClaimForm):
     )
     field_order = ["name", "kind", "organisation_name", "description", "email", "role", "proof"]
 
-    def __init__(self, data: Any = None, *, organizations: Any = (), **given: Any) -> None:
-        super().__init__(data, **given)
+    def __init__(self, data: Any = None, *, organizations: Any = (), **kwargs: Any) -> None:
+        super().__init__(data, **kwargs)
         self.organizations: list[Organization] = list(organizations)
 
     @property

@@ -37,7 +37,7 @@ class LinkExpiredError(ActionError):
 
 
 @transaction.atomic
-def record_replies(*, link: ReviewLink, given: Mapping[UUID, Reply], role: str) -> None:
+def record_replies(*, link: ReviewLink, replies: Mapping[UUID, Reply], role: str) -> None:
     """Record the replies and use up the link. Raises LinkExpiredError.
 
     Listings outside the request are ignored, as are confirmations of listings already answered. A reported problem
@@ -50,9 +50,9 @@ def record_replies(*, link: ReviewLink, given: Mapping[UUID, Reply], role: str) 
     locked.save(update_fields=["used_at"])
     confirmer = Confirmer(CheckedBy.PROVIDER, role, Way.LINK)
     unanswered = set(locked.request.unanswered().values_list("pk", flat=True))
-    for service in locked.request.running().filter(pk__in=list(given)):
-        if service.pk in unanswered or given[service.pk].answer != Answer.RIGHT:
-            _record_reply(service, given[service.pk], confirmer)
+    for service in locked.request.running().filter(pk__in=list(replies)):
+        if service.pk in unanswered or replies[service.pk].answer != Answer.RIGHT:
+            _record_reply(service, replies[service.pk], confirmer)
     close_if_answered(locked.request)
 
 

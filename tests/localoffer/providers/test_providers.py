@@ -378,7 +378,7 @@ def test_concurrent_cancellations_are_both_saved(
 def test_price_label_does_not_repeat_the_payer() -> None:
     price = {"option": "Child or young person", "amount": "3.20", "per": "a session", "payer": "child"}
 
-    assert editable_fields.get_field("price-1").shown(price) == "Child or young person, £3.20 a session"
+    assert editable_fields.get_field("price-1").format(price) == "Child or young person, £3.20 a session"
 
 
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
@@ -1215,7 +1215,7 @@ def test_provider_can_add_monthly_and_one_off_times(
     created = Schedule.objects.latest("pk")
     assert (created.byday, created.freq, created.valid_from) == kept
     assert (
-        editable_fields.TIMES.of(created).items()
+        editable_fields.TIMES.serialize(created).items()
         >= {name: value for name, value in given.items() if name != "day"}.items()
     )
 
