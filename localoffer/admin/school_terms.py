@@ -22,7 +22,7 @@ class ConfirmTermsView(AdminScreen, TemplateView):
     page_title = "Confirm school terms"
     template_name = "localoffer/admin/listings/school_terms.html"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse("schoolterm:index"), str(SchoolTermViewSet.menu_label))]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

@@ -54,7 +54,7 @@ LISTINGS = (
         "flagged",
         "Flagged for checking",
         "flagged for checking",
-        lambda today: Service.objects.shown_or_hidden().flagged(),
+        lambda today: Service.objects.published_or_hidden().flagged(),
         for_moderators=True,
     ),
     TaskType(
@@ -75,7 +75,7 @@ LISTINGS = (
         "danger",
         "May be a crisis service",
         "that may be about danger or abuse: confirm whether this is a crisis service",
-        lambda today: Service.objects.published().perhaps_about_danger(),
+        lambda today: Service.objects.published().possibly_about_danger(),
     ),
     TaskType(
         "people",

@@ -100,7 +100,7 @@ class SavedViewsView(BaseSavedViewsView, FormView):
     template_name = "localoffer/admin/base/saved_views.html"
     form_class = SavedViewForm
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(self.get_success_url(), self.listing.get_page_title())]
 
     def get_form_kwargs(self) -> dict[str, Any]:

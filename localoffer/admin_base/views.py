@@ -40,12 +40,12 @@ class AdminScreen(PermissionCheckedMixin, WagtailAdminTemplateMixin):
             raise PermissionDenied
         return self.request.user
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         """Return (URL, label) for each parent view."""
         return []
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        crumbs = [*self.way_here(), ("", self.get_page_title())]
+        crumbs = [*self.get_parent_breadcrumbs(), ("", self.get_page_title())]
         return [*self.breadcrumbs_items, *({"url": url, "label": label} for url, label in crumbs)]
 
 
@@ -69,11 +69,13 @@ class WorkListViewSet(ListViewSet):
 
     list_per_page = 50
     # URL names that are passed to each of the viewset's views.
-    leads_to: tuple[str, ...] = ("index", "detail", "act")
+    linked_url_names: tuple[str, ...] = ("index", "detail", "act")
 
     def screen(self, view: type[Any]) -> Any:
         """Construct a view, passing `<name>_url_name` for each name in `leads_to`."""
-        return self.construct_view(view, **{f"{name}_url_name": self.get_url_name(name) for name in self.leads_to})
+        return self.construct_view(
+            view, **{f"{name}_url_name": self.get_url_name(name) for name in self.linked_url_names}
+        )
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         disabled_urls = dict.fromkeys(f"{action}_url_name" for action in ("add", "edit", "delete", "copy", "inspect"))
@@ -100,7 +102,7 @@ class ListingFormView(AdminScreen, SingleObjectMixin, FormView):
     def get_page_subtitle(self) -> str:
         return str(self.object)
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Listings"), (self.edit_url, str(self.object))]
 
     def get_success_url(self) -> str:

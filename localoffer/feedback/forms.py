@@ -127,7 +127,7 @@ class ChangeForm(ConcurrentEditForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["changed"].required = not self.instance.changed
-        self.initial["changed_address"] = self.instance.changed_address or self.instance.about_address
+        self.initial["changed_address"] = self.instance.changed_address or self.instance.subject_url
 
     def clean_changed_address(self) -> str:
         address: str = self.cleaned_data["changed_address"].strip()

@@ -67,7 +67,7 @@ class ImportScreen(AdminScreen):
     header_icon = "download"
     permission_required = "change"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse("imports:index"), "Imports")]
 
 

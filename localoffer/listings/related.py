@@ -48,5 +48,5 @@ def _get_service_kinds() -> tuple[str, ...]:
 
 
 def _get_search_origin(service: Service) -> Near | None:
-    points = (place.location.measured_to() for place in service.places.all())
+    points = (place.location.get_distance_point() for place in service.places.all())
     return next((Near(point, "here") for point in points if point), None)

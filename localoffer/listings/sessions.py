@@ -233,7 +233,7 @@ def _expand_schedule(
 
 
 def _get_nearest_distance(locations: list[Location], near: Near | None) -> float | None:
-    points = [location.measured_to() for location in locations]
+    points = [location.get_distance_point() for location in locations]
     return min((miles_between(near.point, point) for point in points if near and point), default=None) if near else None
 
 

@@ -61,7 +61,7 @@ class CommentQuerySet(models.QuerySet["Comment"]):
         """Return comments awaiting a response, most urgent first."""
         return self.filter(state=CommentState.WAITING).order_by(URGENT_FIRST, "due_on", "pk")
 
-    def work_first(self) -> "CommentQuerySet":
+    def in_queue_order(self) -> "CommentQuerySet":
         """Order open comments first, by urgency, then the rest by newest response."""
         is_done = models.Case(
             models.When(state__in=(CommentState.WAITING, CommentState.REFERRED), then=0),
@@ -202,13 +202,13 @@ class Comment(models.Model):
         return "Possible safeguarding concern: read now" if self.is_unread_flagged else self.get_state_display()
 
     @property
-    def is_to_ring_about(self) -> bool:
+    def needs_call(self) -> bool:
         """See `CommentQuerySet.needing_call()`."""
         has_a_number = bool(self.contact) and "@" not in self.contact
         return has_a_number and self.state in RESPONDED_STATES and self.rung_on is None
 
     @property
-    def about_address(self) -> str:
+    def subject_url(self) -> str:
         """The URL of the listing or guide commented on, or "" if there is no public one."""
         if self.service_id and self.service is not None:
             return self.service.get_absolute_url() if self.service.is_public else ""

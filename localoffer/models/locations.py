@@ -146,7 +146,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
             return None
         return None if self.mask_exact_address else Point(self.latitude, self.longitude)
 
-    def measured_to(self) -> Point | None:
+    def get_distance_point(self) -> Point | None:
         """Return the point to measure distances to, or None if the venue is virtual or its location unknown.
 
         Falls back from the coordinates to the postcode, then to the district's centre. A confidential venue always

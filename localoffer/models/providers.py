@@ -138,7 +138,7 @@ class ClaimQuerySet(models.QuerySet["Claim"]):
     def waiting(self) -> "ClaimQuerySet":
         return self.filter(state=ClaimState.WAITING)
 
-    def work_first(self) -> "ClaimQuerySet":
+    def in_queue_order(self) -> "ClaimQuerySet":
         """Order pending claims first, oldest first, then the rest by newest decision."""
         is_done = models.Case(
             models.When(state=ClaimState.WAITING, then=0), default=1, output_field=models.IntegerField()
@@ -235,7 +235,7 @@ class PatchQuerySet(models.QuerySet["Patch"]):
         """Return requests awaiting review, highest risk first, then oldest."""
         return self.filter(sent_at__isnull=False, closed_at__isnull=True).order_by("harm", "sent_at", "pk")
 
-    def work_first(self) -> "PatchQuerySet":
+    def in_queue_order(self) -> "PatchQuerySet":
         """Order open requests first, by risk, then by newest."""
         harm = models.Case(
             models.When(closed_at=None, then="harm"), default=99, output_field=models.PositiveSmallIntegerField()

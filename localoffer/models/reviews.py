@@ -275,7 +275,7 @@ class ReviewRequest(models.Model):
     def running(self) -> ServiceQuerySet:
         """Return the request's active listings, except any that have moved to another organisation."""
         own = Service.objects.filter(review_requests=self, organization=self.organization_id)
-        return own.shown_or_hidden().not_over(dates.today())
+        return own.published_or_hidden().not_over(dates.today())
 
     def unanswered(self) -> ServiceQuerySet:
         """Return listings not confirmed or flagged since the request opened, except those with a change awaiting

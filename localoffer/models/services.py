@@ -137,9 +137,9 @@ def _last_day(schedules: str) -> Coalesce:
 class ServiceQuerySet(PreDeleteQuerySet["Service"]):
     def published(self) -> "ServiceQuerySet":
         """Return listings that are visible to the public."""
-        return self.shown_or_hidden().filter(hidden_on__isnull=True)
+        return self.published_or_hidden().filter(hidden_on__isnull=True)
 
-    def shown_or_hidden(self) -> "ServiceQuerySet":
+    def published_or_hidden(self) -> "ServiceQuerySet":
         """Return active listings, including those hidden until they are confirmed."""
         return self.filter(status__in=PUBLIC_STATUSES, suspended_on__isnull=True)
 
@@ -153,7 +153,7 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
 
     def hidden(self) -> "ServiceQuerySet":
         """Return listings that are hidden only because they are overdue for a check."""
-        return self.shown_or_hidden().filter(hidden_on__isnull=False)
+        return self.published_or_hidden().filter(hidden_on__isnull=False)
 
     def flagged(self) -> "ServiceQuerySet":
         """Return listings reported as possibly wrong."""
@@ -235,7 +235,7 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
         of_organization |= models.Q(organization__in=Location.objects.secret().order_by().values("organization"))
         return self.filter(models.Q(pk__in=own.values("pk")) | of_organization)
 
-    def perhaps_about_danger(self) -> "ServiceQuerySet":
+    def possibly_about_danger(self) -> "ServiceQuerySet":
         """Return listings that mention abuse or have a confidential address, where `is_about_danger` is not set."""
         is_suspected = models.Q(description__iregex=ABUSE_PATTERN) | models.Q(places__location__mask_exact_address=True)
         return self.filter(is_suspected, is_about_danger=None).distinct()

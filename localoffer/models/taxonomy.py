@@ -37,7 +37,7 @@ class TermQuerySet(models.QuerySet["Term"]):
         )
         return self.filter(condition)
 
-    def tops(self) -> "TermQuerySet":
+    def roots(self) -> "TermQuerySet":
         return self.filter(parent__isnull=True)
 
 

@@ -86,7 +86,7 @@ def withdraw_consent(contact: Contact) -> None:
     A phone or email that a running listing of the organisation, or another contact there, also gives is not
     personal. It is cleared from the row first, unless the same field also holds a number that is only theirs.
     """
-    listings = _listings([_owner_key(_listing_of(contact))]).shown_or_hidden()
+    listings = _listings([_owner_key(_listing_of(contact))]).published_or_hidden()
     others = (record for service in listings for record in records(service))
     published = " \n ".join(text for record in others if record != contact for text in whole_texts(record))
     for name in ("phone", "email"):

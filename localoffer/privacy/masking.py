@@ -185,7 +185,7 @@ def find_leaks(service: Service) -> list[str]:
 
 def find_listings_with_leaks() -> list[Any]:
     """Return the keys of running listings whose text contains a masked value."""
-    listings = Service.objects.shown_or_hidden().needing_masking().with_parts()
+    listings = Service.objects.published_or_hidden().needing_masking().with_parts()
     return [service.pk for service in listings if find_leaks(service)]
 
 

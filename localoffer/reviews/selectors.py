@@ -25,7 +25,7 @@ def forecast(review_rules: Rules, *, today: date) -> Forecast:
     """Forecast the overdue count for the first day of the month, three months ahead."""
     by = first_of_month(today, MONTHS_AHEAD)
     per_day = get_confirmation_rate(today)
-    running = Service.objects.shown_or_hidden().not_over(today).values_list("kind", "checked_on")
+    running = Service.objects.published_or_hidden().not_over(today).values_list("kind", "checked_on")
     days = (review_rules.of(kind).overdue_on(on) if on else today for kind, on in running)
     return Forecast(by, overdue_by(days, a_day=per_day, today=today, by=by), per_day * 7)
 
@@ -82,7 +82,7 @@ class FreshnessSummary:
 def summarise_freshness(review_rules: Rules, *, today: date) -> FreshnessSummary:
     """Summarise freshness in two queries. A listing counts under each of its topics and their parents."""
     running = list(
-        Service.objects.shown_or_hidden()
+        Service.objects.published_or_hidden()
         .not_over(today)
         .order_by()
         .only("pk", "kind", "checked_on", "flagged_on", "hidden_on")
@@ -91,7 +91,7 @@ def summarise_freshness(review_rules: Rules, *, today: date) -> FreshnessSummary
         listing.pk: (review_rules.freshness(listing, today=today), review_rules.is_overdue(listing, today=today))
         for listing in running
     }
-    links = ServiceTerm.objects.filter(term__vocabulary__code="topic", service__in=Service.objects.shown_or_hidden())
+    links = ServiceTerm.objects.filter(term__vocabulary__code="topic", service__in=Service.objects.published_or_hidden())
     pairs = {
         (name, service)
         for service, *names in links.order_by().values_list("service", "term__name", "term__parent__name")

@@ -276,7 +276,7 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
     """
     by_point: dict[tuple[Point, str], list[ServiceAtLocation]] = {}
     for place in service.places.all():
-        point = place.location.measured_to()
+        point = place.location.get_distance_point()
         if point is not None:
             by_point.setdefault((point, place.location.label), []).append(place)
     several = len(service.places.all()) > 1

@@ -104,7 +104,7 @@ class TermScreen(AdminScreen):
     header_icon = "tag"
     permission_required = "change"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse("term:tree"), "Categories")]
 
 
@@ -113,7 +113,7 @@ class TreeView(TermScreen, TemplateView):
     permission_required = "view"
     template_name = "localoffer/admin/taxonomy/index.html"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return []
 
     @property
@@ -199,8 +199,8 @@ class UndoView(TermScreen, TemplateView):
         super().setup(request, *args, **kwargs)
         self.merged = get_object_or_404(TermMerge.objects.select_related("term", "into"), pk=kwargs["pk"])
 
-    def way_here(self) -> list[tuple[str, str]]:
-        return [*super().way_here(), (reverse("term:merges"), "Merge history")]
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
+        return [*super().get_parent_breadcrumbs(), (reverse("term:merges"), "Merge history")]
 
     def get_page_title(self) -> str:
         return f"Undo: {self.merged}"

@@ -77,7 +77,7 @@ class SendTestView(AdminScreen, SingleObjectMixin, TemplateView):
         super().setup(request, *args, **kwargs)
         self.object = self.get_object()
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [
             (reverse("webhooks:index"), "Webhooks"),
             (reverse("webhooks:edit", args=[self.object.pk]), str(self.object)),

@@ -33,7 +33,7 @@ POINTS_OF_ACCESS = [
 
 
 def test_default_needs_and_topics() -> None:
-    stored = {top.name: [term.name for term in top.children.all()] for top in Term.objects.of("need").tops()}
+    stored = {top.name: [term.name for term in top.children.all()] for top in Term.objects.of("need").roots()}
 
     assert stored == NEEDS
     assert list(stored) == list(NEEDS)

@@ -31,7 +31,7 @@ STOPS_REMINDERS = ("acknowledge", "answer", "decline")
 
 
 def get_available_actions(comment: Comment) -> list[str]:
-    actions = [action for action in ACTIONS_BY_STATE[comment.state] if action != "ring" or comment.is_to_ring_about]
+    actions = [action for action in ACTIONS_BY_STATE[comment.state] if action != "ring" or comment.needs_call]
     return ["acknowledge", *actions] if comment.is_unread_flagged else actions
 
 

@@ -143,7 +143,7 @@ class CommentIndexView(generic.IndexView):
     page_title = "Comments"
 
     def get_base_queryset(self) -> QuerySet:
-        return get_readable_comments(self.request.user).work_first()
+        return get_readable_comments(self.request.user).in_queue_order()
 
 
 class CommentMixin(AdminScreen, SingleObjectMixin):
@@ -164,7 +164,7 @@ class CommentMixin(AdminScreen, SingleObjectMixin):
     def get_page_subtitle(self) -> str:
         return self.object.about_name
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Comments")]
 
     def acts(self) -> list[tuple[str, str]]:
@@ -231,7 +231,7 @@ class CommentActionView(CommentMixin, FormView):
             return self.form_invalid(form)
         messages.success(self.request, self.act.success_message)
         comment = get_readable_comments(self.request.user).filter(pk=self.object.pk).first()
-        if comment and comment.is_to_ring_about:
+        if comment and comment.needs_call:
             messages.warning(
                 self.request, f"The sender left a phone number: {comment.contact}. Call them with the response."
             )

@@ -64,7 +64,7 @@ class ChangeIndexView(generic.IndexView):
     page_title = "Change requests"
 
     def get_base_queryset(self) -> QuerySet:
-        return Patch.objects.sent().work_first().select_related("service", "provider").prefetch_related("rows")
+        return Patch.objects.sent().in_queue_order().select_related("service", "provider").prefetch_related("rows")
 
 
 class RowForm(forms.Form):
@@ -116,7 +116,7 @@ class ChangeRequestMixin(AdminScreen, SingleObjectMixin):
     def get_page_subtitle(self) -> str:
         return "Change request"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Change requests")]
 
 
@@ -295,7 +295,7 @@ class ChangeViewSet(WorkListViewSet):
     menu_label = "Change requests"
     index_view_class = ChangeIndexView
     form_fields = ["role"]
-    leads_to = ("index", "detail", "preview", "seen")
+    linked_url_names = ("index", "detail", "preview", "seen")
     filterset_class = ChangeFilterSet
 
     @cached_property

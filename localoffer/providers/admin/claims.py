@@ -79,7 +79,7 @@ class ClaimIndexView(generic.IndexView):
     page_title = "Listing claims"
 
     def get_base_queryset(self) -> QuerySet:
-        return Claim.objects.work_first()
+        return Claim.objects.in_queue_order()
 
 
 class ClaimMixin(AdminScreen, SingleObjectMixin):
@@ -101,7 +101,7 @@ class ClaimMixin(AdminScreen, SingleObjectMixin):
     def get_page_subtitle(self) -> str:
         return "New listing" if self.object.is_new else "Existing listing"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Listing claims")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

@@ -49,7 +49,7 @@ class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
         super().setup(request, *args, **kwargs)
         self.object = self.get_object()
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Provider accounts")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -93,7 +93,7 @@ class ProviderViewSet(WorkListViewSet):
     menu_label = "Provider accounts"
     index_view_class = ProviderIndexView
     form_fields = ["role"]
-    leads_to = ("index", "trust")
+    linked_url_names = ("index", "trust")
     search_fields = ["provider__email", "organization__name", "service__name"]
     search_backend_name = None
 

@@ -105,7 +105,7 @@ class BaseYearView(BaseReportView):
     def get_page_title(self) -> str:
         return f"Annual report {self.year}"
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Annual reports")]
 
     @cached_property
@@ -272,7 +272,7 @@ class AnnualReportViewSet(WorkListViewSet):
     icon = "doc-full"
     menu_label = "Annual reports"
     form_fields = ["begins"]
-    leads_to = ("index", "year", "file", "act")
+    linked_url_names = ("index", "year", "file", "act")
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [

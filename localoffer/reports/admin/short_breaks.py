@@ -77,7 +77,7 @@ class ShortBreaksViewSet(WorkListViewSet):
     icon = "home"
     menu_label = "Short breaks statement"
     form_fields = ["about"]
-    leads_to = ("index", "place")
+    linked_url_names = ("index", "place")
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [

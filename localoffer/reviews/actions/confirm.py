@@ -128,7 +128,7 @@ def _own_places(service: Service) -> QuerySet[Location]:
     """Return venues not shared with another organisation's active listing, where the confirmation would be
     misattributed.
     """
-    others = Service.objects.shown_or_hidden().exclude(pk=service.pk)
+    others = Service.objects.published_or_hidden().exclude(pk=service.pk)
     if service.organization_id:
         others = others.exclude(organization=service.organization_id)
     return Location.objects.filter(services__service=service).exclude(services__service__in=others).distinct()

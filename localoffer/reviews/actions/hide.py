@@ -86,7 +86,7 @@ def _partition_overdue(rule: ReviewRule, today: date) -> tuple[tuple[Service, ..
     """Return (listings to hide, exemptions). The longest overdue go first, so the most recent for each topic
     remains.
     """
-    listings, kind = Service.objects.shown_or_hidden().of_kind(rule.kind), rule.kind
+    listings, kind = Service.objects.published_or_hidden().of_kind(rule.kind), rule.kind
     topics = _get_term_names("topic", listings)
     remaining = Counter(name for names in topics.values() for name in names)
     remaining[""] = listings.count()

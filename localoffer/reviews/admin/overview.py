@@ -142,7 +142,7 @@ class CallMixin(BaseReviewView, SingleObjectMixin):
     def get_page_title(self) -> str:
         return str(self.object)
 
-    def way_here(self) -> list[tuple[str, str]]:
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Call list")]
 
 

@@ -143,7 +143,7 @@ def test_subject_name_survives_deletion_of_the_listing(client: Client) -> None:
     send(client, **carried | {"seal": make_form_token()})
 
     comment = Comment.objects.get()
-    assert (comment.about_name, comment.about_address) == ("Saturday swimming", "")
+    assert (comment.about_name, comment.subject_url) == ("Saturday swimming", "")
 
 
 def test_unsigned_subject_name_is_ignored(client: Client) -> None:
@@ -451,7 +451,7 @@ def test_dashboard_shows_the_deadline_for_phone_follow_ups(editor: User, setting
 def test_no_call_is_needed_without_a_phone_number(editor: User, contact: str) -> None:
     comment = publish_response(create_comment(contact=contact), editor)
 
-    assert not comment.is_to_ring_about
+    assert not comment.needs_call
     assert not Comment.objects.needing_call()
 
 

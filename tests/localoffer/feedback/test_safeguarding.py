@@ -58,7 +58,7 @@ def test_a_classifier_match_shows_the_contacts_and_leads_the_queue(client, moder
     flagged = Comment.objects.get(words=HINT)
     assert flagged.state == CommentState.WAITING
     assert parse_html(client.get(response.url)).select(".urgent a[href='tel:999']")
-    assert list(Comment.objects.work_first()) == list(Comment.objects.waiting()) == [flagged, earlier]
+    assert list(Comment.objects.in_queue_order()) == list(Comment.objects.waiting()) == [flagged, earlier]
     assert "?to_do=flagged" in signed_in(moderator).get("/admin/").content.decode()
     assert "concern: read now" in signed_in(moderator).get("/admin/comment/?to_do=flagged").content.decode()
 

@@ -795,8 +795,8 @@ def test_queues_list_pending_items_first(swimming: Service) -> None:
     accepted = Claim.objects.create(**claimed, state="accepted", decided_on=TODAY)
     new = Claim.objects.create(**claimed)
 
-    assert list(Patch.objects.sent().work_first()) == [pending, done]
-    assert list(Claim.objects.work_first()) == [new, accepted]
+    assert list(Patch.objects.sent().in_queue_order()) == [pending, done]
+    assert list(Claim.objects.in_queue_order()) == [new, accepted]
 
 
 def test_unknown_postcode_district_is_rejected(signed_in: Client, swimming: Service, moderator: User) -> None:

@@ -249,14 +249,14 @@ def test_crisis_listing_has_exit_button_and_no_offline_copy(client: Client) -> N
     lantern.update(name="Lantern House", description="Rooms for women whose partner is violent.")
     press(client, "add", listing("Lantern House"))
     assert not page(client, MY_LIST).select(".govuk-exit-this-page")
-    assert [each.name for each in Service.objects.perhaps_about_danger()] == ["Lantern House"]
+    assert [each.name for each in Service.objects.possibly_about_danger()] == ["Lantern House"]
 
     lantern.update(is_about_danger=True)
 
     for address in (MY_LIST, lantern.get().get_absolute_url()):
         assert page(client, address).select(".govuk-exit-this-page")
     assert client.get(f"{MY_LIST}offline/").status_code == 204
-    assert not Service.objects.perhaps_about_danger()
+    assert not Service.objects.possibly_about_danger()
 
 
 @pytest.mark.parametrize("address", ["/local-offer/my-list/", "/local-offer/print/?age=8"])
