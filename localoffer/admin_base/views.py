@@ -72,7 +72,7 @@ class WorkListViewSet(ListViewSet):
     linked_url_names: tuple[str, ...] = ("index", "detail", "act")
 
     def screen(self, view: type[Any]) -> Any:
-        """Construct a view, passing `<name>_url_name` for each name in `leads_to`."""
+        """Construct a view, passing `<name>_url_name` for each name in `linked_url_names`."""
         return self.construct_view(
             view, **{f"{name}_url_name": self.get_url_name(name) for name in self.linked_url_names}
         )

@@ -441,7 +441,7 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
 
     @property
     def runs(self) -> bool:
-        """See `ServiceQuerySet.shown_or_hidden()`."""
+        """See `ServiceQuerySet.published_or_hidden()`."""
         return self.status in PUBLIC_STATUSES and self.suspended_on is None
 
     @property

@@ -91,7 +91,9 @@ def summarise_freshness(review_rules: Rules, *, today: date) -> FreshnessSummary
         listing.pk: (review_rules.freshness(listing, today=today), review_rules.is_overdue(listing, today=today))
         for listing in running
     }
-    links = ServiceTerm.objects.filter(term__vocabulary__code="topic", service__in=Service.objects.published_or_hidden())
+    links = ServiceTerm.objects.filter(
+        term__vocabulary__code="topic", service__in=Service.objects.published_or_hidden()
+    )
     pairs = {
         (name, service)
         for service, *names in links.order_by().values_list("service", "term__name", "term__parent__name")

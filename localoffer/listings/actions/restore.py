@@ -34,7 +34,7 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
-from localoffer.privacy.actions import would_reveal_address, redact_former_contacts
+from localoffer.privacy.actions import redact_former_contacts, would_reveal_address
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
 
 UNVERSIONED_FIELDS = {
@@ -144,7 +144,9 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     _preserve_cancellations(version)
     reason = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
     current_places = ServiceAtLocation.objects.filter(service=locked)
-    if would_reveal_address(now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]):
+    if would_reveal_address(
+        now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]
+    ):
         raise ActionError(
             "The address is now confidential, and restoring this version would reveal it. Edit the listing instead.",
             code="confidential_address",

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from localoffer.lib.phone_numbers import to_dial_string, extension, normalize_numbers
+from localoffer.lib.phone_numbers import extension, normalize_numbers, to_dial_string
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation
 
 

@@ -9,14 +9,14 @@ from localoffer.providers.editable_fields.base import NEW, Change, DeletedRowErr
 from localoffer.providers.editable_fields.registry import BY_CODE, FIELDS, PAGES, get_field
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.editable_fields.values import (
-    save_values,
-    get_row_label,
+    format_value,
     get_location_ids,
+    get_row_label,
+    get_validation_errors,
+    load_listing,
     preview,
     read,
-    format_value,
-    load_listing,
-    get_validation_errors,
+    save_values,
 )
 
 __all__ = [
@@ -28,14 +28,14 @@ __all__ = [
     "Change",
     "DeletedRowError",
     "Value",
+    "format_value",
     "get_field",
-    "save_values",
-    "get_row_label",
     "get_location_ids",
+    "get_row_label",
+    "get_validation_errors",
+    "load_listing",
     "preview",
     "read",
+    "save_values",
     "values_equal",
-    "format_value",
-    "load_listing",
-    "get_validation_errors",
 ]
