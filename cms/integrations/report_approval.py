@@ -20,7 +20,7 @@ from governance.exports.registry import FORMATS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
-from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, CommentExtract, Table
+from localoffer.lib.outline import Bullets, Heading, Report, Paragraph, Part, CommentExtract, Table
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import NotPlacedError, ApprovalStatus
 
@@ -37,7 +37,7 @@ class GovernanceBoards:
     """Implements `localoffer.reports.governance_port.Boards`."""
 
     @transaction.atomic
-    def place(self, kind: str, period: str, paper: Paper, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
+    def place(self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
         """Create a draft edition, with its page, for the document of this kind. Raises NotPlacedError.
 
         Once adopted, it supersedes the edition whose page is `follows`.
@@ -82,14 +82,14 @@ class GovernanceBoards:
             return ApprovalStatus("Awaiting approval.")
         return ApprovalStatus("")
 
-    def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:
-        if not PDF.is_possible():
+    def pdf(self, paper: Report, standing: str, request: HttpRequest) -> bytes | None:
+        if not PDF.is_available():
             return None
         parts = tuple(element for part in paper.parts for element in _to_outline(part))
-        return PDF.written(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request))
+        return PDF.render(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request))
 
     def can_print(self) -> bool:
-        return PDF.is_possible()
+        return PDF.is_available()
 
 
 def _to_outline(part: Part) -> Iterator[outline.Part]:

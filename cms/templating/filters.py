@@ -43,7 +43,7 @@ def clock(value: time | datetime | None) -> str:
     """Format in local time as `10am`, `2:30pm`, `midday` or `midnight`."""
     if value is None:
         return ""
-    return directory_wording.clock(_local(value).time() if isinstance(value, datetime) else value)
+    return directory_wording.format_time(_local(value).time() if isinstance(value, datetime) else value)
 
 
 def when(value: datetime | None) -> str:
@@ -94,7 +94,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
         when,
         ago,
         miles,
-        directory_wording.pounds,
+        directory_wording.format_price,
         to_dial_string,
         text_number,
         plural,

@@ -80,8 +80,8 @@ class BodyReader(MarkdownConverter):
         raise ValueError(f"“{block.name or block.label}” has the wrong structure")
 
     def _nested_text(self, text: str) -> str:
-        if refused := validate_markdown(text):
-            raise ValueError(f"the text {refused[0]}")
+        if errors := validate_markdown(text):
+            raise ValueError(f"the text {errors[0]}")
         if "<img" in to_html(text):
             self.problems.append(f"the image in “{text[:40]}” cannot go inside another block")
         return self.rich_text(strip_control_characters(text))

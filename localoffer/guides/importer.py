@@ -73,7 +73,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     if index_page is None:
         raise MissingIndexPageError("There is no guide index page. Run `manage.py set_up` first.", code="no_index_page")
     terms, outcome = Terms(), ImportCounts()
-    for path in _files(folder):
+    for path in _list_files(folder):
         try:
             guide = parse_guide(path.stem, _read_text(path), terms)
             reader = BodyReader(folder)
@@ -96,7 +96,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     return outcome
 
 
-def _files(folder: Path) -> list[Path]:
+def _list_files(folder: Path) -> list[Path]:
     return [
         path
         for path in sorted(folder.iterdir())
@@ -134,19 +134,19 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
     guide = Guide(
         slug,
         {
-            "title": _text(front, "title", 255),
-            "summary": _text(front, "summary"),
-            "kind": _choice(front, "kind", GuideKind.values) or GuideKind.GUIDE.value,
-            "min_age": _age(front, "min_age"),
-            "max_age": _age(front, "max_age"),
-            "also_called": _texts(front, "also_called"),
-            "statutory": _texts(front, "statutory"),
-            "reviewed_on": _date(front, "reviewed_on"),
-            "review_by": _date(front, "review_by"),
-            "looked_after_by": _text(front, "owner", 200),
+            "title": _parse_text(front, "title", 255),
+            "summary": _parse_text(front, "summary"),
+            "kind": _parse_choice(front, "kind", GuideKind.values) or GuideKind.GUIDE.value,
+            "min_age": _parse_age(front, "min_age"),
+            "max_age": _parse_age(front, "max_age"),
+            "also_called": _parse_text_list(front, "also_called"),
+            "statutory": _parse_text_list(front, "statutory"),
+            "reviewed_on": _parse_date(front, "reviewed_on"),
+            "review_by": _parse_date(front, "review_by"),
+            "looked_after_by": _parse_text(front, "owner", 200),
             "body": match["body"].replace("\r\n", "\n").replace("\x00", "").strip() + "\n",
         },
-        *_terms(front, terms),
+        *_match_terms(front, terms),
     )
     for name in ("title", "summary"):
         if not guide.values[name]:
@@ -176,7 +176,7 @@ def _parse_front_matter(text: str) -> dict[Any, Any]:
     return front
 
 
-def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
+def _parse_text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     value = front.get(name)
     if value is None:
         return ""
@@ -190,14 +190,14 @@ def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     return value
 
 
-def _choice(front: dict[Any, Any], name: str, choices: list[str]) -> str:
-    value = _text(front, name).casefold()
+def _parse_choice(front: dict[Any, Any], name: str, choices: list[str]) -> str:
+    value = _parse_text(front, name).casefold()
     if value and value not in choices:
         raise InvalidRowError(name, f"“{value[:40]}” is not one of {', '.join(choices)}", code="invalid_choice")
     return value
 
 
-def _texts(front: dict[Any, Any], name: str) -> list[str]:
+def _parse_text_list(front: dict[Any, Any], name: str) -> list[str]:
     value = front.get(name)
     if value is None:
         return []
@@ -208,7 +208,7 @@ def _texts(front: dict[Any, Any], name: str) -> list[str]:
     return [text for item in value if (text := collapse_whitespace(strip_control_characters(str(item))))]
 
 
-def _age(front: dict[Any, Any], name: str) -> float | None:
+def _parse_age(front: dict[Any, Any], name: str) -> float | None:
     value = front.get(name)
     if value is None:
         return None
@@ -217,7 +217,7 @@ def _age(front: dict[Any, Any], name: str) -> float | None:
     return float(value)
 
 
-def _date(front: dict[Any, Any], name: str) -> date | None:
+def _parse_date(front: dict[Any, Any], name: str) -> date | None:
     value = front.get(name)
     if value is None:
         return None
@@ -229,12 +229,12 @@ def _date(front: dict[Any, Any], name: str) -> date | None:
         ) from None
 
 
-def _terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
+def _match_terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
     """Return the matched terms, and (field, name) for the rest. The field only sets which vocabulary is tried first."""
     matched: dict[tuple[str, str], None] = {}
     unknown = []
     for name in ("topics", "needs"):
-        names = _texts(front, name)
+        names = _parse_text_list(front, name)
         while names:
             # YAML splits an unquoted name such as “Parents, carers and siblings” at the comma.
             for parts in range(min(len(names), MAX_NAME_PARTS), 0, -1):

@@ -40,7 +40,7 @@ from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
 from localoffer.imports.formats import csv_table
 from localoffer.imports.forms import ColumnsForm, NewImportForm
 from localoffer.imports.reader import parse_listing
-from localoffer.imports.summary import summary
+from localoffer.imports.summary import summarize_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, Source, TermMapping
 from localoffer.models.imports import PlanRowQuerySet
@@ -167,7 +167,7 @@ class PlanView(BasePlanView, TemplateView):
         source, today = self.object.source.name, dates.today()
         terms = Terms(source=source)
         return [
-            (row, list(summary(parse_listing(row.row, terms=terms, source=source), today=today)))
+            (row, list(summarize_listing(parse_listing(row.row, terms=terms, source=source), today=today)))
             if row.kind == RowKind.ADD and row.row
             else (row, [])
             for row in rows

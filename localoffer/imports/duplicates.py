@@ -68,8 +68,8 @@ class DuplicateFinder:
         names = self._load() if self.names is None else self.names
         if not names:
             return []
-        words = short_name(listing.name)
-        shared: dict[UUID, list[str]] = {pk: [] for pk in self.by_name.get(words, ())}
+        name_words = short_name(listing.name)
+        shared: dict[UUID, list[str]] = {pk: [] for pk in self.by_name.get(name_words, ())}
         match_keys = get_match_keys(listing)
         for key_type, values in match_keys.items():
             for pk in {pk for value in values for pk in self.by_match_key.get((key_type, value), ())}:
@@ -77,11 +77,11 @@ class DuplicateFinder:
         matches = []
         for pk, common in shared.items():
             other_words = short_name(names[pk])
-            if other_words == words:
+            if other_words == name_words:
                 # The same name at different postcodes may be two branches of one organisation.
                 elsewhere = bool(match_keys["postcode"]) and pk in self.postcodes and not common
                 matches += [] if elsewhere else [(len(common) + 2, pk, ["name", *common])]
-            elif common and len(words & other_words) / len(words | other_words) >= MIN_NAME_SIMILARITY:
+            elif common and len(name_words & other_words) / len(name_words | other_words) >= MIN_NAME_SIMILARITY:
                 matches.append((len(common), pk, ["similar name", *common]))
         matches.sort(key=lambda match: (-match[0], names[match[1]]))
         return [{"id": str(pk), "name": names[pk], "signs": common} for _, pk, common in matches[:MAX_DUPLICATES]]

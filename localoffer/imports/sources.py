@@ -34,30 +34,32 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
     """
     if place.lower().startswith(("http://", "https://")):
         with tempfile.TemporaryFile() as buffer:
-            if _is_table(urllib.parse.urlsplit(place).path):
+            if _is_csv(urllib.parse.urlsplit(place).path):
                 buffer.write(_fetch(place))
                 buffer.seek(0)
                 yield from csv_table.rows(buffer, source=source, columns=columns or {})
             else:
                 _download_feed(place, buffer)
                 buffer.seek(0)
-                yield from _lines(buffer)
+                yield from _read_ndjson(buffer)
         return
     path = Path(place)
     try:
         with path.open("rb") as file:
             _check_total_size(os.fstat(file.fileno()).st_size)
-            if _is_table(place):
+            if _is_csv(place):
                 yield from csv_table.rows(file, source=source, columns=columns or {})
             else:
-                yield from _lines(_skip_bom(file)) if path.suffix.lower() in NDJSON_EXTENSIONS else _document(file)
+                yield from (
+                    _read_ndjson(_skip_bom(file)) if path.suffix.lower() in NDJSON_EXTENSIONS else _read_json(file)
+                )
     except OSError as error:
         raise UnreadableInputError(f"{place}: {error.strerror or error}") from None
 
 
 def download_csv(address: str) -> bytes:
     """Return the CSV file at a URL, or empty bytes if the URL is not for one. Raises UnreadableInputError."""
-    return _fetch(address) if _is_table(urllib.parse.urlsplit(address).path) else b""
+    return _fetch(address) if _is_csv(urllib.parse.urlsplit(address).path) else b""
 
 
 def _check_total_size(size: int) -> None:
@@ -65,7 +67,7 @@ def _check_total_size(size: int) -> None:
         raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}")
 
 
-def _is_table(path: str) -> bool:
+def _is_csv(path: str) -> bool:
     return path.lower().endswith(csv_table.EXTENSIONS)
 
 
@@ -77,7 +79,7 @@ def _skip_bom(file: IO[bytes]) -> IO[bytes]:
     return file
 
 
-def _lines(file: IO[bytes]) -> Iterator[Any]:
+def _read_ndjson(file: IO[bytes]) -> Iterator[Any]:
     """Yield one JSON value per line, then close `file`. An invalid or overlong line is one broken row."""
     longest = limits.MAX_JSON_RECORD_BYTES
     # Text mode accepts LF, CRLF and CR line endings. Latin-1 passes every other byte through unchanged.
@@ -88,10 +90,10 @@ def _lines(file: IO[bytes]) -> Iterator[Any]:
                 while line and not line.endswith("\n"):
                     line = text.readline(longest)
             elif data := line.encode("latin-1").strip():
-                yield _value(data)
+                yield _parse_line(data)
 
 
-def _value(line: bytes) -> Any:
+def _parse_line(line: bytes) -> Any:
     try:
         return bounded_json.parse_record(line)
     except LimitError as error:
@@ -100,16 +102,16 @@ def _value(line: bytes) -> Any:
         return BrokenRow(f"is not JSON: {_describe_error(error)}")
 
 
-def _document(file: IO[bytes]) -> Iterator[Any]:
+def _read_json(file: IO[bytes]) -> Iterator[Any]:
     """Yield the rows of a JSON document: a list, a page envelope or a single service."""
     _skip_bom(file)
     start = file.tell()
-    prefix = _prefix(file)
+    prefix = _find_prefix(file)
     file.seek(start)
     yield from bounded_json.read_records(file, prefix)
 
 
-def _prefix(file: IO[bytes]) -> str:
+def _find_prefix(file: IO[bytes]) -> str:
     """Return the JSON path of the rows. Reads the whole file, so that a malformed one yields no rows."""
     start = file.tell()
     if not file.read(1000).strip():
@@ -120,7 +122,7 @@ def _prefix(file: IO[bytes]) -> str:
     except LimitError as error:
         raise UnreadableInputError(f"it {error}") from None
     except bounded_json.PARSE_ERRORS as error:
-        if "trailing garbage" in str(error) and _is_lines(file, start):
+        if "trailing garbage" in str(error) and _is_ndjson(file, start):
             raise UnreadableInputError("it has one JSON object per line; rename it to end in .ndjson") from None
         raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}") from None
     if prefix is None:
@@ -128,9 +130,9 @@ def _prefix(file: IO[bytes]) -> str:
     return prefix
 
 
-def _is_lines(file: IO[bytes], start: int) -> bool:
+def _is_ndjson(file: IO[bytes], start: int) -> bool:
     file.seek(start)
-    return not isinstance(next(_lines(file)), BrokenRow)
+    return not isinstance(next(_read_ndjson(file)), BrokenRow)
 
 
 def _describe_error(error: Exception) -> str:
@@ -147,7 +149,7 @@ def _download_feed(base: str, buffer: IO[bytes]) -> None:
     seen: set[bytes] = set()
     repeated = 0
     for number in range(1, MAX_PAGES + 1):
-        page = _page(base, number)
+        page = _fetch_page(base, number)
         if page is None:
             return
         records, has_pages = _rows_of(*page)
@@ -156,7 +158,7 @@ def _download_feed(base: str, buffer: IO[bytes]) -> None:
             raise UnreadableInputError("its first page has no list of services")
         lines = bytearray()
         for row in records or ():
-            lines += _line(row) + b"\n"
+            lines += _serialize_row(row) + b"\n"
         digest = hashlib.sha256(lines).digest()
         repeated = repeated + 1 if digest in seen else 0
         if not lines or repeated > MAX_REPEATED_PAGES:
@@ -170,7 +172,7 @@ def _download_feed(base: str, buffer: IO[bytes]) -> None:
     raise UnreadableInputError(f"it has more than {MAX_PAGES} pages")
 
 
-def _line(row: Any) -> bytes:
+def _serialize_row(row: Any) -> bytes:
     """Serialise a row as one line. If that fails, return a line that is later reported as invalid."""
     try:
         return json.dumps(row, default=float).encode()
@@ -190,7 +192,7 @@ def _rows_of(body: bytes, prefix: str) -> tuple[Iterable[Any] | None, bool]:
     return [record] if "id" in record and "name" in record else None, False
 
 
-def _page(base: str, number: int) -> tuple[bytes, str] | None:
+def _fetch_page(base: str, number: int) -> tuple[bytes, str] | None:
     """Fetch and check one page of a feed. Return its body and the prefix of its rows, or None if there is no such page."""
     url = _page_url(base, number)
     try:

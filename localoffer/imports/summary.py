@@ -6,7 +6,7 @@ from itertools import chain
 
 from localoffer.imports.diff import field_label, format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
-from localoffer.lib.formatting import ages
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import format_times
 from localoffer.models import CostOption, Schedule, Service
 from localoffer.models.locations import get_postcode_error
@@ -17,12 +17,14 @@ FIELDS = (
 MAX_LENGTH = 300
 
 
-def summary(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
+def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
     """Yield (label, text) for each non-empty field."""
     values, places = listing.values, listing.places or []
     fields = {
         "Organisation": listing.organisation.values["name"] if listing.organisation else "",
-        "Ages": ages(values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")),
+        "Ages": format_age_range(
+            values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")
+        ),
         "Location": "\n".join(filter(None, map(_format_place, places))),
         "Times": _format_times([Schedule(**row) for row in _parts(listing, "schedules")], today),
         "Prices": format_rows(CostOption, _parts(listing, "cost_options")),

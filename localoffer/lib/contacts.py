@@ -20,6 +20,6 @@ _NOT_A_PERSON = re.compile(rf"(.*\b)?({_TEAM})\W*|(\W*\b({_TEAM}|{_ROLE})\b)*\W*
 _SEPARATOR = re.compile(r"\s*[,/;()]\s*|\s+[-–—]\s+|\s+(?:at|from)\s+", re.IGNORECASE)
 
 
-def is_a_person(name: str) -> bool:
+def is_personal_name(name: str) -> bool:
     """Return whether `name` appears to include a person's name. An empty name does not."""
     return not all(map(_NOT_A_PERSON.fullmatch, _SEPARATOR.split(name)))

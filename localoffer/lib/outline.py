@@ -53,7 +53,7 @@ _KINDS: dict[str, type[Part]] = {each.kind: each for each in (Heading, Paragraph
 
 
 @dataclass(frozen=True, slots=True)
-class Paper:
+class Report:
     """A complete report."""
 
     title: str
@@ -61,7 +61,7 @@ class Paper:
     summary: str
     parts: tuple[Part, ...] = field(default=())
 
-    def without(self, gone: Collection[Part]) -> "Paper":
+    def without(self, gone: Collection[Part]) -> "Report":
         """Return a copy without the given parts."""
         return replace(self, parts=tuple(part for part in self.parts if part not in gone))
 
@@ -71,19 +71,19 @@ class Paper:
         return {part.comment for part in self.parts if isinstance(part, CommentExtract)}
 
 
-def as_values(paper: Paper) -> dict[str, Any]:
+def serialize_report(paper: Report) -> dict[str, Any]:
     """Serialise a report to JSON types."""
     parts = [{"kind": part.kind} | asdict(part) for part in paper.parts]
     return {"title": paper.title, "subtitle": paper.subtitle, "summary": paper.summary, "parts": parts}
 
 
-def from_values(values: dict[str, Any]) -> Paper:
+def deserialize_report(values: dict[str, Any]) -> Report:
     """Deserialise the output of `as_values()`. Raises KeyError or TypeError for anything else."""
     parts = tuple(_part(dict(part)) for part in values["parts"])
-    return Paper(values["title"], values["subtitle"], values["summary"], parts)
+    return Report(values["title"], values["subtitle"], values["summary"], parts)
 
 
-def as_rows(paper: Paper) -> Iterator[tuple[str, str, str, str]]:
+def as_rows(paper: Report) -> Iterator[tuple[str, str, str, str]]:
     """Yield (section, row heading, column, value) for each figure or piece of text."""
     section = ""
     for part in paper.parts:

@@ -15,7 +15,7 @@ AFTERNOON = ("1", "2", "3", "4", "5", "6")
 NAMED = {"noon": time(12), "midday": time(12), "midnight": time(0)}
 
 
-def time_of_day(text: str) -> time | None:
+def parse_time(text: str) -> time | None:
     """Parse “16:00”, “4pm”, “4.30 pm”, “15.30”, “1530”, “midday” or “12 noon”. Return None for ambiguous input such
     as “4” or “4.30”.
     """
@@ -67,7 +67,7 @@ AS_A_DATE = re.compile(rf"(\d{{1,2}})-({'|'.join(MONTH_NAMES)})|({'|'.join(MONTH
 Ages = tuple[float | None, float | None]
 
 
-def days(text: str) -> tuple[str, str] | None:
+def parse_days(text: str) -> tuple[str, str] | None:
     """Return Open Referral's (freq, byday), or None if any word is not understood.
 
     “Mon & Tues” gives ("WEEKLY", "MO,TU"), and “1st Wed of the month” gives ("MONTHLY", "1WE").
@@ -125,7 +125,7 @@ def _codes(named: list[str] | tuple[str, ...]) -> str:
     return ",".join(day[:2].upper() for day in named)
 
 
-def hours(text: str) -> tuple[time, time] | None:
+def parse_hours(text: str) -> tuple[time, time] | None:
     """Return the start and end of “4-6pm”, “10am to 12 noon” or “10:00–11:30”, or None if invalid or ambiguous
     (“4-6”).
     """
@@ -133,7 +133,7 @@ def hours(text: str) -> tuple[time, time] | None:
     if match is None:
         return None
     starts, ends = match.groups()
-    candidates = [(time_of_day(starts), time_of_day(ends))]
+    candidates = [(parse_time(starts), parse_time(ends))]
     if not (all(candidates[0]) and CLOCK_24H.fullmatch(starts) and CLOCK_24H.fullmatch(ends)):
         candidates = list(product(_candidate_times(starts), _candidate_times(ends)))
     # Prefer the shortest duration: “11-1pm” is two hours, not fourteen.
@@ -145,14 +145,14 @@ def hours(text: str) -> tuple[time, time] | None:
 
 
 def _candidate_times(text: str) -> list[time | None]:
-    return [time_of_day(f"{text}{half}") for half in (("am", "pm") if CLOCK_12H.fullmatch(text) else ("",))]
+    return [parse_time(f"{text}{half}") for half in (("am", "pm") if CLOCK_12H.fullmatch(text) else ("",))]
 
 
 def _minutes(at: time) -> int:
     return at.hour * 60 + at.minute
 
 
-def ages(text: str) -> Ages | None:
+def parse_ages(text: str) -> Ages | None:
     """Return the (minimum, maximum) age in “5-11 yrs”, “18 months to 4”, “8+” or “under 12”, or None."""
     normalised = " ".join(text.lower().split()).removesuffix(".")
     normalised = re.sub(r"^(?:aged|ages?)\b\s*:?\s*", "", normalised)

@@ -3,12 +3,12 @@
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
-from localoffer.lib.formatting import ages, clock, pounds, waiting
+from localoffer.lib.formatting import format_age_range, format_time, format_price, format_waiting
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
-from localoffer.schedules.descriptions import is_upcoming, one_off_day, pattern, season
+from localoffer.schedules.descriptions import is_upcoming, one_off_day, describe_pattern, describe_season
 from localoffer.schedules.occurrences import last_day
-from localoffer.schedules.timetable import cancelled
+from localoffer.schedules.timetable import get_cancellations
 from search import geography
 from search.areas.current import area
 from signpost.dates import format_weekday_day_month
@@ -38,10 +38,10 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
     fields = {
         "cost": format_cost(service, on),
-        "ages": ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
+        "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
-        "waiting": waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
+        "waiting": format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
         "carer": CARERS.get(Carer(service.carer), ""),
         "diagnosis": DIAGNOSES.get(Diagnosis(service.diagnosis), ""),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
@@ -82,9 +82,9 @@ def format_cost(service: Service, on: date) -> str:
         {price.amount for price in get_current_prices(service, on) if price.payer != "carer" and price.amount}
     )
     if len(amounts) == 1:
-        return pounds(amounts[0])
+        return format_price(amounts[0])
     if amounts:
-        return f"{pounds(amounts[0])} to {pounds(amounts[-1])}"
+        return f"{format_price(amounts[0])} to {format_price(amounts[-1])}"
     return service.fees if 0 < len(service.fees) <= 60 else ""
 
 
@@ -103,17 +103,17 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
 
 def format_cancellations(service: Service, on: date, places: Collection[ServiceAtLocation] | None = None) -> str:
     """Describe the next cancelled dates, at all venues or at `places`."""
-    days = [str(day) for day in cancelled(service, on, places=places)]
+    days = [str(day) for day in get_cancellations(service, on, places=places)]
     return "; ".join(days[:CANCELLED_SHOWN]) + (" and other days" if len(days) > CANCELLED_SHOWN else "")
 
 
 def _format_schedule(schedule: Schedule) -> str:
     once = one_off_day(schedule)
-    days = format_weekday_day_month(once) if once else pattern(schedule)
-    hours = " to ".join(clock(at) for at in (schedule.opens_at, schedule.closes_at) if at) if schedule.opens_at else ""
+    days = format_weekday_day_month(once) if once else describe_pattern(schedule)
+    hours = " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at) if schedule.opens_at else ""
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
         return ""  # a run of consecutive days is shown under the next dates
-    text = ", ".join(filter(None, (days, hours, season(schedule))))
+    text = ", ".join(filter(None, (days, hours, describe_season(schedule))))
     return text[:1].upper() + text[1:]
 
 

@@ -7,13 +7,13 @@ from types import MappingProxyType
 
 from django.db.models import Prefetch, Q
 
-from localoffer.lib.formatting import ages
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost, is_in_or_near_area
 from localoffer.listings.facets import GRANTED, get_cost_codes
 from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, Status
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
-from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned
+from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned_occurrences
 from search.query import Near
 from signpost.geo import miles_between
 
@@ -214,7 +214,7 @@ def _expand_schedule(
     mask = get_text_masker(service)
     warning = FLAGGED_WARNING if service.flagged_on else ""
     title, href = mask(service.name), service.get_absolute_url()
-    for session in planned(schedule, on=first, calendar=calendar, days=(last - first).days):
+    for session in planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days):
         if (session.ends or session.starts) > now:
             yield ListingSession(
                 session.starts,
@@ -222,7 +222,7 @@ def _expand_schedule(
                 title,
                 href,
                 place=mask(_format_venue(locations[0])) if len(locations) == 1 else "",
-                ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
+                ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
                 cost=mask(format_cost(service, session.starts.date())),
                 is_full=service.waiting_open is False,
                 miles=miles,

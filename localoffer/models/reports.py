@@ -17,7 +17,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.models import Page
 
-from localoffer.lib.outline import Paper, from_values
+from localoffer.lib.outline import Report, deserialize_report
 from localoffer.models.base import History, Tracked
 from search.lib.dates import AcademicYear
 
@@ -217,8 +217,8 @@ class AnnualReport(models.Model):
         return AcademicYear(self.begins)
 
     @property
-    def paper(self) -> Paper:
-        return from_values(self.values)
+    def paper(self) -> Report:
+        return deserialize_report(self.values)
 
 
 @register_setting(icon="home")

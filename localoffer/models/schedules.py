@@ -9,8 +9,8 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from modelcluster.fields import ParentalKey
 
-from localoffer.lib.contacts import is_a_person
-from localoffer.lib.parsers import days
+from localoffer.lib.contacts import is_personal_name
+from localoffer.lib.parsers import parse_days
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates
 from localoffer.models.services import Service, ServiceAtLocation
@@ -123,7 +123,7 @@ class Schedule(Part):
         """
         if all(DAY.fullmatch(part.strip()) for part in re.split("[,;]", self.byday) if part.strip()):
             return
-        parsed = days(self.byday)
+        parsed = parse_days(self.byday)
         if parsed is None or (self.freq and self.freq != parsed[0]):
             raise ValidationError(
                 {
@@ -249,7 +249,7 @@ class Contact(PreDeleteMixin, Part):
             )
         if self.is_personal and self.agreed_on:
             self._check_consent_matches_name()
-        if not self.is_personal and is_a_person(self.name):
+        if not self.is_personal and is_personal_name(self.name):
             self._check_personal_name()
 
     def _check_personal_name(self) -> None:

@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet
 
 from localoffer.models import Organization, Service, ServiceAtLocation
 from localoffer.models.services import get_organization_masking_prefetches
-from localoffer.oruk.last_modified import changed_since, in_utc, last_changes
+from localoffer.oruk.last_modified import changed_since, format_utc, last_changes
 from localoffer.oruk.pagination import ResultSet, from_sequence
 from localoffer.oruk.parameters import Parameters
 from localoffer.oruk.selectors import (
@@ -32,7 +32,7 @@ from localoffer.oruk.selectors import (
 )
 from localoffer.oruk.serializers import (
     ServiceSerializer,
-    organization,
+    serialize_organization,
     placeholder_organization,
     public_parents,
     suspended_stub,
@@ -202,7 +202,7 @@ def _minimal(keys: Sequence[UUID]) -> list[Values]:
         Service.objects.filter(pk__in=keys).only("pk", "organization").order_by("pk").prefetch_related("places")
     )
     changes = last_changes(listings)
-    moments = {key: in_utc(moment) for key, moment in changes.items()}
+    moments = {key: format_utc(moment) for key, moment in changes.items()}
     return [
         {"id": str(key)} | ({"modified_date": moments[key], "last_modified": moments[key]} if key in moments else {})
         for key in keys
@@ -227,7 +227,7 @@ def _organizations(keys: Sequence[UUID], *, services: bool, full: bool) -> list[
     placeholders = {item.pk: item for item in without_organization().with_secrets().filter(pk__in=keys)}
     parents = public_parents({item.parent_organization_id for item in by_id.values()})
     serialized = [
-        organization(by_id[key], parents) if key in by_id else placeholder_organization(placeholders[key])
+        serialize_organization(by_id[key], parents) if key in by_id else placeholder_organization(placeholders[key])
         for key in keys
         if key in by_id or key in placeholders
     ]

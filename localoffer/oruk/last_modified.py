@@ -123,7 +123,7 @@ def changed_since(moment: datetime) -> Q:
     return changed | Q(pk__in=ServiceAtLocation.objects.filter(places).values("service"))
 
 
-def in_utc(moment: datetime) -> str:
+def format_utc(moment: datetime) -> str:
     """Format as RFC 3339 with microseconds, because clients may send the value back as `modified_after`."""
     return moment.astimezone(UTC).isoformat().replace("+00:00", "Z")
 

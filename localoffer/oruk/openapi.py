@@ -60,7 +60,7 @@ RESOURCES = (
 )
 
 
-def about(openapi_url: str, send_schema_url: str) -> Values:
+def build_root_document(openapi_url: str, send_schema_url: str) -> Values:
     """Return the root document."""
     return {
         "version": VERSION,
@@ -71,7 +71,7 @@ def about(openapi_url: str, send_schema_url: str) -> Values:
     }
 
 
-def description(server: str) -> Values:
+def build_openapi_document(server: str) -> Values:
     paths: Values = {"/": {"get": _operation("API metadata", [], {"type": "object"})}}
     for kind in RESOURCES:
         one = {"$ref": SCHEMAS + kind.schema if kind.schema.startswith(("serv", "org")) else _plain(kind.schema)}

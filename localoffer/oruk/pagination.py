@@ -24,7 +24,7 @@ def from_sequence(values: Sequence[Values]) -> ResultSet:
     return ResultSet(len(values), lambda first, end: values[first:end])
 
 
-def envelope(listed: ResultSet, parameters: Parameters) -> Values:
+def paginate(listed: ResultSet, parameters: Parameters) -> Values:
     """Return the requested page. A page past the end is empty but has correct totals."""
     everything = parameters.minimal and not parameters.is_paged
     per_page = max(listed.total, 1) if everything else parameters.per_page

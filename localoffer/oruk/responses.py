@@ -11,7 +11,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page
 
 from localoffer.oruk.last_modified import latest_change
-from localoffer.oruk.pagination import ResultSet, envelope, stream_ndjson
+from localoffer.oruk.pagination import ResultSet, paginate, stream_ndjson
 from localoffer.oruk.parameters import NDJSON, InvalidParameterError, Parameters, parse_parameters
 
 Values = dict[str, Any]
@@ -63,17 +63,17 @@ def list_response(request: HttpRequest, listed: Callable[[Parameters], ResultSet
         return StreamingHttpResponse(
             stream_ndjson(listed(params)), content_type="application/x-ndjson", headers=headers
         )
-    return document(envelope(listed(params), params), headers=_cache_headers())
+    return json_response(paginate(listed(params), params), headers=_cache_headers())
 
 
 def object_response(result: Values | None, *, what: str) -> HttpResponse:
     """Return one object, or the same 404 whether it is missing or not public."""
     if result is None:
         return error_response(f"There is no {what} with this ID.", status=404)
-    return document(result, headers=_cache_headers())
+    return json_response(result, headers=_cache_headers())
 
 
-def document(values: Values, *, headers: dict[str, str] | None = None) -> JsonResponse:
+def json_response(values: Values, *, headers: dict[str, str] | None = None) -> JsonResponse:
     return JsonResponse(values, json_dumps_params={"ensure_ascii": False}, headers=headers)
 
 

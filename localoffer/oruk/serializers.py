@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID, uuid5
 
-from localoffer.lib.formatting import waiting
+from localoffer.lib.formatting import format_waiting
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -23,7 +23,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Status,
 )
-from localoffer.oruk.last_modified import in_utc, last_changes
+from localoffer.oruk.last_modified import format_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
@@ -49,7 +49,7 @@ class ServiceSerializer:
         """Return a listing with all its nested objects."""
         return _to_json(
             self.summary(service)
-            | parts(service)
+            | serialize_parts(service)
             | {
                 "languages": [
                     {"id": item.oruk_id, "service_id": service.pk, "code": item.code, "name": item.name}
@@ -66,7 +66,7 @@ class ServiceSerializer:
                     }
                     for item in service.service_areas.all()
                 ],
-                "attributes": attributes(service),
+                "attributes": serialize_attributes(service),
                 "service_at_locations": [at_location(item) for item in service.places.all()],
             }
         )
@@ -93,20 +93,21 @@ class ServiceSerializer:
                 "application_process": service.application_process,
                 "interpretation_services": service.interpretation_services,
                 "wait_time": append_generated_text(
-                    service.wait_time, waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+                    service.wait_time,
+                    format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
                 ),
-                **assured(service),
+                **serialize_assurance(service),
                 "alert": service.alert,
-                "last_modified": in_utc(changed) if changed else None,
+                "last_modified": format_utc(changed) if changed else None,
                 "organization": organization,
-                "send": send(service),
+                "send": serialize_send(service),
             }
         )
 
     def organization_of(self, service: Service) -> Values:
         if service.organization is None:
             return placeholder_organization(service)
-        return organization(service.organization, self.parents)
+        return serialize_organization(service.organization, self.parents)
 
     def at_location(self, at: ServiceAtLocation, service: Service, *, full: bool) -> Values:
         """Return a service_at_location with its service nested."""
@@ -123,7 +124,7 @@ def suspended_stub(service: Service, changes: Mapping[UUID, datetime]) -> Values
             "id": service.pk,
             "name": get_text_masker(service)(service.name),
             "status": Status.INACTIVE,
-            "last_modified": in_utc(changed) if changed else None,
+            "last_modified": format_utc(changed) if changed else None,
         }
     )
 
@@ -133,7 +134,7 @@ def public_parents(keys: Collection[UUID | None]) -> set[UUID]:
     return set(organizations().filter(pk__in=[key for key in keys if key]).values_list("pk", flat=True))
 
 
-def organization(record: Organization, parents: Collection[UUID]) -> Values:
+def serialize_organization(record: Organization, parents: Collection[UUID]) -> Values:
     """Serialise an organisation, which must have `secrets_of_organization()` prefetched."""
     record = masked_organization(record)
     return _to_json(
@@ -168,7 +169,7 @@ def placeholder_organization(service: Service) -> Values:
     return _to_json({"id": service.pk, "name": name, "description": name})
 
 
-def send(service: Service) -> Values:
+def serialize_send(service: Service) -> Values:
     """Return the fields that neither ORUK nor HSDS has. See `send_schema` for the schema."""
     return _to_json(
         {
@@ -199,7 +200,7 @@ def send(service: Service) -> Values:
     )
 
 
-def assured(service: Service) -> Values:
+def serialize_assurance(service: Service) -> Values:
     """Return the latest confirmation date and, if that came from a source, its assurer's email.
 
     The email may be personal, so it is included only if it is already the listing's or organisation's public email.
@@ -212,7 +213,7 @@ def assured(service: Service) -> Values:
     return {"assured_date": service.assured_date, **by}
 
 
-def attributes(service: Service) -> list[Values]:
+def serialize_attributes(service: Service) -> list[Values]:
     results = []
     for link in service.terms.all():
         vocabulary = link.term.vocabulary.code
@@ -230,18 +231,18 @@ def attributes(service: Service) -> list[Values]:
     return results
 
 
-def parts(of: Part) -> Values:
+def serialize_parts(of: Part) -> Values:
     """Serialise the schedules, costs, contacts and phones of a listing or venue."""
     owner = {"service_id": of.pk} if isinstance(of, Service) else {"service_at_location_id": of.oruk_id}
     return {
-        "schedules": [owner | schedule(item) for item in of.schedules.all()],
-        "cost_options": [owner | cost_option(item) for item in of.cost_options.all()],
-        "contacts": [owner | contact(item) for item in of.contacts.all()],
-        "phones": [owner | phone(item) for item in of.phones.all()],
+        "schedules": [owner | serialize_schedule(item) for item in of.schedules.all()],
+        "cost_options": [owner | serialize_cost_option(item) for item in of.cost_options.all()],
+        "contacts": [owner | serialize_contact(item) for item in of.contacts.all()],
+        "phones": [owner | serialize_phone(item) for item in of.phones.all()],
     }
 
 
-def schedule(each: Schedule) -> Values:
+def serialize_schedule(each: Schedule) -> Values:
     return {
         "id": each.oruk_id,
         "valid_from": each.valid_from,
@@ -261,7 +262,7 @@ def schedule(each: Schedule) -> Values:
     }
 
 
-def cost_option(each: CostOption) -> Values:
+def serialize_cost_option(each: CostOption) -> Values:
     return {
         "id": each.oruk_id,
         "option": each.option,
@@ -273,12 +274,12 @@ def cost_option(each: CostOption) -> Values:
     }
 
 
-def contact(each: Contact) -> Values:
+def serialize_contact(each: Contact) -> Values:
     number = [{"id": uuid5(each.oruk_id, "phone"), "number": each.phone}] if each.phone else []
     return {"id": each.oruk_id, "name": each.name, "title": each.title, "email": each.email, "phones": number}
 
 
-def phone(each: Phone) -> Values:
+def serialize_phone(each: Phone) -> Values:
     return {
         "id": each.oruk_id,
         "number": each.number,
@@ -295,13 +296,13 @@ def at_location(at: ServiceAtLocation) -> Values:
             "service_id": at.service_id,
             "location_id": at.location.public_id,
             "description": at.description,
-            "location": location(at.location),
+            "location": serialize_location(at.location),
         }
-        | parts(at)
+        | serialize_parts(at)
     )
 
 
-def location(place: Location) -> Values:
+def serialize_location(place: Location) -> Values:
     secret = place.mask_exact_address
     point = place.public_point
     return {
@@ -313,13 +314,13 @@ def location(place: Location) -> Values:
         "longitude": point and point.longitude,
         "external_identifier": None if secret else place.external_identifier,
         "external_identifier_type": None if secret else place.external_identifier_type,
-        "addresses": addresses(place),
-        "accessibility": [access(each, place) for each in place.accessibility.all()],
+        "addresses": serialize_addresses(place),
+        "accessibility": [serialize_access_fact(fact, place) for fact in place.accessibility.all()],
         "send": {"mask_exact_address": secret or None},
     }
 
 
-def addresses(place: Location) -> list[Values]:
+def serialize_addresses(place: Location) -> list[Values]:
     """Return a list of the location's one address, or an empty list."""
     if not place.public_address:
         return []
@@ -343,7 +344,7 @@ def addresses(place: Location) -> list[Values]:
     ]
 
 
-def access(fact: AccessFact, place: Location) -> Values:
+def serialize_access_fact(fact: AccessFact, place: Location) -> Values:
     code, name = (fact.point.code, fact.point.public_name) if fact.point else ("", "")
     return {
         "id": fact.oruk_id,

@@ -8,25 +8,25 @@ from django.http.response import HttpResponseBase
 from django.urls import reverse
 
 from localoffer.oruk import endpoints
-from localoffer.oruk.openapi import about, description
-from localoffer.oruk.responses import document, endpoint, error_response, list_response, object_response
+from localoffer.oruk.openapi import build_root_document, build_openapi_document
+from localoffer.oruk.responses import json_response, endpoint, error_response, list_response, object_response
 from localoffer.oruk.send_schema import send_schema
 from localoffer.taxonomy.identifiers import Taxonomies
 
 
 @endpoint
 def root(request: HttpRequest) -> HttpResponseBase:
-    return document(about(_absolute_url("oruk:openapi"), _absolute_url("oruk:send-schema")))
+    return json_response(build_root_document(_absolute_url("oruk:openapi"), _absolute_url("oruk:send-schema")))
 
 
 @endpoint
 def openapi(request: HttpRequest) -> HttpResponseBase:
-    return document(description(_absolute_url("oruk:root")))
+    return json_response(build_openapi_document(_absolute_url("oruk:root")))
 
 
 @endpoint
 def schema(request: HttpRequest) -> HttpResponseBase:
-    return document(send_schema(_absolute_url("oruk:send-schema")))
+    return json_response(send_schema(_absolute_url("oruk:send-schema")))
 
 
 @endpoint

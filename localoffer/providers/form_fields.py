@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 
-from localoffer.lib.parsers import time_of_day
+from localoffer.lib.parsers import parse_time
 
 # A comma before exactly three digits separates thousands (1,250). Any other is a decimal point (1,50).
 _THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
@@ -31,7 +31,7 @@ class ClockField(forms.TimeField):
     def to_python(self, value: Any) -> time | None:
         if not isinstance(value, str) or not value.strip():
             return super().to_python(value)
-        if (at := time_of_day(value)) is None:
+        if (at := parse_time(value)) is None:
             raise forms.ValidationError(self.error_messages["invalid"], code="invalid")
         return at
 

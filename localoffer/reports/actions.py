@@ -10,7 +10,7 @@ from django.db import transaction
 from wagtail.log_actions import log
 
 from localoffer.exceptions import ActionError
-from localoffer.lib.outline import as_values
+from localoffer.lib.outline import serialize_report
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import build_annual_report
@@ -58,7 +58,7 @@ def _freeze(year: AcademicYear, *, by: AbstractBaseUser, **correction: Any) -> A
     report = AnnualReport.objects.create(
         begins=year.begins,
         **correction,
-        values=as_values(build_annual_report(year, today=today)),
+        values=serialize_report(build_annual_report(year, today=today)),
         frozen_on=today,
         frozen_by=by.pk,
     )

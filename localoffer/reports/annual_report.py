@@ -11,7 +11,7 @@ from datetime import date
 from django.db.models import Count, QuerySet
 
 from localoffer.coverage.selectors import Checklist, CoverageStatus, get_checklist
-from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paper, Paragraph, Part, Table
+from localoffer.lib.outline import Bullets, CommentExtract, Heading, Report, Paragraph, Part, Table
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
@@ -26,10 +26,10 @@ YOU_SAID = "You said"
 SUPPRESSED_LABEL = f"fewer than {SMALLEST_TOLD}, or held back"
 
 
-def build_annual_report(year: AcademicYear, *, today: date) -> Paper:
+def build_annual_report(year: AcademicYear, *, today: date) -> Report:
     """Return the report for `year`. Comments and unmet needs cover that year; the rest is as of `today`."""
     comments, coverage = _CommentsSection(year), get_checklist()
-    return Paper(
+    return Report(
         title=f"Local Offer annual report {year}",
         subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",
         summary=f"What families told us about the Local Offer in the school year {year}, what we answered and what "

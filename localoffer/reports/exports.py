@@ -6,14 +6,14 @@ import io
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.text import slugify
 
-from localoffer.lib.outline import Paper, as_rows
+from localoffer.lib.outline import Report, as_rows
 from localoffer.reports.governance_port import get_boards
 from signpost.csv_safety import escape_formula
 
 COLUMNS = ("part", "what", "column", "value")
 
 
-def as_csv(paper: Paper) -> str:
+def as_csv(paper: Report) -> str:
     """Return CSV with a heading row, then one figure or text per row."""
     file = io.StringIO()
     rows = csv.writer(file)
@@ -22,11 +22,11 @@ def as_csv(paper: Paper) -> str:
     return file.getvalue()
 
 
-def csv_response(paper: Paper) -> HttpResponse:
+def csv_response(paper: Report) -> HttpResponse:
     return _attachment_response(paper, as_csv(paper).encode("utf-8-sig"), "csv", "text/csv; charset=utf-8")
 
 
-def pdf_response(paper: Paper, worth: str, request: HttpRequest) -> HttpResponse:
+def pdf_response(paper: Report, worth: str, request: HttpRequest) -> HttpResponse:
     """Return the report as a PDF download. Raises Http404 if PDF rendering is unavailable."""
     content = get_boards().pdf(paper, worth, request)
     if content is None:
@@ -34,7 +34,7 @@ def pdf_response(paper: Paper, worth: str, request: HttpRequest) -> HttpResponse
     return _attachment_response(paper, content, "pdf", "application/pdf")
 
 
-def _attachment_response(paper: Paper, content: bytes, extension: str, media_type: str) -> HttpResponse:
+def _attachment_response(paper: Report, content: bytes, extension: str, media_type: str) -> HttpResponse:
     response = HttpResponse(content, content_type=media_type)
     response["Content-Disposition"] = f'attachment; filename="{slugify(paper.title)}.{extension}"'
     return response

@@ -10,7 +10,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.http import HttpRequest
 from wagtail.models import Page
 
-from localoffer.lib.outline import Paper
+from localoffer.lib.outline import Report
 
 
 class NotPlacedError(ValueError):
@@ -26,13 +26,13 @@ class ApprovalStatus:
 
 
 class Boards(Protocol):
-    def place(self, kind: str, period: str, paper: Paper, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
+    def place(self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
         """Create a draft of `paper` for approval. `follows` is the version that it corrects. Raises NotPlacedError."""
 
     def standing(self, page: Page) -> ApprovalStatus:
         """Return the approval status of a draft."""
 
-    def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:
+    def pdf(self, paper: Report, standing: str, request: HttpRequest) -> bytes | None:
         """Render `paper` on the council's letterhead, with `standing` first. Return None if PDFs are unavailable."""
 
     def can_print(self) -> bool:

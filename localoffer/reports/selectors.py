@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 
-from localoffer.lib.outline import CommentExtract, Paper
+from localoffer.lib.outline import CommentExtract, Report
 from localoffer.models import AnnualReport, Comment
 from localoffer.privacy.masking import masked_comment
 from localoffer.reports.annual_report import YOU_SAID
@@ -14,7 +14,7 @@ class PublicReport:
     """A published report without the comments that are no longer public. `left_out` counts those comments."""
 
     report: AnnualReport
-    paper: Paper
+    paper: Report
     left_out: int
     standing: ApprovalStatus | None
     # The previous and next versions.

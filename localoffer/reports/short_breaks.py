@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, time
 
-from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part
+from localoffer.lib.outline import Bullets, Heading, Report, Paragraph, Part
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from localoffer.privacy.masking import masked
 from search.lib import dates
@@ -139,11 +139,11 @@ def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
         yield ShortBreakKind.DAY
 
 
-def build_statement_paper(held: ShortBreaks) -> Paper:
+def build_statement_paper(held: ShortBreaks) -> Report:
     """Return the statement as a document for approval or printing."""
     statement = held.statement
     day = f"{statement.reviewed_on:%-d %B %Y}" if statement.reviewed_on else ""
-    return Paper(
+    return Report(
         title="Short breaks statement",
         subtitle=f"Looked at on {day}" if day else "",
         summary="What short breaks there are for disabled children and their carers, who can have them and how to ask.",

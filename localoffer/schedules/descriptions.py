@@ -11,7 +11,7 @@ _NTHS = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last
 _PART = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)")
 
 
-def pattern(schedule: Timetable) -> str:
+def describe_pattern(schedule: Timetable) -> str:
     """Describe the days of `schedule`, without times. Returns an empty string for a one-off or if they are unknown."""
     if schedule.valid_from and schedule.valid_from == schedule.valid_to:
         return ""
@@ -20,7 +20,7 @@ def pattern(schedule: Timetable) -> str:
     return text[:1].upper() + text[1:]
 
 
-def season(schedule: Timetable) -> str:
+def describe_season(schedule: Timetable) -> str:
     """Return `in term time`, `in the school holidays`, or an empty string for all year."""
     return SEASONS.get(schedule.season, "")
 

@@ -101,7 +101,9 @@ def occurrences_of(schedule: Timetable, *, on: date, calendar: SchoolCalendar, d
     return [_session(schedule, day) for day in _days_on(schedule, on, calendar, days)]
 
 
-def planned(schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: int = HORIZON) -> list[Occurrence]:
+def planned_occurrences(
+    schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: int = HORIZON
+) -> list[Occurrence]:
     """Return the sessions of one schedule, including cancelled ones."""
     cancelled = set(schedule.except_dates or ())
     return [

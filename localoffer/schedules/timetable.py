@@ -4,7 +4,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, time
 
-from localoffer.lib.formatting import clock
+from localoffer.lib.formatting import format_time
 from localoffer.models import Location, LocationType, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.occurrences import weekdays
 from signpost.dates import format_weekday_day_month
@@ -21,18 +21,20 @@ class Cancellation:
     def __str__(self) -> str:
         """Format as `Saturday 3 January, 10am, Moat House`."""
         return ", ".join(
-            filter(None, (format_weekday_day_month(self.day), clock(self.opens) if self.opens else "", self.place))
+            filter(
+                None, (format_weekday_day_month(self.day), format_time(self.opens) if self.opens else "", self.place)
+            )
         )
 
 
-def cancelled(
+def get_cancellations(
     service: Service, today: date, *, places: Collection[ServiceAtLocation] | None = None
 ) -> tuple[Cancellation, ...]:
     """Return a listing's upcoming cancellations in order, optionally only at `places`.
 
     `service` must be loaded `with_parts()` and masked.
     """
-    times = timetable(service, places)
+    times = get_timetable(service, places)
     cancellations = {
         Cancellation(day, item.opens_at if len(times) > 1 else None, place)
         for item, place in times
@@ -48,7 +50,7 @@ def _falls_on(schedule: Schedule, day: date) -> bool:
     return not named or day.weekday() in named
 
 
-def timetable(service: Service, places: Collection[ServiceAtLocation] | None = None) -> list[tuple[Schedule, str]]:
+def get_timetable(service: Service, places: Collection[ServiceAtLocation] | None = None) -> list[tuple[Schedule, str]]:
     """Return (schedule, venue name) pairs, optionally only for `places`. The name is empty unless there are several
     venues.
     """

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from wagtail.models import PageQuerySet
 
-from localoffer.lib.formatting import ages
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import DISTANCE_UNKNOWN, build_card, build_venue_card, summarise
 from localoffer.listings.facets import get_facet_codes, get_schedules
 from localoffer.match_keys import get_match_keys
@@ -335,7 +335,7 @@ def build_guide_document(guide: GuidePage) -> SearchDocument:
     facet_codes: dict[str, set[str]] = {"kind": {guide.kind}}
     for link in guide.terms.all():
         facet_codes.setdefault(link.term.vocabulary.code, set()).update(link.term.codes)
-    card_fields = {"ages": ages(guide.min_age, guide.max_age), "organisation": guide.looked_after_by}
+    card_fields = {"ages": format_age_range(guide.min_age, guide.max_age), "organisation": guide.looked_after_by}
     return SearchDocument(
         id=guide.slug,
         kind=guide.kind,

@@ -12,7 +12,7 @@ from localoffer.listings.presenters.contacts import ContactMethod, get_contact_m
 from localoffer.listings.presenters.listing import is_about_danger
 from localoffer.models import Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
-from localoffer.schedules.timetable import Cancellation, cancelled
+from localoffer.schedules.timetable import Cancellation, get_cancellations
 from localoffer.shortlist.cookie import MyList
 
 
@@ -77,7 +77,7 @@ def build_saved_listing(service: Service, held: Rules, today: date) -> SavedList
         is_closed=service.is_closed,
         notice=service.alert,
         said=build_card(service, on=today),
-        cancelled=cancelled(service, today),
+        cancelled=get_cancellations(service, today),
         places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),
         freshness=held.freshness(service, today=today),

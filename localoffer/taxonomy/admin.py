@@ -55,7 +55,7 @@ class Tree:
     taxonomy: UUID | None
 
 
-def trees() -> list[Tree]:
+def build_trees() -> list[Tree]:
     """Return the tree for every vocabulary, in a fixed number of queries."""
     terms = list(Term.everything.select_related("merged_into", "vocabulary").order_by("position", "name", "pk"))
     formerly: dict[int, list[str]] = {}
@@ -129,7 +129,7 @@ class TreeView(TermScreen, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         may_change = self.permission_policy.user_has_permission(self.request.user, "change")
-        return super().get_context_data(trees=trees(), may_change=may_change, **kwargs)
+        return super().get_context_data(trees=build_trees(), may_change=may_change, **kwargs)
 
 
 class MergeForm(forms.Form):

@@ -24,7 +24,7 @@ CONTEXT: Values = {
 }
 
 
-def scheme(vocabulary: Vocabulary, *, address: str) -> Values:
+def build_concept_scheme(vocabulary: Vocabulary, *, address: str) -> Values:
     """Return the concept scheme for `vocabulary`. `address` is its IRI."""
     terms = list(
         Term.everything.filter(vocabulary=vocabulary)

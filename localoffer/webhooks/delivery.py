@@ -17,7 +17,7 @@ from django.utils import timezone
 from localoffer.emails import notify
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
-from localoffer.webhooks.signatures import headers
+from localoffer.webhooks.signatures import build_headers
 
 # Delay after each failed attempt, just over three days in total (Standard Webhooks, "retries").
 RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 30, 120, 300, 600, 840, 1200, 1440))
@@ -82,7 +82,7 @@ def build_payload(message: WebhookMessage) -> bytes:
 def send(message: WebhookMessage) -> None:
     """Send a claimed message and record the result."""
     body, now = build_payload(message), timezone.now()
-    signed = headers(message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body)
+    signed = build_headers(message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body)
     status = 0
     try:
         status = safe_http.send_request("POST", message.webhook.address, headers=signed, body=body).status

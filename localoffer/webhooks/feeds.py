@@ -24,7 +24,7 @@ class Page:
     older: int
 
 
-def page(*, before: int | None) -> Page:
+def get_changes_page(*, before: int | None) -> Page:
     """Return the newest changes with an ID below `before`. Listings that are not public have only their "gone"
     events.
     """
@@ -50,7 +50,7 @@ class PagedFeed(Feed):
         handler.addQuickElement("content", item["content"], {"type": "text"})
 
 
-def feed(result: Page, *, site: str, before: int | None) -> str:
+def render_feed(result: Page, *, site: str, before: int | None) -> str:
     """Render a page as Atom. Each entry's category is added, changed or gone."""
     first = site + reverse("localoffer:changes-atom")
     names = published_names({change.service_id for change in result.changes})

@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import conditional_page, require_safe
 
 from localoffer.webhooks.events import process_changes_for_request
-from localoffer.webhooks.feeds import feed, page
+from localoffer.webhooks.feeds import render_feed, get_changes_page
 
 
 @require_safe
@@ -16,7 +16,7 @@ def changes_atom(request: HttpRequest) -> HttpResponse:
     cursor = request.GET.get("before", "")
     before = int(cursor) if cursor.isascii() and cursor.isdigit() and len(cursor) < 19 else None
     return HttpResponse(
-        feed(page(before=before), site=settings.SITE_URL, before=before),
+        render_feed(get_changes_page(before=before), site=settings.SITE_URL, before=before),
         content_type="application/atom+xml; charset=utf-8",
         headers={"Cache-Control": "public, no-cache", "Access-Control-Allow-Origin": "*"},
     )

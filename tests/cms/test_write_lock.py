@@ -47,7 +47,7 @@ def count_as_another_writer(model, where="1"):
 def two_rows_per_transaction(monkeypatch):
     monkeypatch.setattr(import_run, "LISTINGS_PER_TRANSACTION", 2)
     monkeypatch.setattr(apply, "LISTINGS_PER_TRANSACTION", 2)
-    monkeypatch.setattr(undo, "CHUNK", 2)
+    monkeypatch.setattr(undo, "CHUNK_SIZE", 2)
     monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 2)
     monkeypatch.setattr(meetings, "ROWS_PER_TRANSACTION", 2)
 

@@ -17,7 +17,7 @@ from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
-from localoffer.imports.writer.privacy import HIDDEN, hide_confidential_addresses
+from localoffer.imports.writer.privacy import ADDRESS_HIDDEN_MESSAGE, hide_confidential_addresses
 from localoffer.imports.writer.results import UNCHANGED, ReviewChoices
 from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
@@ -125,7 +125,7 @@ class _PlanApplier:
                 if result.stale_fields
                 else []
             )
-            row.reason = " ".join([*messages, HIDDEN] if result.is_hidden else messages)
+            row.reason = " ".join([*messages, ADDRESS_HIDDEN_MESSAGE] if result.is_hidden else messages)
 
     def _link_duplicate(self, row: PlanRow) -> None:
         """Link the row to an existing listing without changing it. Later changes in the source are proposed as
@@ -151,7 +151,7 @@ class _PlanApplier:
         with_parts = Service.objects.with_parts().get(pk=service.pk)
         if hidden := hide_confidential_addresses(with_parts, parsed.places or (), by=self.by, reason=self.reason):
             record_changes(hidden)
-            row.reason += f" {HIDDEN}"
+            row.reason += f" {ADDRESS_HIDDEN_MESSAGE}"
 
     def _mark_gone(self, row: PlanRow) -> None:
         record = SourceRecord.objects.of(self.source).filter(source_id=row.source_id).select_related("service").first()

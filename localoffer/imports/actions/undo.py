@@ -15,7 +15,7 @@ from django.utils import timezone
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.apply import PlanStateError
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
-from localoffer.imports.writer.tables import ORDER, PARTS, PLACE_PARTS
+from localoffer.imports.writer.tables import PARTS, PLACE_PARTS, WRITE_ORDER
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, UNDONE, import_change_reason
 from localoffer.models import (
@@ -45,7 +45,7 @@ from localoffer.taxonomy.actions import MERGED, links_dropped_by_merges, resolve
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 # Rows undone in one transaction. Undoing works row by row, so it is slower than importing.
-CHUNK = 5
+CHUNK_SIZE = 5
 CHANGED_SINCE = "It has been edited since the import."
 # Records that stop a listing being deleted: (queryset, lookup to the listing, message).
 DEPENDENT_RECORDS: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
@@ -56,9 +56,9 @@ DEPENDENT_RECORDS: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
     (Patch.objects.all(), "service", "A provider has sent or drafted a change request for it."),
     (Confirmation.objects.exclude(way=Way.IMPORT), "place__service", "Its venue details have been confirmed."),
 )
-SHARED: tuple[type[models.Model], ...] = (Organization, Location)
+SHARED_MODELS: tuple[type[models.Model], ...] = (Organization, Location)
 # Child rows of the shared models, with their foreign key. Edits are tracked for each parent's set as a whole.
-OWNED: tuple[tuple[type[models.Model], str], ...] = (
+SHARED_CHILD_MODELS: tuple[tuple[type[models.Model], str], ...] = (
     (OrganizationIdentifier, "organization_id"),
     (AccessFact, "location_id"),
 )
@@ -90,7 +90,7 @@ def reoffer_skipped_rows(*, plan: ImportPlan, by: AbstractBaseUser) -> None:
     """Include skipped changes in the next import, even if the source has not changed."""
     undoer = _PlanUndoer(plan, by)
     skipped = plan.rows.filter(outcome=Outcome.LEFT)
-    for keys in batched(list(skipped.values_list("pk", flat=True)), CHUNK):
+    for keys in batched(list(skipped.values_list("pk", flat=True)), CHUNK_SIZE):
         with batch_transaction():
             rows = list(skipped.filter(pk__in=keys).select_for_update())
             for row in rows:
@@ -113,7 +113,7 @@ class _PlanUndoer:
         """Undo the next rows. Return False if none were left."""
         with batch_transaction():
             done = self.plan.rows.filter(outcome=Outcome.DONE).select_for_update()
-            rows = list(done.order_by("-pk")[:CHUNK])
+            rows = list(done.order_by("-pk")[:CHUNK_SIZE])
             changed = self._changed_since(rows)
             for row in rows:
                 row.outcome, row.reason = Outcome.NOT_UNDONE, ""
@@ -123,7 +123,7 @@ class _PlanUndoer:
                 if row not in adds and self._can_undo(row, changed):
                     self.restore(row)
             record_changes(row.service_id for row in rows if row.outcome == Outcome.UNDONE)
-            PlanRow.objects.bulk_update(rows, ["outcome", "reason"], batch_size=CHUNK)
+            PlanRow.objects.bulk_update(rows, ["outcome", "reason"], batch_size=CHUNK_SIZE)
         return bool(rows)
 
     def _can_undo(self, row: PlanRow, changed: dict[Any, datetime]) -> bool:
@@ -150,12 +150,12 @@ class _PlanUndoer:
             for place, at in at_places.items():
                 key = service_by_place[place]
                 changed_at[key] = max(at, changed_at.get(key, at))
-        for model in SHARED:
+        for model in SHARED_MODELS:
             keys = [_key(entry)[1] for row in rows for entry in row.journal if entry[1] == model._meta.model_name]
             shared: dict[Any, datetime] = {}
             self._collect_change_times(shared, model, "id", keys)
             changed_at |= {(model._meta.model_name, str(key)): at for key, at in shared.items()}
-        for model, owner in OWNED:
+        for model, owner in SHARED_CHILD_MODELS:
             keys = [_key(entry)[1] for row in rows for entry in row.journal if entry[1] == model._meta.model_name]
             history = model.history.filter(id__in=keys)  # type: ignore[attr-defined]  # simple-history's
             owners = dict(history.order_by().values_list("id", owner))
@@ -219,7 +219,7 @@ class _PlanUndoer:
         changed: dict[type[models.Model], dict[str, dict[str, Any]]] = defaultdict(dict)
         for operation, name, *payload in row.journal:
             model = apps.get_model("localoffer", name)
-            if operation == "made" and model not in SHARED:
+            if operation == "made" and model not in SHARED_MODELS:
                 created[model].append(payload[0])
             elif operation == "removed":
                 removed[model].append(model(**_values(model, payload[0])))
@@ -229,14 +229,14 @@ class _PlanUndoer:
         _check_confidential_addresses(
             created[ServiceAtLocation], removed[ServiceAtLocation], changed.get(ServiceAtLocation, {})
         )
-        deletion_order: list[type[models.Model]] = [*reversed(ORDER), Confirmation, SourceRecord]
+        deletion_order: list[type[models.Model]] = [*reversed(WRITE_ORDER), Confirmation, SourceRecord]
         for model in deletion_order:
             if created[model]:
                 model._default_manager.filter(pk__in=created[model]).delete()
         history_options: dict[str, Any] = {"reason": self.reason, "by": self.by}
         removed[ServiceTerm] = _missing_links([*removed[ServiceTerm], *_links_lost_to_merge(row, created[ServiceTerm])])
         removed[AccessFact] = [*resolve_merged_points(removed[AccessFact])]
-        for model in ORDER:
+        for model in WRITE_ORDER:
             if removed[model]:
                 create_with_history(removed[model], **history_options)
         for model, values in changed.items():
@@ -263,7 +263,7 @@ class _PlanUndoer:
 
     def delete_orphans(self) -> None:
         """Delete the organisations and locations that the import created, if they are now unused."""
-        created: dict[str, set[str]] = {model._meta.model_name or "": set() for model in SHARED}
+        created: dict[str, set[str]] = {model._meta.model_name or "": set() for model in SHARED_MODELS}
         for journal in self.plan.rows.filter(outcome=Outcome.UNDONE).values_list("journal", flat=True).iterator():
             for entry in journal:
                 if entry[0] == "made" and entry[1] in created:
@@ -273,7 +273,7 @@ class _PlanUndoer:
             (Organization, Organization.objects.filter(services=None, locations=None)),
         )
         for shared, queryset in unused:
-            for keys in batched(sorted(created[shared._meta.model_name or ""]), CHUNK):
+            for keys in batched(sorted(created[shared._meta.model_name or ""]), CHUNK_SIZE):
                 with batch_transaction():
                     changed: dict[Any, datetime] = {}
                     self._collect_change_times(changed, shared, "id", keys)

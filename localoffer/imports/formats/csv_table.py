@@ -14,8 +14,8 @@ from uuid import NAMESPACE_URL, uuid5
 from localoffer.imports.exceptions import BrokenRow
 from localoffer.imports.term_mapping import key
 from localoffer.lib import parsers
-from localoffer.lib.formatting import pounds
-from localoffer.lib.parsers import time_of_day
+from localoffer.lib.formatting import format_price
+from localoffer.lib.parsers import parse_time
 from localoffer.listings.questionnaire import OUTPOST_QUESTIONS
 from localoffer.models.locations import format_postcode
 from signpost.inputs import bounded_readers, limits
@@ -119,7 +119,7 @@ class TableRow(dict[str, Any]):
 def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterator[Any]:
     """Yield services in Outpost's JSON format for an Outpost export, otherwise in Open Referral UK format."""
     with _open_text(file) as text:
-        headings, lines = _table(text)
+        headings, lines = _read_table(text)
         if {heading.casefold() for heading in headings} >= OUTPOST:
             yield from _outpost(lines, [heading.casefold() for heading in headings])
             return
@@ -130,7 +130,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
                 "admin, under Local Offer, Data sharing, Imports"
             )
         for number, cells in enumerate(lines, start=1):
-            service = TableRow(_service(dict(zip(headings, cells, strict=False)), known, source, number))
+            service = TableRow(_build_service(dict(zip(headings, cells, strict=False)), known, source, number))
             service.row, service.has_key = cells.row, bool(service["id at the source"])
             yield service
 
@@ -138,7 +138,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 def sample_columns(file: IO[bytes]) -> dict[str, list[str]]:
     """Return each heading with sample values. Raises UnreadableInputError."""
     with _open_text(file) as text:
-        headings, lines = _table(text)
+        headings, lines = _read_table(text)
         samples: dict[str, list[str]] = {heading: [] for heading in headings}
         for cells in islice(lines, SAMPLED_LINES):
             for heading, cell in zip(headings, cells, strict=False):
@@ -198,7 +198,7 @@ def _is_utf_8(file: IO[bytes]) -> bool:
     return True
 
 
-def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
+def _read_table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
     """Return the headings and data rows, skipping any title above the header. Raises UnreadableInputError."""
     # Ignore quoted text, which may span lines and contain delimiters.
     beginning = QUOTED.sub("", "".join(islice(bounded_readers.read_csv_lines(text), FIRST_LINES))).splitlines()
@@ -253,7 +253,7 @@ def _clean_cell(cell: str) -> str:
     return unicodedata.normalize("NFC", cell.replace("\N{NO-BREAK SPACE}", " "))
 
 
-def _service(cells: dict[str, str], mapping: Mapping[str, str], source: str, number: int) -> dict[str, Any]:
+def _build_service(cells: dict[str, str], mapping: Mapping[str, str], source: str, number: int) -> dict[str, Any]:
     """Convert one row to an Open Referral UK service."""
     fields: dict[str, str] = {}
     rest: dict[str, str] = {}
@@ -266,11 +266,11 @@ def _service(cells: dict[str, str], mapping: Mapping[str, str], source: str, num
     # A row with no ID is identified by its name and postcode.
     row_key = fields.get("id") or "/".join(filter(None, (fields.get("name"), fields.get("postcode")))) or number
     if BARE_PRICE.fullmatch(fields.get("fees", "")):
-        fields["fees"] = pounds(float(fields["fees"].replace(",", ".")))
+        fields["fees"] = format_price(float(fields["fees"].replace(",", ".")))
     service = (
         {oruk_name: fields.get(field_code) for field_code, oruk_name in TEXTS.items()}
-        | _ages(fields)
-        | _parts(fields, source)
+        | _parse_ages(fields)
+        | _build_parts(fields, source)
         | rest
     )
     return service | {
@@ -280,18 +280,18 @@ def _service(cells: dict[str, str], mapping: Mapping[str, str], source: str, num
     }
 
 
-def _parts(fields: Mapping[str, str], source: str) -> dict[str, Any]:
+def _build_parts(fields: Mapping[str, str], source: str) -> dict[str, Any]:
     """Return the service's nested objects."""
-    parts: dict[str, Any] = {"schedules": _times(fields)}
+    parts: dict[str, Any] = {"schedules": _parse_schedules(fields)}
     if name := fields.get("organisation"):
         parts["organization"] = {"id": str(uuid5(NAMESPACE_URL, f"{source}/organisation/{key(name)}")), "name": name}
     if "contact" in fields:  # the phone column belongs to the listing, not to this person
         parts["contacts"] = [{"name": fields["contact"]}]
-        parts["phones"] = _phones(fields.get("phone", ""))
+        parts["phones"] = _parse_phones(fields.get("phone", ""))
     elif "phone" in fields:
-        parts["contacts"] = [{"phones": _phones(fields["phone"])}]
+        parts["contacts"] = [{"phones": _parse_phones(fields["phone"])}]
     if any(name in fields for name in ("place", "address", "city", "postcode")):
-        parts["service_at_locations"] = [{"location": _location(fields, source)}]
+        parts["service_at_locations"] = [{"location": _build_location(fields, source)}]
     if "terms" in fields:
         parts["attributes"] = [{"taxonomy_term": {"name": name}} for name in LISTS.split(fields["terms"]) if name]
     if "languages" in fields:
@@ -299,12 +299,12 @@ def _parts(fields: Mapping[str, str], source: str) -> dict[str, Any]:
     return parts
 
 
-def _phones(text: str) -> list[dict[str, str]]:
+def _parse_phones(text: str) -> list[dict[str, str]]:
     numbers = (number for number in re.split(r"\s*[;/|,\n]\s*|\s+or\s+", text) if number)
     return [{"number": f"0{number}" if MISSING_LEADING_ZERO.fullmatch(number) else number} for number in numbers]
 
 
-def _ages(fields: Mapping[str, str]) -> dict[str, Any]:
+def _parse_ages(fields: Mapping[str, str]) -> dict[str, Any]:
     """Parse the age columns. Text that cannot be parsed is added to the eligibility description."""
     ages: dict[str, Any] = {}
     for name in ("minimum_age", "maximum_age"):
@@ -312,32 +312,32 @@ def _ages(fields: Mapping[str, str]) -> dict[str, Any]:
             number = re.search(r"\d+(?:\.\d+)?", fields[name])
             ages[name] = float(number[0]) if number else fields[name]
     written = fields.get("ages", "")
-    if bounds := parsers.ages(written):
+    if bounds := parsers.parse_ages(written):
         ages |= {name: age for name, age in zip(("minimum_age", "maximum_age"), bounds, strict=True) if age is not None}
     elif written and written.lower() not in ALL_AGES:
         ages["eligibility_description"] = "\n".join(filter(None, (fields.get("eligibility"), f"Ages: {written}")))
     return ages
 
 
-def _times(fields: Mapping[str, str]) -> list[dict[str, Any]]:
+def _parse_schedules(fields: Mapping[str, str]) -> list[dict[str, Any]]:
     """Parse the day and time columns. Text that cannot be parsed goes in the schedule's description."""
     cells = {f"{name}_at": fields[name] for name in ("opens", "closes") if name in fields}
     written, description = " to ".join(cells.values()), fields.get("times", "")
-    parsed = {name: time_of_day(text) for name, text in cells.items()}
-    if both := parsers.hours(written or description):
+    parsed = {name: parse_time(text) for name, text in cells.items()}
+    if both := parsers.parse_hours(written or description):
         parsed = dict(zip(("opens_at", "closes_at"), both, strict=True))
         description = description if written else ""
     elif not all(parsed.values()):
         parsed, description = {}, "\n".join(filter(None, (description, written)))
     time = {name: f"{at:%H:%M}" for name, at in parsed.items()}
-    if days := parsers.days(fields.get("day", "")):
+    if days := parsers.parse_days(fields.get("day", "")):
         time |= dict(zip(("freq", "byday"), days, strict=True))
     elif "day" in fields:
         description = "\n".join(filter(None, (fields["day"], description)))
     return [time | {"description": description}] if time or description else []
 
 
-def _location(fields: Mapping[str, str], source: str) -> dict[str, Any]:
+def _build_location(fields: Mapping[str, str], source: str) -> dict[str, Any]:
     parts = [fields.get(name, "") for name in ("place", "address", "city", "postcode")]
     address = {
         "address_1": fields.get("address"),
@@ -388,21 +388,21 @@ def _outpost_service(row: dict[str, str]) -> dict[str, Any]:
         "name": row.get("name", ""),
         "description": row.get("description"),
         "url": row.get("url"),
-        "visible": _yes(row.get("visible")),
-        "needs_referral": _yes(row.get("needs_referral")),
-        "free": _yes(row.get("free")),
-        "temporarily_closed": _yes(row.get("temporarily_closed")),
+        "visible": _parse_bool(row.get("visible")),
+        "needs_referral": _parse_bool(row.get("needs_referral")),
+        "free": _parse_bool(row.get("free")),
+        "temporarily_closed": _parse_bool(row.get("temporarily_closed")),
         "organisation": {"name": row["organisation"]} if "organisation" in row else None,
-        "taxonomies": _named(row.get("service_taxonomies")),
-        "suitabilities": _named(row.get("suitabilities")),
-        "send_needs": _named(row.get("send_needs_support")),
+        "taxonomies": _parse_names(row.get("service_taxonomies")),
+        "suitabilities": _parse_names(row.get("suitabilities")),
+        "send_needs": _parse_names(row.get("send_needs_support")),
         "locations": [],
         "contacts": [],
         "regular_schedules": [],
         "cost_options": [],
         **number,
     }
-    if _yes(row.get("is_local_offer")) or "support_description" in row:
+    if _parse_bool(row.get("is_local_offer")) or "support_description" in row:
         service["local_offer"] = _offer(row)
     _outpost_parts(service, row)
     return service
@@ -410,7 +410,7 @@ def _outpost_service(row: dict[str, str]) -> dict[str, Any]:
 
 def _outpost_parts(service: dict[str, Any], row: dict[str, str]) -> None:
     if any(name in row for name in ("contact_name", "contact_email", "contact_phone")):
-        visible = {"visible": _yes(row.get("contact_visible"))}
+        visible = {"visible": _parse_bool(row.get("contact_visible"))}
         named = {name: row.get(f"contact_{name}") for name in ("name", "title", "email", "phone")}
         service["contacts"].append(named | visible)
     if any(name in row for name in ("location_name", "location_address_1", "location_postcode")):
@@ -434,9 +434,9 @@ def _outpost_place(row: dict[str, str]) -> dict[str, Any]:
         "address_1": row.get("location_address_1"),
         "city": row.get("location_city"),
         "postal_code": row.get("location_postcode"),
-        "visible": _yes(row.get("location_visible")),
-        "mask_exact_address": _yes(row.get("mask_exact_address")),
-        "accessibilities": _named(row.get("location_accessibilities")),
+        "visible": _parse_bool(row.get("location_visible")),
+        "mask_exact_address": _parse_bool(row.get("mask_exact_address")),
+        "accessibilities": _parse_names(row.get("location_accessibilities")),
         # Outpost exports have no location IDs, so the address is the key.
         "id": "/".join(row.get(f"location_{name}", "") for name in ("name", "address_1", "postcode")),
     }
@@ -465,9 +465,9 @@ def _offer(row: dict[str, str]) -> dict[str, Any]:
     return {"description": row.get("support_description"), "survey_answers": answers}
 
 
-def _yes(cell: str | None) -> bool | None:
+def _parse_bool(cell: str | None) -> bool | None:
     return None if cell is None else cell.casefold() in TRUE
 
 
-def _named(cell: str | None) -> list[dict[str, str]]:
+def _parse_names(cell: str | None) -> list[dict[str, str]]:
     return [{"name": name.strip()} for name in (cell or "").split(";") if name.strip()]

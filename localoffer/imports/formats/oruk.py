@@ -9,8 +9,8 @@ from localoffer.imports.formats.base import Mapper
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
-from localoffer.lib.contacts import is_a_person
-from localoffer.lib.formatting import waiting
+from localoffer.lib.contacts import is_personal_name
+from localoffer.lib.formatting import format_waiting
 from localoffer.lib.phone_numbers import normalize_numbers
 from localoffer.lib.tokens import opaque_id
 from localoffer.models import (
@@ -297,7 +297,7 @@ class _Mapper(Mapper):
         }
         stated = row.phone("phone") or ""
         self.store_child_extra(row)
-        if not is_a_person(name):
+        if not is_personal_name(name):
             first = own.pop(0) if own and not own[0]["extension"] and own[0]["type"] in ("", "voice") else None
             phones += [phone | {"description": phone["description"] or title or name} for phone in own]
             team_contact = values | {"phone": first["number"] if first else stated}
@@ -503,7 +503,7 @@ def _with_extension(phone: Values) -> str:
 
 def _strip_generated_wait(values: Values) -> Values:
     """Remove the text that a Signpost feed generates from `send.waiting` from `wait_time`."""
-    generated = waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
+    generated = format_waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
     own = strip_generated_text(values.pop("wait_time", ""), generated)
     return values | ({"wait_time": own} if own else {})
 

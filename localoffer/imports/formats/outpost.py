@@ -9,7 +9,7 @@ from localoffer.imports.formats.oruk import access_point
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
-from localoffer.lib.contacts import is_a_person
+from localoffer.lib.contacts import is_personal_name
 from localoffer.models import Answer, Frequency, Referral, Season, Status
 
 # Fields that Outpost has and Open Referral UK does not.
@@ -194,7 +194,7 @@ class _Mapper(Mapper):
         hidden = row.boolean("visible") is False
         self.store_extra(row)
         says_something = any(values[field] for field in ("name", "email", "phone", "title"))
-        if is_a_person(name):
+        if is_personal_name(name):
             values["is_personal"] = True  # being visible in Outpost is not evidence of consent
         return values if says_something and not hidden else {}
 

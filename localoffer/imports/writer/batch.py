@@ -18,7 +18,7 @@ from localoffer.imports.writer.comparison import Comparison
 from localoffer.imports.writer.privacy import hide_confidential_addresses
 from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
 from localoffer.imports.writer.stored_rows import StoredRows
-from localoffer.imports.writer.tables import ORDER
+from localoffer.imports.writer.tables import WRITE_ORDER
 from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.provenance import IMPORTED
 from localoffer.models import (
@@ -123,7 +123,7 @@ class Batch:
         people = list(Contact.objects.filter(pk__in=self.changes.altered[Contact]))
         for before in Location.objects.secret().filter(pk__in=self.changes.altered[Location]):
             retain_former_address(before, self.stored.locations[before.pk])
-        for model in ORDER:
+        for model in WRITE_ORDER:
             if rows := self.changes.new[model]:
                 create_with_history(rows, **self.history_options)
             altered = [row for row in self.changes.altered[model].values() if not row._state.adding]

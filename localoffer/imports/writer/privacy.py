@@ -10,7 +10,7 @@ from localoffer.models import Location, LocationType, Service, ServiceAtLocation
 from localoffer.models.locations import format_postcode, outcode_of
 from localoffer.providers import editable_fields
 
-HIDDEN = "The address is now confidential, as it is in the source."
+ADDRESS_HIDDEN_MESSAGE = "The address is now confidential, as it is in the source."
 
 
 def hide_confidential_addresses(service: Service, theirs: Collection[PlaceRow], *, by: Any, reason: str) -> set[UUID]:

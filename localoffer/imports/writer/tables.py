@@ -34,7 +34,7 @@ LOCATION_FIELDS = (
     "address_id", "attention", "address_1", "city", "region", "state_province", "postal_code", "country", "extra",
 )  # fmt: skip
 # Written in this order, since the later ones point to the earlier ones.
-ORDER: tuple[type[models.Model], ...] = (
+WRITE_ORDER: tuple[type[models.Model], ...] = (
     Organization,
     OrganizationIdentifier,
     Location,

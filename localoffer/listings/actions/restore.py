@@ -17,7 +17,7 @@ from django.utils import timezone
 
 from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
-from localoffer.lib.contacts import is_a_person
+from localoffer.lib.contacts import is_personal_name
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -223,7 +223,7 @@ def _apply_current_consent(contacts: list[Contact]) -> None:
         current = current_contacts.get(contact.pk)
         if current is None or current.name != contact.name:
             is_personal = (
-                contact.is_personal or is_a_person(contact.name) or (current is not None and current.is_personal)
+                contact.is_personal or is_personal_name(contact.name) or (current is not None and current.is_personal)
             )
             current = Contact(is_personal=is_personal)
         contact.is_personal, contact.agreed_on, contact.agreed_with = (

@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
-from localoffer.lib.formatting import ages
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
@@ -23,7 +23,7 @@ from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Service, ServiceAtLocation, Tier
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
-from localoffer.schedules.timetable import Cancellation, cancelled, timetable
+from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 from search.crisis import detection as crisis_detection
 
 # Public wording for each level of support.
@@ -135,7 +135,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     """Build the page data for `service` (fetched `with_parts`) as of `now`."""
     service, today = masked(service), now.date()
     places = [venue for venue in service.places.all() if venue.location.location_type == LocationType.PHYSICAL]
-    times = timetable(service)
+    times = get_timetable(service)
     sessions = () if service.is_closed or service.has_ended else present_sessions(times, now, calendar)
     # Details of physical venues are shown under each venue, and all others with the listing.
     parts: list[Service | ServiceAtLocation] = [
@@ -167,7 +167,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         notice=service.alert,
         freshness=load_rules().freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
-        ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan) or "No age limits given",
+        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan) or "No age limits given",
         is_for=paragraphs(service.eligibility_description),
         tier=TIERS[Tier(service.tier)] if service.tier else "",
         diagnosis="" if service.diagnosis == Diagnosis.NOT_ASKED else Diagnosis(service.diagnosis).label,
@@ -196,7 +196,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         ),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
-        cancelled=cancelled(service, today),
+        cancelled=get_cancellations(service, today),
         places=tuple(present_place(venue, service.checked_on, today, points) for venue in places),
         ways=present_contacts(
             (row for part in parts for row in part.contacts.all()),

@@ -7,7 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import is_upcoming, one_off_day, pattern, season
+from localoffer.schedules.descriptions import is_upcoming, one_off_day, describe_pattern, describe_season
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
 
 
@@ -48,12 +48,12 @@ def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tup
 
 def _present_time(schedule: Schedule) -> Time:
     return Time(
-        pattern=pattern(schedule),
+        pattern=describe_pattern(schedule),
         day=one_off_day(schedule),
         last_day=schedule.valid_to if schedule.valid_to != schedule.valid_from else None,
         opens=schedule.opens_at,
         closes=schedule.closes_at,
-        season=season(schedule),
+        season=describe_season(schedule),
         words=without_repeats(schedule.description, schedule.notes),
         timetable=schedule.schedule_link,
     )

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from localoffer.lib.contacts import is_a_person
+from localoffer.lib.contacts import is_personal_name
 from localoffer.models import Contact, Language, Phone, Service, Term
 from localoffer.privacy.actions import withdraw_consent
 from localoffer.providers.editable_fields.base import Input, Value, clean_text
@@ -86,7 +86,7 @@ class ContactsField(RelatedField):
 
     def deserialize(self, part: Contact, value: dict[str, Any]) -> None:
         part.name, part.title, part.phone, part.email = (value[name] for name in self.words)
-        part.is_personal = part.is_personal or is_a_person(part.name)
+        part.is_personal = part.is_personal or is_personal_name(part.name)
         part.agreed_on = date.fromisoformat(value["agreed"])
         part.agreed_with = f"{part}, as the provider says"[:255]
 

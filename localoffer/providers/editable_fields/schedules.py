@@ -11,7 +11,7 @@ from localoffer.models import Frequency, Schedule, Season, Service
 from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
-from localoffer.schedules.descriptions import DAY_NAMES, join_with_and, pattern
+from localoffer.schedules.descriptions import DAY_NAMES, join_with_and, describe_pattern
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
 from signpost.dates import format_weekday_date
@@ -33,7 +33,7 @@ class SchedulesField(RelatedField):
         elif ticks := _get_day_choices(part):
             value |= ticks
         else:
-            value["words"] = pattern(part) or part.description  # for display only
+            value["words"] = describe_pattern(part) or part.description  # for display only
         return value | {
             "opens": _format_time(part.opens_at),
             "closes": _format_time(part.closes_at),

@@ -20,7 +20,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.exceptions import ActionError
-from localoffer.lib.outline import Paper
+from localoffer.lib.outline import Report
 from localoffer.models import AnnualReport, Comment, ConsultedGroup, OfferReview
 from localoffer.reports.actions import (
     correct_report,
@@ -119,7 +119,7 @@ class BaseYearView(BaseReportView):
         return None if "now" in self.request.GET else self.report
 
     @cached_property
-    def paper(self) -> Paper:
+    def paper(self) -> Report:
         return self.shown.paper if self.shown else build_annual_report(self.year, today=dates.today())
 
     @property

@@ -13,7 +13,7 @@ from cms.models import User
 from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
 from localoffer.imports.actions.plan import create_plan, has_many_missing, is_empty, populate_plan
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.actions.undo import CHUNK, reoffer_skipped_rows, undo
+from localoffer.imports.actions.undo import CHUNK_SIZE, reoffer_skipped_rows, undo
 from localoffer.imports.reader import BATCH_SIZE
 from localoffer.models import (
     AccessFact,
@@ -996,8 +996,8 @@ def test_undo_loads_text_to_redact_once_per_transaction(editor: User) -> None:
 
     per_transaction = reads_to_undo(2)
 
-    assert reads_to_undo(CHUNK) == per_transaction
-    assert reads_to_undo(2 * CHUNK) == 2 * per_transaction
+    assert reads_to_undo(CHUNK_SIZE) == per_transaction
+    assert reads_to_undo(2 * CHUNK_SIZE) == 2 * per_transaction
 
 
 def a_person(number: int) -> dict[str, Any]:

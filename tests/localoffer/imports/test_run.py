@@ -19,7 +19,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.diff import field_values
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import InvalidMappingError, Terms
-from localoffer.imports.writer.tables import ORDER
+from localoffer.imports.writer.tables import WRITE_ORDER
 from localoffer.models import (
     CheckedBy,
     Contact,
@@ -135,7 +135,7 @@ def test_history_records_every_field() -> None:
     whole = json.loads((DATA / "oruk/service_full.json").read_text())
 
     def check(act: str) -> None:
-        for model in (candidate for candidate in ORDER if candidate._default_manager.exists()):
+        for model in (candidate for candidate in WRITE_ORDER if candidate._default_manager.exists()):
             for row in model._default_manager.all():
                 entry = model.history.filter(id=row.pk).latest("history_id")  # type: ignore[attr-defined]
                 assert field_values(entry) | field_values(row) == field_values(entry), model.__name__

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.cards import ages, build_card
+from localoffer.listings.cards import format_age_range, build_card
 from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
@@ -157,7 +157,7 @@ def test_not_asked_gives_no_facet() -> None:
     ],
 )
 def test_age_range_text(lowest: float | None, highest: float | None, with_plan: float | None, words: str) -> None:
-    assert ages(lowest, highest, with_plan) == words
+    assert format_age_range(lowest, highest, with_plan) == words
 
 
 def test_card_text() -> None:

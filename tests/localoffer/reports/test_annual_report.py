@@ -24,7 +24,7 @@ from localoffer.coverage.selectors import get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.respond import answer, record_change
 from localoffer.feedback.actions.submit import withdraw
-from localoffer.lib.outline import as_values, from_values
+from localoffer.lib.outline import serialize_report, deserialize_report
 from localoffer.models import (
     AnnualReport,
     Comment,
@@ -220,7 +220,7 @@ def test_report_serialisation_round_trips() -> None:
 
     paper = build_annual_report(LAST, today=TODAY)
 
-    assert from_values(as_values(paper)) == paper
+    assert deserialize_report(serialize_report(paper)) == paper
 
 
 # Publishing

@@ -11,7 +11,7 @@ from django.urls import reverse
 from cms.models import User
 from localoffer.imports.actions.run import import_services
 from localoffer.models import AccessFact, CheckedBy, Confirmation, Flag, Organization, Service, Term, Way
-from localoffer.oruk.serializers import assured
+from localoffer.oruk.serializers import serialize_assurance
 from localoffer.reviews.actions.confirm import (
     Confirmer,
     confirm,
@@ -205,14 +205,14 @@ def test_oruk_assured_date_is_the_latest_check(
         assured_date=assured_on, assurer_email="a@example.org", email="a@example.org", checked_on=checked_on
     )
 
-    assert assured(service) == expected
+    assert serialize_assurance(service) == expected
 
 
 def test_oruk_omits_an_assurer_email_that_is_not_public() -> None:
     club = Organization(email="office@example.org")
 
     def get_assurer_email(by: str) -> object:
-        return assured(Service(organization=club, assured_date=TODAY, assurer_email=by)).get("assurer_email")
+        return serialize_assurance(Service(organization=club, assured_date=TODAY, assurer_email=by)).get("assurer_email")
 
     assert get_assurer_email("office@example.org") == "office@example.org"
     assert get_assurer_email("jane@example.org") is None

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import join_with_and, one_off_day, pattern, season
+from localoffer.schedules.descriptions import join_with_and, one_off_day, describe_pattern, describe_season
 
 SATURDAY = date(2026, 11, 28)
 
@@ -34,7 +34,7 @@ SATURDAY = date(2026, 11, 28)
     ],
 )
 def test_pattern_descriptions(values, expected):
-    assert pattern(Schedule(**values)) == expected
+    assert describe_pattern(Schedule(**values)) == expected
 
 
 def test_a_one_off_has_a_day():
@@ -43,8 +43,8 @@ def test_a_one_off_has_a_day():
 
 
 def test_seasons():
-    assert season(Schedule(season="term_time")) == "in term time"
-    assert season(Schedule()) == ""
+    assert describe_season(Schedule(season="term_time")) == "in term time"
+    assert describe_season(Schedule()) == ""
 
 
 def test_join_with_and():
@@ -60,4 +60,4 @@ def test_join_with_and():
     st.sampled_from(["", "WEEKLY", "MONTHLY", "DAILY"]), st.text(max_size=20), st.text(max_size=20), st.integers(0, 99)
 )
 def test_arbitrary_values_do_not_raise(freq, byday, bymonthday, interval):
-    pattern(Schedule(freq=freq, byday=byday, bymonthday=bymonthday, interval=interval))
+    describe_pattern(Schedule(freq=freq, byday=byday, bymonthday=bymonthday, interval=interval))

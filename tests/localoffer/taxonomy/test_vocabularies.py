@@ -38,7 +38,7 @@ from localoffer.models import (
 from localoffer.providers.editable_fields import load_listing, read
 from localoffer.providers.forms.change import get_page_fields
 from localoffer.taxonomy.actions import merge, preview, undo
-from localoffer.taxonomy.admin import trees
+from localoffer.taxonomy.admin import build_trees
 from localoffer.taxonomy.identifiers import term_id
 from tests.errors import raises_code
 from tests.localoffer.support.council import at, key, needs, page, text
@@ -424,7 +424,7 @@ def test_access_filter_includes_child_terms(client: Client, sand: Term) -> None:
 def test_tree_counts_access_points_and_languages(council: None) -> None:
     listing = a_beach("Beach day", {"send": {"point": "bus_near", "answer": "yes"}})
     Language.objects.create(service=listing, code="ku")
-    counted = {branch.term.code: branch.listings for tree in trees() for branch in tree.branches}
+    counted = {branch.term.code: branch.listings for tree in build_trees() for branch in tree.branches}
     assert (counted["ku"], counted["bus_near"]) == (1, 1)
 
 
