@@ -1,4 +1,4 @@
-"""Files as people hand them in."""
+"""Factories for uploaded files."""
 
 import io
 
@@ -7,7 +7,7 @@ from pypdf.actions import JavaScript
 
 
 def pdf(words: str = "signed", *, password: str = "", script: str = "") -> bytes:
-    """A PDF of one page that differs by its words; locked, or with a program in it, when told so."""
+    """Return a one-page PDF titled `words`, optionally with a password or a script."""
     writer = PdfWriter()
     writer.add_blank_page(width=595, height=842)
     writer.add_metadata({"/Title": words})
@@ -15,6 +15,6 @@ def pdf(words: str = "signed", *, password: str = "", script: str = "") -> bytes
         writer.add_open_action(JavaScript(script))
     if password:
         writer.encrypt(password, algorithm="RC4-128")
-    written = io.BytesIO()
-    writer.write(written)
-    return written.getvalue()
+    buffer = io.BytesIO()
+    writer.write(buffer)
+    return buffer.getvalue()

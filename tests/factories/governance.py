@@ -1,4 +1,4 @@
-"""Boards, editions, meetings and decisions for tests, each brought about by the record's own writes."""
+"""Factories for boards, editions, meetings and decisions. They use the real actions, so rows are in the ledger."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -57,7 +57,7 @@ WORDING = "Resolved: that the strategy be approved."
 
 @dataclass
 class Board:
-    """A body with those who act for it, and the holders of its seats."""
+    """A body with its officers and members."""
 
     body: Body
     lead: Person
@@ -66,8 +66,8 @@ class Board:
     members: list[Membership] = field(default_factory=list)
 
 
-def slip_in(row: Row) -> Row:
-    """Saves a row past its module and the ledger, as a program could that says who acts."""
+def save_without_ledger(row: Row) -> Row:
+    """Save a row with a declared actor but without validation or a ledger entry."""
     with transaction.atomic(), actors.declare_actor(actors.actor_reference(BY)):
         row.save()
     return row
@@ -75,7 +75,7 @@ def slip_in(row: Row) -> Row:
 
 @contextmanager
 def clock(moment: datetime) -> Iterator[None]:
-    """As if it were that moment."""
+    """Freeze `timezone.now()` at `moment`."""
     with mock.patch.object(timezone, "now", return_value=moment):
         yield
 
@@ -87,7 +87,7 @@ def person(name: str, *, signs_in: bool = False) -> Person:
 
 
 def council_officer(post: Post) -> Person:
-    """Who holds a post for the whole council, and signs in."""
+    """Create a person with an account and a council-wide post."""
     holder = person(post.label, signs_in=True)
     appointments.appoint(person=holder, body=None, post=post, valid_from=LONG_AGO, by=BY)
     return holder
@@ -102,8 +102,7 @@ def board(
     official_record: Body.OfficialRecord = Body.OfficialRecord.HERE,
     **terms: object,
 ) -> Board:
-    """A board without a quorum in its terms, or with the given rule and a member for each of `seats`; `terms` is
-    what else they say."""
+    """Create a board with an optional quorum rule and one member per seat. `terms` sets other terms of reference."""
     body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
     appointments.agree_terms(
         body=body,
@@ -141,12 +140,12 @@ def member(body: Body, seat: Seat, name: str, *, voting: bool = True, valid_from
 
 
 def cabinet(name: str = "Cabinet") -> Board:
-    """An executive whose decisions can be called in until four o’clock on the fifth working day."""
+    """Create an executive whose decisions can be called in until 4pm on the fifth working day."""
     return board(name, kind=LegalKind.EXECUTIVE, call_in_days=5, call_in_until=time(16), call_in_members=2)
 
 
 def councillors(*names: str) -> list[Person]:
-    """Councillors of the scrutiny board, who may call in what the executive decided."""
+    """Create councillors who can sign a call-in."""
     council = registers.get_or_create_body(name="Council", by=BY)
     return [member(council, Seat.COUNCILLOR, name).person for name in names]
 
@@ -158,20 +157,22 @@ def route(
     amending: RouteStage.Amending = RouteStage.Amending.CONCUR,
     named: str = "",
 ) -> Route:
-    made = registers.save_record(row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY)
-    for number, each in enumerate(boards, start=1):
+    new_route = registers.save_record(
+        row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY
+    )
+    for number, stage_board in enumerate(boards, start=1):
         registers.save_record(
             row=RouteStage(
-                route=made,
+                route=new_route,
                 number=number,
-                body=each.body,
+                body=stage_board.body,
                 accepts=list(accepts),
                 effective_after_days=effective_after_days,
                 amending=amending,
             ),
             by=BY,
         )
-    return made
+    return new_route
 
 
 def draft(
@@ -182,8 +183,10 @@ def draft(
     author: Person | None = None,
     titled: str = "",
 ) -> Edition:
-    """An edition on a page of its own, written by `author` (the lead officer unless told). The first begins a document
-    that is `titled` so, as are the page and the edition."""
+    """Create a draft edition with its page, written by `author` (by default the lead officer).
+
+    The first call also creates the document. `titled` sets the title of all three.
+    """
     page = StrategyPage(title=titled or f"Strategy {slug}", slug=f"strategy-{slug}", live=False, summary=text)
     page.body = [("heading", "What we will do"), ("paragraph", f"<p>{text}</p>")]
     Page.get_first_root_node().add_child(instance=page)
@@ -199,7 +202,7 @@ def draft(
 
 
 def write(edition: Edition, text: str, *, author: Person) -> None:
-    """A new draft of the edition's text."""
+    """Save a new draft revision of the edition's page."""
     page = Page.objects.get(pk=edition.page_id).specific
     page.summary = text
     page.save_revision(user=author.user)
@@ -209,14 +212,16 @@ def submit(edition: Edition, along: Route, overseer: Board) -> Submission:
     return submit_actions.submit_edition(edition=edition, route=along, by=overseer.lead)
 
 
-def waiting(edition: Edition) -> Submission:
-    """The submission that waits for a meeting."""
+def pending_submission(edition: Edition) -> Submission:
+    """Return the edition's submission that awaits a meeting."""
     return Submission.objects.get(passage__edition=edition, state=SubmissionState.PROPOSED)
 
 
-def begun() -> datetime:
-    """When a meeting began that is held by now: at nine this morning, or if that was less than an hour ago, an hour ago
-    (soon after midnight: less). A moment later each time, since a body meets once at a time."""
+def recent_start_time() -> datetime:
+    """Return a start time earlier today: about 9am, or an hour ago if that is earlier (less just after midnight).
+
+    Each call returns a slightly later time, because a body cannot have two meetings at once.
+    """
     now = timezone.localtime()
     midnight = now.replace(hour=0, minute=0, second=0, microsecond=0)
     since = now - midnight
@@ -224,10 +229,10 @@ def begun() -> datetime:
 
 
 def item(before: Board, submission: Submission | None = None, *, held: bool = True, days_ago: int = 0) -> AgendaItem:
-    """An item of a meeting that has begun, `days_ago` days before today."""
+    """Create an agenda item at a meeting that started `days_ago` days ago."""
     meeting = schedule.schedule_meeting(
         body=before.body,
-        starts_at=begun() - timedelta(days=days_ago),
+        starts_at=recent_start_time() - timedelta(days=days_ago),
         in_the_past=True,
         by=before.clerk,
     )
@@ -245,10 +250,10 @@ def attend(
     arrived_at: time | None = None,
     left_at: time | None = None,
 ) -> None:
-    for each in members:
+    for membership in members:
         attendance.record_attendance(
             meeting=agenda_item.meeting,
-            membership=each,
+            membership=membership,
             state=Attendance.State.PRESENT,
             mode=mode,
             arrived_at=arrived_at,
@@ -265,22 +270,22 @@ def record_decision(
     replaces: Decision | None = None,
     **resolved: object,
 ) -> Decision:
-    """The same, with what was resolved word by word."""
+    """Record a decision, passing `resolved` to `Resolution`."""
     return record_actions.record_decision(
         agenda_item=agenda_item, by=by, submission=submission, replaces=replaces, resolution=Resolution(**resolved)
     )
 
 
-def why_not_recorded(
+def recording_errors(
     *, agenda_item: AgendaItem, by: Person, replaces: Decision | None = None, **resolved: object
 ) -> list[str]:
-    """Why the rule lets `by` not record it: before anything is typed, or with what was `resolved`."""
-    usual = {
+    """Return the errors that stop `by` recording a decision, optionally with the `resolved` values."""
+    defaults = {
         "outcome": Outcome.APPROVED,
         "wording": WORDING,
         "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
     }
-    resolution = Resolution(**usual | resolved) if resolved else None
+    resolution = Resolution(**defaults | resolved) if resolved else None
     return record_actions.validate_decision(agenda_item=agenda_item, by=by, replaces=replaces, resolution=resolution)
 
 
@@ -298,7 +303,7 @@ def decide_between_meetings(
     replaces: Decision | None = None,
     **resolved: object,
 ) -> Decision:
-    """The clerk records what was decided for the body between its meetings."""
+    """Record a decision made between meetings."""
     return delegated.decide_outside_a_meeting(
         body=body,
         mandate=Mandate(basis=basis, decided_by=decided_by, authorised_by=authorised_by, clause=clause),
@@ -320,7 +325,7 @@ def override(
     by: Person,
     reason: str = "One clerk.",
 ) -> Override:
-    """One officer asks that somebody do two duties, another agrees."""
+    """Request and approve an exception to separation of duties."""
     proposal = duty_overrides.propose_override(
         agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=asked_by
     )
@@ -328,22 +333,22 @@ def override(
 
 
 def record(before: Board, agenda_item: AgendaItem, outcome: Outcome = Outcome.APPROVED, **changed: object) -> Decision:
-    """The clerk records what was resolved; `changed` replaces what is usual."""
-    usual = {
+    """Record a decision as the clerk. `changed` overrides the defaults."""
+    defaults = {
         "agenda_item": agenda_item,
         "outcome": outcome,
         "wording": WORDING,
         "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
         "by": before.clerk,
-        **needed(outcome),
+        **required_fields(outcome),
     }
     if exempt_information.is_private(AgendaItem.objects.get(pk=agenda_item.pk)):
-        usual["public_wording"] = "It was agreed."
-    return record_decision(**usual | changed)
+        defaults["public_wording"] = "It was agreed."
+    return record_decision(**defaults | changed)
 
 
-def needed(outcome: Outcome) -> dict[str, object]:
-    """What a record needs besides its words, for the outcome."""
+def required_fields(outcome: Outcome) -> dict[str, object]:
+    """Return the extra resolution fields that the outcome requires."""
     match outcome:
         case Outcome.APPROVED_WITH_CONDITIONS:
             return {"conditions": [condition()]}
@@ -353,16 +358,16 @@ def needed(outcome: Outcome) -> dict[str, object]:
 
 
 def condition(**changed: object) -> NewCondition:
-    usual = {
+    defaults = {
         "text": "That the finance officer agrees to the costs.",
         "owner_title": "Director of Education",
         "due_on": timezone.localdate() + timedelta(days=30),
     }
-    return NewCondition(**usual | changed)
+    return NewCondition(**defaults | changed)
 
 
-def record_met(before: Board, owed: Condition) -> Decision:
-    """The chair says between meetings that a condition is met; that is still to be confirmed."""
+def record_discharge(before: Board, owed: Condition) -> Decision:
+    """Record the chair's discharge of a condition between meetings, without confirming it."""
     return conditions.discharge_condition(
         condition=owed,
         wording="The condition is met.",
@@ -374,26 +379,26 @@ def record_met(before: Board, owed: Condition) -> Decision:
 
 
 def minutes(before: Board, meeting: Meeting, text: str) -> Minutes:
-    """The draft of its minutes, which anyone may read."""
+    """Write and publish draft minutes."""
     written = minutes_actions.write_minutes(meeting=meeting, text=text, by=before.clerk)
     return minutes_actions.publish_minutes(minutes=written, by=before.clerk)
 
 
 def settle(before: Board, decision: Decision) -> Decision:
-    """The chair confirms."""
+    """Confirm a decision as the chair."""
     confirm.confirm_decision(decision=decision, by=before.chair)
     return Decision.objects.get(pk=decision.pk)
 
 
 def decide(before: Board, edition: Edition, outcome: Outcome = Outcome.APPROVED, **changed: object) -> Decision:
-    """The board meets on what waits for it, decides, and its chair confirms."""
-    decision = settle(before, record(before, item(before, waiting(edition)), outcome, **changed))
+    """Hold a meeting on the edition's pending submission, then record and confirm a decision."""
+    decision = settle(before, record(before, item(before, pending_submission(edition)), outcome, **changed))
     edition.refresh_from_db()
     return decision
 
 
 def adopted(*boards: Board, slug: str = "2026", text: str = "Every child is heard.", after_days: int = 0) -> Edition:
-    """An edition that every board has approved."""
+    """Create an edition that every board has approved."""
     edition = draft(boards[0], text, slug=slug)
     along = Route.objects.first() or route(*boards, effective_after_days=after_days)
     submit(edition, along, boards[0])
@@ -402,8 +407,8 @@ def adopted(*boards: Board, slug: str = "2026", text: str = "Every child is hear
     return edition
 
 
-def drop_guards(table: str) -> list[str]:
-    """Takes the guards of a table away, as a site from before had none; their names. `governance.ledger.triggers.install` brings them back."""
+def drop_triggers(table: str) -> list[str]:
+    """Drop a table's triggers and return their names. `triggers.install()` restores them."""
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute("SELECT tgname FROM pg_trigger WHERE tgrelid = %s::regclass AND NOT tgisinternal", [table])

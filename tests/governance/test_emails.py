@@ -50,7 +50,7 @@ def overdue(send_board):
         body=send_board.body, text="Write to Sam of Elm Street", owner=owner, due_on=timezone.localdate(), by=send_board.clerk
     )
     action.due_on -= timedelta(days=1)
-    making.slip_in(action)
+    making.save_without_ledger(action)
     return action
 
 
@@ -195,7 +195,7 @@ def test_what_is_recorded_while_others_are_reminded_stands(send_board, submissio
 
     def tell(people, subject, message):
         monkeypatch.undo()
-        found = making.record_met(send_board, second)
+        found = making.record_discharge(send_board, second)
         making.settle(send_board, found)
 
     monkeypatch.setattr(emails, "notify", tell)
@@ -209,7 +209,7 @@ def test_who_has_no_account_is_counted_and_not_written_to(send_board, sent):
     owner = making.person("Nia Nowhere")
     action = action_items.assign_action(body=send_board.body, text="Ring the school", owner=owner, by=send_board.clerk)
     action.due_on = timezone.localdate() - timedelta(days=1)
-    making.slip_in(action)
+    making.save_without_ledger(action)
 
     assert sent(call_command, command_name="remind", stdout=(said := StringIO())) == []
     assert "1 without an account" in said.getvalue()

@@ -60,12 +60,12 @@ from tests.factories.governance import (
     route,
     settle,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
 from tests.governance.support import approval_rounds
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 
 def test_scenario_01_a_typo_after_approval_is_never_published_silently(send_board, wellbeing):
@@ -96,7 +96,7 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send_boar
 def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record(send_board, item)
-        assert "14:02: approved" in refused("already_recorded", record, before=send_board, agenda_item=item)
+        assert "14:02: approved" in assert_rejected("already_recorded", record, before=send_board, agenda_item=item)
 
 
 def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send_board, edition, submission):
@@ -105,8 +105,8 @@ def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send_b
     schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
     agenda_item.refresh_from_db()
 
-    assert waiting(edition) == submission
-    assert "meeting_called_off" in error_codes(why_not_recorded(agenda_item=agenda_item, by=send_board.clerk))
+    assert pending_submission(edition) == submission
+    assert "meeting_called_off" in error_codes(recording_errors(agenda_item=agenda_item, by=send_board.clerk))
 
 
 def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication(db):
@@ -132,9 +132,9 @@ def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate
         attend(each, short.clerk, *short.members)
     attendance.declare_interest(agenda_item=touched, membership=short.members[0], by=short.clerk)
 
-    (sentence,) = why_not_recorded(agenda_item=touched, by=short.clerk, outcome=Outcome.APPROVED)
+    (sentence,) = recording_errors(agenda_item=touched, by=short.clerk, outcome=Outcome.APPROVED)
     assert "No NHS representative" in sentence
-    assert why_not_recorded(agenda_item=untouched, by=short.clerk, outcome=Outcome.APPROVED) == []
+    assert recording_errors(agenda_item=untouched, by=short.clerk, outcome=Outcome.APPROVED) == []
 
 
 @pytest.mark.slow
@@ -144,7 +144,7 @@ def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db
     agenda_item = item(short)
     attend(agenda_item, short.clerk, *short.members)
 
-    found = why_not_recorded(agenda_item=agenda_item, by=short.clerk, outcome=outcome)
+    found = recording_errors(agenda_item=agenda_item, by=short.clerk, outcome=outcome)
 
     may = outcome in (Outcome.NOTED, Outcome.DEFERRED)
     assert (found == []) is may
@@ -168,7 +168,7 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send_board
     )
     settle(send_board, met)
 
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
@@ -176,12 +176,12 @@ def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_see
     send_board, wellbeing, edition, submission
 ):
     decide(send_board, edition)
-    agenda_item = item(wellbeing, waiting(edition))
+    agenda_item = item(wellbeing, pending_submission(edition))
     write(edition, "Every child is heard, and so is every parent.", author=send_board.lead)
     amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
     settle(wellbeing, record(wellbeing, agenda_item, amended=amended))
 
-    asked = waiting(edition)
+    asked = pending_submission(edition)
     shown = text_diff.since_own_decision(send_board.body, asked.pin)
     assert (asked.body, asked.pin, asked.passage.change) == (send_board.body, amended, Passage.Change.AGAIN)
     assert (shown.before, shown.sentence) == (submission.pin, "1 paragraph changed.")
@@ -296,7 +296,7 @@ def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send_board,
 def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send_board):
     wrong = settle(send_board, record(send_board, item(send_board), Outcome.REJECTED))
 
-    refused(
+    assert_rejected(
         "decision_confirmed",
         record,
         before=send_board,

@@ -105,7 +105,7 @@ def form_payloads(method: str, address: str, page: StrategyPage) -> Iterator[dic
 def test_only_writers_edit_governed_pages_and_no_page_view_changes_governance_data(role, state):
     edition = edition_in(state)
     page, client, before = approval_rounds.page_of(edition), client_with_role(role), governance_digests()
-    content, public = text_of(page), governed_page.what_the_public_sees(edition)
+    content, public = text_of(page), governed_page.public_responses(edition)
     draft, written_at = latest_draft(page), set()
 
     for name, url in get_admin_urls(page).items():
@@ -124,7 +124,7 @@ def test_only_writers_edit_governed_pages_and_no_page_view_changes_governance_da
     allowed = {reverse("wagtailadmin_pages:edit", args=[page.pk])} if (role, state) in WRITERS else set()
     assert written_at == allowed
     assert governance_digests() == before
-    assert governed_page.what_the_public_sees(edition) == public
+    assert governed_page.public_responses(edition) == public
     assert StrategyPage.objects.get(pk=page.pk).live == page.live
     assert not StrategyPage.objects.exclude(pk=page.pk).filter(live=True).exists()
 

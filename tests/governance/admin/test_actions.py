@@ -40,7 +40,7 @@ from governance.states import CallInState, ConditionState, EditionState, Outcome
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.governance.support import officers
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 pytestmark = pytest.mark.django_db
 
@@ -97,7 +97,7 @@ def test_an_edition_is_submitted_in_private_and_opened_later(lead, send_board, m
     assert "rules on exempt information do not apply" in officers.text(rejected)
     assert 'value="A contract"' in officers.text(rejected)
     submit_action(lead, "edition", edition, "submit-privately", **data | {"access": "not_for_publication"})
-    submission = making.waiting(edition)
+    submission = making.pending_submission(edition)
     assert (submission.access, submission.public_title) == ("not_for_publication", "A contract")
     submit_action(signed_in(monitoring, "Monitoring officer"), "edition", edition, "open", reason="It is over.")
     submission.refresh_from_db()
@@ -245,7 +245,7 @@ def test_deferred_amendment_is_not_preselected_at_next_meeting(send_board, editi
     making.settle(send_board, making.record(send_board, first, Outcome.DEFERRED))
 
     with making.clock(timezone.now() + timedelta(days=20)):
-        again = _get_item_form(making.item(send_board, making.waiting(edition)), send_board.clerk)
+        again = _get_item_form(making.item(send_board, making.pending_submission(edition)), send_board.clerk)
 
     assert f'value="{amended.pk}"' in again
     assert chosen not in again
@@ -506,7 +506,7 @@ def test_public_name_is_editable_unless_withheld(send_board, clerk, monitoring):
     assert "name is withheld from the public" in officers.text(
         clerk.post(action_url("membership", seat, "put-right"), {"public_form": "post", "post_title": "Leader"})
     )
-    refused(
+    assert_rejected(
         "name_withheld",
         appointments.seat_member,
         person=seat.person,
@@ -640,7 +640,7 @@ def test_input_is_preserved_on_error(send_board, clerk):
 def test_action_subject_matches_function_signatures():
     for each in (act for kind in action_registry.ACTIONS.values() for act in kind.values()):
         assert each.subject in inspect.signature(each.run).parameters
-        assert each.subject in inspect.signature(each.asks).parameters
+        assert each.subject in inspect.signature(each.validator).parameters
 
 
 def test_unknown_action_returns_404(clerk, send_board):

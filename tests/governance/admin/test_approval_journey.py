@@ -12,7 +12,7 @@ from governance.meetings.actions import agenda, schedule
 from governance.models import Decision, Edition, Meeting, Post, Submission, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
-from tests.factories.governance import begun, council_officer
+from tests.factories.governance import recent_start_time, council_officer
 from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
@@ -39,7 +39,7 @@ def submission(cast, edition):
 @pytest.fixture
 def item(cast, submission):
     """An item at a meeting that has started but is not marked as held."""
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     return agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
 
 

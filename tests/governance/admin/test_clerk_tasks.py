@@ -35,7 +35,7 @@ from tests.factories.governance import (
     route,
     settle,
     submit,
-    waiting,
+    pending_submission,
 )
 
 
@@ -236,7 +236,7 @@ def test_condition_task_ends_when_recorded_as_met(send_board, item):
     asked = ("View", f"A condition falls due, owned by {approved.owner_title}")
     assert asked in task_summaries(send_board.clerk)
 
-    making.record_met(send_board, approved)
+    making.record_discharge(send_board, approved)
 
     approved.refresh_from_db()
     assert approved.standing == "Open, awaiting sign-off"
@@ -368,7 +368,7 @@ def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, prot
 def test_a_review_is_due_from_the_lead_officer_of_its_document(send_board):
     edition = adopted(send_board)
     edition.review_by = timezone.localdate() + timedelta(days=90)
-    making.slip_in(edition)
+    making.save_without_ledger(edition)
 
     assert [each.subject for each in todo.get_tasks(send_board.lead)] == [edition]
     assert edition not in [each.subject for each in todo.get_tasks(send_board.clerk)]
@@ -387,7 +387,7 @@ def test_blockers_follow_the_approval_route(send_board, wellbeing, submission):
     edition = submission.passage.edition
     assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send_board.body}."]
 
-    decision = record(send_board, item(send_board, waiting(edition)))
+    decision = record(send_board, item(send_board, pending_submission(edition)))
     assert blockers.get_blockers(edition) == [f"The decision of the {send_board.body} is awaiting sign-off."]
 
     settle(send_board, decision)

@@ -100,7 +100,7 @@ def _exempt_item(committee) -> AgendaItem:
 def find_leaking_urls(client: Client, item: AgendaItem, words: str) -> list[str]:
     """Return the admin URLs whose response contains the text or a slug made from it."""
     leaks = []
-    for url in url_walk.of_the_admin(item, words=words):
+    for url in url_walk.admin_urls_for(item, words=words):
         response = client.get(url)
         assert response.status_code < 500, url
         text = answers.response_text(response).replace(f"q={quote_plus(words)}", "").replace(f'value="{words}"', "")
@@ -200,17 +200,17 @@ def test_amending_body_keeps_access_during_referral(committee):
     scrutiny, edition = making.board("Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE), making.draft(committee)
     making.submit(edition, making.route(committee, scrutiny), committee)
     private = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would harm them."}
-    first = making.item(committee, making.waiting(edition))
+    first = making.item(committee, making.pending_submission(edition))
     private_session.make_item_private(agenda_item=first, access=Access.EXEMPT, by=committee.clerk, **private)
     making.settle(committee, making.record(committee, first))
-    item = making.item(scrutiny, making.waiting(edition))
+    item = making.item(scrutiny, making.pending_submission(edition))
     making.write(edition, f"{SECRET} pays less.", author=committee.lead)
     changed = amend.amend_in_meeting(agenda_item=item, by=committee.lead)
     assert _get_reader_names(changed) == {"Health Board", "Scrutiny"}
 
     making.settle(scrutiny, making.record(scrutiny, item, amended=changed))
 
-    assert making.waiting(edition).pin == changed
+    assert making.pending_submission(edition).pin == changed
     assert _get_reader_names(changed) == {"Health Board", "Scrutiny"}
 
 

@@ -37,7 +37,7 @@ from governance.models import (
 )
 from governance.states import MeetingState, Outcome
 from tests.factories.files import pdf
-from tests.factories.governance import begun, record_decision
+from tests.factories.governance import recent_start_time, record_decision
 from tests.governance.imports.test_meetings import GET_MEETING
 from tests.governance.support import approval_rounds, officers
 
@@ -70,7 +70,7 @@ def upcoming_meeting(cast, submission) -> Meeting:
 def item(cast, submission) -> AgendaItem:
     """The strategy item at yesterday's meeting, which every member attended."""
     meeting = schedule.schedule_meeting(
-        body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
+        body=cast.board, starts_at=recent_start_time() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
     item = agenda.list_item(meeting=meeting, submission=submission, recommendation="That it go.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
@@ -497,7 +497,7 @@ def elsewhere(cast) -> Body:
 
 @pytest.mark.slow
 def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
-    meeting = schedule.schedule_meeting(body=elsewhere, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(body=elsewhere, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     shown = officers.text(clerk.get(page(meeting)))

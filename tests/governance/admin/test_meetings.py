@@ -15,7 +15,7 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Decision, Interest, Meeting
 from governance.states import MeetingState, Outcome
 from tests import databases
-from tests.factories.governance import BY, begun, record_decision
+from tests.factories.governance import BY, recent_start_time, record_decision
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
@@ -35,7 +35,7 @@ def submission(initial_data):
 def meeting(cast, submission) -> Meeting:
     """Yesterday's meeting, with the strategy as its first item."""
     meeting = schedule.schedule_meeting(
-        body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
+        body=cast.board, starts_at=recent_start_time() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
     agenda.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
     return meeting

@@ -31,7 +31,7 @@ SECRET = marked_text.SECRET
 def module_data(module_db):
     """An agenda item and its related rows, all containing the marker text and all withheld."""
     send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
-    rows = [*marked_text.everything(send), *marked_text.to_come(send)]
+    rows = [*marked_text.create_marked_rows(send), *marked_text.create_upcoming_paper(send)]
     item = AgendaItem.objects.get(submission__isnull=False)
     Page.objects.get(pk=item.submission.passage.edition.page_id).move(StrategiesPage.objects.get(), "last-child")
     for row in rows:

@@ -21,10 +21,10 @@ from tests.factories.governance import (
     draft,
     item,
     record,
-    record_met,
+    record_discharge,
     settle,
     submit,
-    waiting,
+    pending_submission,
     write,
 )
 
@@ -41,7 +41,7 @@ def test_next_body_gets_approved_text_not_latest_draft(send_board, wellbeing, ed
 
     decide(send_board, edition)
 
-    pending = waiting(edition)
+    pending = pending_submission(edition)
     assert (pending.body, pending.stage) == (wellbeing.body, 2)
     assert pending.pin == submission.pin
     assert "nobody has approved" not in pending.pin.content
@@ -61,19 +61,19 @@ def test_last_approval_adopts_edition_and_brings_it_into_force(send_board, wellb
 def test_outcome_short_of_approval_leaves_submission_waiting(send_board, edition, submission, outcome):
     assert decide(send_board, edition, outcome).outcome == outcome
 
-    assert waiting(edition) == submission
+    assert pending_submission(edition) == submission
 
 
 @pytest.mark.slow
 def test_condition_on_agreement_in_principle_has_no_effect_after_approval(send_board, wellbeing, edition, submission):
     agreed = decide(send_board, edition, Outcome.AGREED_IN_PRINCIPLE, conditions=[condition(suspensive=True, **BY_THE_CHAIR)])
     decide(send_board, edition)
-    pending = waiting(edition)
+    pending = pending_submission(edition)
     assert pending.body == wellbeing.body
 
-    settle(send_board, record_met(send_board, agreed.conditions.get()))
+    settle(send_board, record_discharge(send_board, agreed.conditions.get()))
 
-    assert waiting(edition) == pending
+    assert pending_submission(edition) == pending
 
 
 @pytest.mark.parametrize(
@@ -123,7 +123,7 @@ def test_a_cancelled_meeting_leaves_the_edition_waiting(send_board, edition, sub
 
     schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
 
-    assert waiting(edition) == submission
+    assert pending_submission(edition) == submission
     decide(send_board, edition)
 
 
@@ -132,7 +132,7 @@ def test_inquorate_meeting_leaves_edition_waiting(send_board, edition, submissio
 
     schedule.mark_inquorate(meeting=agenda_item.meeting, reason="Three came.", by=send_board.clerk)
 
-    assert waiting(edition) == submission
+    assert pending_submission(edition) == submission
 
 
 def test_adoption_needs_every_body_on_the_same_text(send_board, wellbeing, edition, submission):
@@ -157,7 +157,7 @@ def test_editing_route_does_not_affect_round_in_progress(send_board, wellbeing, 
 
     decide(send_board, edition)
 
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
 
 
 class TestSubmitting:
@@ -216,7 +216,7 @@ class TestSubmitting:
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
     def test_cannot_withdraw_deferred_submission_once_relisted(self, send_board, edition, submission, leave, outcome):
         decide(send_board, edition, outcome)
-        agenda_item = item(send_board, waiting(edition))
+        agenda_item = item(send_board, pending_submission(edition))
 
         with raises_code(ActionError, "on_draft_agenda"):
             leave(edition=edition, reason="The law changed.", by=send_board.lead)

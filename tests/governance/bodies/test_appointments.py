@@ -1,4 +1,4 @@
-"""Authority and quorum rest on dated rows; nobody gives themselves a post."""
+"""Terms of reference, appointments and seats."""
 
 import re
 from datetime import date, time, timedelta
@@ -15,7 +15,7 @@ from governance.models import LegalKind, Post, Seat, Terms
 from governance.rules import terms_of_reference as terms_of_bodies
 from tests.errors import raises_code
 from tests.factories.governance import BY, LONG_AGO, attend, board, item, member, person, record, settle
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 
 @pytest.fixture(scope="module")
@@ -24,7 +24,7 @@ def module_data(one_board):
 
 
 @pytest.mark.parametrize(("days", "holds"), [(-1, False), (0, True), (9, True), (10, True), (11, False)])
-def test_a_post_is_held_from_its_first_day_to_its_last(send_board, days, holds):
+def test_appointment_dates_are_inclusive(send_board, days, holds):
     first, deputy = timezone.localdate(), person("Deputy")
     appointments.appoint(
         person=deputy,
@@ -40,13 +40,15 @@ def test_a_post_is_held_from_its_first_day_to_its_last(send_board, days, holds):
     assert (deputy in permissions.holders(post=Post.CHAIR, body=send_board.body, on=day)) is holds
 
 
-def test_nobody_appoints_themselves(send_board):
+def test_self_appointment_is_rejected(send_board):
     with raises_code(ActionError, "self_appointment"):
-        appointments.appoint(person=send_board.clerk, body=send_board.body, post=Post.CHAIR, valid_from=LONG_AGO, by=send_board.clerk)
+        appointments.appoint(
+            person=send_board.clerk, body=send_board.body, post=Post.CHAIR, valid_from=LONG_AGO, by=send_board.clerk
+        )
 
 
-def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_clerk(send_board):
-    """They would read what it takes in private."""
+def test_other_clerk_cannot_add_themselves_to_body_without_clerk(send_board):
+    """A seat would let them read the body's private items."""
     body = registers.get_or_create_body(name="Schools Forum", by=BY)
     seat = {"body": body, "seat": Seat.SCHOOL, "valid_from": LONG_AGO, "by": send_board.clerk}
     another = appointments.seat_member(person=person("A head teacher"), **seat)
@@ -57,27 +59,27 @@ def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_c
         appointments.reassign(held=another, person=send_board.clerk, by=send_board.clerk)
 
 
-def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(send_board, wellbeing):
-    def asked():
+def test_any_clerk_can_appoint_when_body_has_no_clerk(send_board, wellbeing):
+    def bodies_needing_clerk():
         return [each.subject for each in todo.get_tasks(wellbeing.clerk) if each.sentence.startswith("Appoint a clerk")]
 
     today = {"on": timezone.localdate(), "by": wellbeing.clerk}
-    assert asked() == []
-    refused("not_clerk", appointments.end, dated=send_board.chair.appointments.get(), **today)
+    assert bodies_needing_clerk() == []
+    assert_rejected("not_clerk", appointments.end, dated=send_board.chair.appointments.get(), **today)
 
     send_board.clerk.user.is_active = False
     send_board.clerk.user.save()
 
-    assert asked() == [send_board.body]
+    assert bodies_needing_clerk() == [send_board.body]
     newcomer = person("Newcomer", signs_in=True)
     appointments.appoint(
         person=newcomer, body=send_board.body, post=Post.CLERK, valid_from=timezone.localdate(), by=wellbeing.clerk
     )
-    assert asked() == []
-    refused("not_clerk", appointments.end, dated=send_board.chair.appointments.get(), **today)
+    assert bodies_needing_clerk() == []
+    assert_rejected("not_clerk", appointments.end, dated=send_board.chair.appointments.get(), **today)
 
 
-def test_an_end_before_the_beginning_is_refused(send_board):
+def test_end_before_start_is_rejected(send_board):
     with pytest.raises(ActionError, match="on or after the start date"):
         appointments.appoint(
             person=person("Deputy"),
@@ -89,7 +91,7 @@ def test_an_end_before_the_beginning_is_refused(send_board):
         )
 
 
-def test_terms_follow_one_another(send_board):
+def test_terms_cannot_overlap(send_board):
     again = {"body": send_board.body, "legal_kind": LegalKind.PARTNERSHIP, "by": BY}
     today = timezone.localdate()
     with raises_code(ActionError, "terms_overlap"):
@@ -100,7 +102,7 @@ def test_terms_follow_one_another(send_board):
     assert appointments.agree_terms(**again, valid_from=today).quorum == Terms.Quorum.NOT_RECORDED
 
 
-def test_a_quorum_rule_can_be_computed(send_board):
+def test_quorum_rule_must_be_well_formed(send_board):
     with raises_code(ActionError, "quorum_minimum_required"):
         appointments.agree_terms(
             body=send_board.body,
@@ -113,7 +115,7 @@ def test_a_quorum_rule_can_be_computed(send_board):
         )
 
 
-def test_what_has_ended_stays_ended(send_board):
+def test_ended_appointment_cannot_be_ended_again(send_board):
     post = send_board.chair.appointments.get()
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=post, on=yesterday, by=BY)
@@ -122,8 +124,8 @@ def test_what_has_ended_stays_ended(send_board):
         appointments.end(dated=post, on=timezone.localdate(), by=BY)
 
 
-def test_what_was_decided_under_terms_or_by_who_came_in_a_seat_lets_neither_end_before(send_board):
-    """Else an open call-in would lose its time, and who came would be listed as a stranger."""
+def test_end_date_cannot_precede_decision_or_attendance(send_board):
+    """Otherwise an open call-in would lose its period, and an attendee would no longer be a member."""
     today, seat = timezone.localdate(), member(send_board.body, Seat.NHS, "Ada")
     agenda_item = item(send_board, days_ago=1)
     attend(agenda_item, send_board.clerk, seat)
@@ -139,12 +141,12 @@ def test_what_was_decided_under_terms_or_by_who_came_in_a_seat_lets_neither_end_
         appointments.end(dated=dated, on=today - timedelta(days=1), by=BY)
 
 
-def in_force_from_now(body, **terms):
-    """Other terms from today on."""
+def replace_terms(body, **terms):
+    """Replace the body's terms from today."""
     today = timezone.localdate()
     appointments.end(dated=body.terms.get(), on=today - timedelta(days=1), by=BY)
-    usual = {"legal_kind": LegalKind.PARTNERSHIP, "valid_from": today, "by": BY}
-    return appointments.agree_terms(body=body, **usual | terms)
+    defaults = {"legal_kind": LegalKind.PARTNERSHIP, "valid_from": today, "by": BY}
+    return appointments.agree_terms(body=body, **defaults | terms)
 
 
 @pytest.mark.django_db
@@ -159,18 +161,18 @@ def in_force_from_now(body, **terms):
         ({"at_least": 2, "among_them": [{"seat": "nhs", "at_least": 1}]}, ""),
     ],
 )
-def test_a_quorum_that_nobody_can_meet_is_refused(rule, said):
+def test_unreachable_quorum_is_rejected(rule, said):
     body = board("Schools Forum", seats=(Seat.NHS, Seat.COUNCILLOR)).body
-    told = {"quorum_setting": Terms.Quorum.RULE, "quorum_rule": rule}
+    terms = {"quorum_setting": Terms.Quorum.RULE, "quorum_rule": rule}
 
     if said:
         with pytest.raises(ActionError, match=re.escape(said)):
-            in_force_from_now(body, **told)
+            replace_terms(body, **terms)
     else:
-        assert in_force_from_now(body, **told).quorum_rule == rule
+        assert replace_terms(body, **terms).quorum_rule == rule
 
 
-def test_a_quorum_is_compared_with_the_seats_of_today_though_its_terms_are_older(send_board):
+def test_backdated_quorum_is_checked_against_current_seats(send_board):
     appointments.seat_member(
         person=person("A member"), body=send_board.body, seat=Seat.NHS, valid_from=timezone.localdate(), by=BY
     )
@@ -198,15 +200,15 @@ def test_a_quorum_is_compared_with_the_seats_of_today_though_its_terms_are_older
         ({"casting_vote": True, "substitutes": True}, ""),
     ],
 )
-def test_terms_give_a_body_nothing_that_its_kind_does_not_have(send_board, terms, said):
+def test_terms_must_suit_type_of_body(send_board, terms, said):
     if said:
         with raises_code(ActionError, said):
-            in_force_from_now(send_board.body, **terms)
+            replace_terms(send_board.body, **terms)
     else:
-        assert in_force_from_now(send_board.body, **terms)
+        assert replace_terms(send_board.body, **terms)
 
 
-def test_nobody_holds_the_same_seat_twice_at_a_time(send_board):
+def test_overlapping_membership_is_rejected(send_board):
     seat = {"person": person("A member"), "body": send_board.body, "by": BY}
     first = appointments.seat_member(**seat, seat=Seat.NHS, valid_from=LONG_AGO)
     with raises_code(ActionError, "membership_overlap"):
@@ -218,15 +220,15 @@ def test_nobody_holds_the_same_seat_twice_at_a_time(send_board):
     assert appointments.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
 
 
-def test_nobody_holds_the_same_post_twice_at_a_time(send_board):
-    told = {"person": person("Deputy"), "body": send_board.body, "post": Post.VICE_CHAIR, "by": BY}
-    first = appointments.appoint(valid_from=LONG_AGO, **told)
+def test_overlapping_appointment_is_rejected(send_board):
+    details = {"person": person("Deputy"), "body": send_board.body, "post": Post.VICE_CHAIR, "by": BY}
+    first = appointments.appoint(valid_from=LONG_AGO, **details)
 
     with raises_code(ActionError, "appointment_overlap"):
-        appointments.appoint(valid_from=timezone.localdate(), **told)
+        appointments.appoint(valid_from=timezone.localdate(), **details)
 
     appointments.end(dated=first, on=timezone.localdate(), by=BY)
-    assert appointments.appoint(valid_from=timezone.localdate() + timedelta(days=1), **told)
+    assert appointments.appoint(valid_from=timezone.localdate() + timedelta(days=1), **details)
 
 
 def test_every_kind_of_body_has_its_powers():
@@ -234,10 +236,10 @@ def test_every_kind_of_body_has_its_powers():
 
 
 @pytest.mark.django_db
-def test_what_a_body_may_do_follows_from_its_kind_on_the_day():
+def test_powers_follow_legal_type_on_date():
     health = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE).body
     today, yesterday = timezone.localdate(), timezone.localdate() - timedelta(days=1)
-    in_force_from_now(health, legal_kind=LegalKind.PARTNERSHIP)
+    replace_terms(health, legal_kind=LegalKind.PARTNERSHIP)
 
     assert terms_of_bodies.powers(health, yesterday).in_the_room_only
     assert not terms_of_bodies.powers(health, today).in_the_room_only
@@ -257,7 +259,7 @@ def test_the_command_appoints_a_monitoring_officer_for_the_whole_council(db, cap
     ]
 
 
-def test_no_clerk_ends_a_post_of_the_whole_council_and_the_command_does(send_board, monitoring):
+def test_only_command_ends_council_wide_post(send_board, monitoring):
     held = monitoring.appointments.get()
     with raises_code(ActionError, "council_wide_post"):
         appointments.end(dated=held, on=timezone.localdate(), by=send_board.clerk)
@@ -271,10 +273,10 @@ def test_no_clerk_ends_a_post_of_the_whole_council_and_the_command_does(send_boa
 @pytest.mark.parametrize(
     ("told", "because"),
     [
-        ({"post": Post.CLERK}, "Say with --body"),
-        ({"post": Post.MONITORING_OFFICER, "body": "Board"}, "leave --body out"),
+        ({"post": Post.CLERK}, "--body is required"),
+        ({"post": Post.MONITORING_OFFICER, "body": "Board"}, "Omit --body"),
     ],
 )
-def test_the_command_says_when_a_body_is_missing_or_too_much(db, told, because):
+def test_command_validates_body_option(db, told, because):
     with pytest.raises(CommandError, match=because):
         call_command("appoint", person("Mona", signs_in=True).user.email, **told)

@@ -73,7 +73,7 @@ def test_the_reason_typed_at_submission_reaches_the_board(cast, lead, clerk, cli
 
     lead.post(url, {"route": cast.route.pk, "engagement_reason": REASON})
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(weeks=3), by=cast.clerk)
-    item = agenda.list_item(meeting=meeting, submission=making.waiting(edition), by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=making.pending_submission(edition), by=cast.clerk)
     papers.publish_papers(meeting=meeting, by=cast.clerk)
 
     for response in (

@@ -1,4 +1,4 @@
-"""Words, files and names are erased for good: two officers, a basis, and nothing left but the receipt."""
+"""Permanent erasure of text, files and names, and disposal after retention periods."""
 
 from datetime import date, timedelta
 from pathlib import Path
@@ -43,65 +43,63 @@ from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import BY, LONG_AGO
 from tests.governance.support import approval_rounds
-from tests.governance.support.database_dump import dumped, where
+from tests.governance.support.database_dump import dump_rows, rows_containing
 
 pytestmark = pytest.mark.django_db
 
 SECRET = "Sam Jones of Elm Street"
 OTHER = "Ada Brown of Oak Road"
 Basis = ErasureRequest.Basis
-ASKED = {"basis": Basis.PERSON, "reason": "The family asked in writing."}
+REQUEST_DETAILS = {"basis": Basis.PERSON, "reason": "The family asked in writing."}
 
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """A board has decided on somebody, and there are the two officers who can erase that."""
+    """A confirmed decision that names someone, and the two officers who can erase it."""
     send = making.board("SEND Board")
-    said = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
+    text = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
     return {
         "send": send,
         "monitoring": making.council_officer(Post.MONITORING_OFFICER),
         "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
-        "decision": making.settle(send, making.record(send, making.item(send), **said)),
+        "decision": making.settle(send, making.record(send, making.item(send), **text)),
     }
 
 
 @pytest.fixture
 def minutes(decision):
-    """Minutes that repeat what was decided."""
+    """Minutes that repeat the decision's wording."""
     meeting = decision.agenda_item.meeting
     written = Minutes(meeting=meeting, text=f"All agreed.\n{decision.wording}\nThanks.", written_at=timezone.now())
     return chain.save_with_entry(written, action="minutes.written", by=BY)
 
 
-def withheld(row, by, part=""):
+def withhold(row, by, part=""):
     return redaction_actions.withhold(subject=row, part=part, ground=Withholding.Ground.PERSONAL, by=by)
 
 
-def erased(row, monitoring, protection, **asked):
-    request = erase.request_erasure(subject=row, by=protection, **ASKED | asked)
+def erase_row(row, monitoring, protection, **asked):
+    request = erase.request_erasure(subject=row, by=protection, **REQUEST_DETAILS | asked)
     return erase.approve_erasure(request=request, by=monitoring)
 
 
-def test_nothing_goes_before_a_second_officer_agrees(monitoring, protection, decision):
-    withheld(decision, monitoring)
+def test_erasure_needs_second_officer(monitoring, protection, decision):
+    withhold(decision, monitoring)
 
-    request = erase.request_erasure(subject=decision, by=protection, **ASKED)
+    request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
     assert SECRET in Decision.objects.get().wording
     with raises_code(ActionError, "own_request"):
         erase.approve_erasure(request=request, by=protection)
 
 
-def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verifies(
-    monitoring, protection, decision, minutes
-):
-    withheld(decision, monitoring)
-    assert where(SECRET)
+def test_erased_text_leaves_database_and_chain_verifies(monitoring, protection, decision, minutes):
+    withhold(decision, monitoring)
+    assert rows_containing(SECRET)
 
-    receipts = erased(decision, monitoring, protection)
+    receipts = erase_row(decision, monitoring, protection)
 
-    assert where(SECRET) == []
+    assert rows_containing(SECRET) == []
     assert {receipt.subject for receipt in receipts} >= {f"decision:{decision.pk}", f"minutes:{minutes.pk}"}
     assert Minutes.objects.get().text == f"All agreed.\n{ERASED}\nThanks."
     report = integrity.verify()
@@ -110,46 +108,45 @@ def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verif
 
 
 @pytest.mark.slow
-def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, protection, send_board):
+def test_replaced_decision_can_be_erased(monitoring, protection, send_board):
     item = making.item(send_board)
     first = making.record(send_board, item, wording=f"That {OTHER} be placed.")
-    withheld(first, monitoring)
+    withhold(first, monitoring)
     with raises_code(ActionError, "decision_unconfirmed"):
-        erase.request_erasure(subject=first, by=protection, **ASKED)
+        erase.request_erasure(subject=first, by=protection, **REQUEST_DETAILS)
     making.settle(send_board, making.record(send_board, item, wording="That a child be placed.", replaces=first))
 
-    erased(first, monitoring, protection)
+    erase_row(first, monitoring, protection)
 
-    assert where(OTHER) == []
+    assert rows_containing(OTHER) == []
     assert integrity.verify().problems == ()
 
 
 @pytest.mark.slow
-def test_words_go_however_they_are_typed_where_they_are_repeated(monitoring, protection, decision):
-    """What withholding knows again, erasing knows again: other capitals, spaces, apostrophes and hyphens,
-    and marked up in the middle."""
+def test_repeats_are_erased_in_any_spelling(monitoring, protection, decision):
+    """Erasure matches like redaction: across case, spacing, punctuation and markup."""
     meeting = decision.agenda_item.meeting
-    typed = (
+    variants = (
         "That SAM\u00a0JONES of  Elm Street be placed.",
         "that sam jones of elm\nstreet be placed.",
         'That <a href="/sam">Sam</a> Jones of <b>Elm</b> Street be placed.',
     )
-    for number, words in enumerate(typed, start=1):
-        said = Minutes(meeting=meeting, version=number, text=f"Said: {words} Thanks.", written_at=timezone.now())
-        chain.save_with_entry(said, action="minutes.written", by=BY)
-    withheld(decision, monitoring)
+    for number, words in enumerate(variants, start=1):
+        row = Minutes(meeting=meeting, version=number, text=f"Said: {words} Thanks.", written_at=timezone.now())
+        chain.save_with_entry(row, action="minutes.written", by=BY)
+    withhold(decision, monitoring)
 
-    erased(decision, monitoring, protection)
+    erase_row(decision, monitoring, protection)
 
     assert {each.text for each in Minutes.objects.all()} == {f"Said: {ERASED} Thanks."}
-    left = [line for line in dumped() if "elm street" in normalize_text(line.replace("\\xa0", " "))]
+    left = [line for line in dump_rows() if "elm street" in normalize_text(line.replace("\\xa0", " "))]
     assert left == []
     assert integrity.verify().is_whole
 
 
-def test_the_public_reads_when_and_on_which_basis(client, monitoring, protection, decision):
-    withheld(decision, monitoring, "reasons")
-    erased(decision, monitoring, protection, part="reasons")
+def test_public_page_shows_erasure_date_and_basis(client, monitoring, protection, decision):
+    withhold(decision, monitoring, "reasons")
+    erase_row(decision, monitoring, protection, part="reasons")
 
     page = client.get(f"/decisions/{decision.pk}/").content.decode()
 
@@ -159,9 +156,9 @@ def test_the_public_reads_when_and_on_which_basis(client, monitoring, protection
     assert f"That {SECRET} be placed" in page
 
 
-def test_a_payload_that_goes_after_the_erasure_is_noticed(monitoring, protection, decision):
-    withheld(decision, monitoring)
-    erased(decision, monitoring, protection)
+def test_payload_written_after_erasure_cannot_be_deleted(monitoring, protection, decision):
+    withhold(decision, monitoring)
+    erase_row(decision, monitoring, protection)
     last = LedgerPayload.objects.filter(entry__subject=f"decision:{decision.pk}").order_by("-entry").first()
 
     with (
@@ -173,12 +170,12 @@ def test_a_payload_that_goes_after_the_erasure_is_noticed(monitoring, protection
         cursor.execute("DELETE FROM governance_ledgerpayload WHERE entry_id = %s", [last.pk])
 
 
-class TestTheDatabaseGuards:
+class TestTriggers:
     def tampered(self, statement, *parameters, subject="", words=""):
         with transaction.atomic(), connection.cursor() as cursor, erasure_triggers.declare_erasure(subject, words):
             cursor.execute(statement, parameters)
 
-    def test_a_declaration_alone_opens_nothing(self, decision):
+    def test_declaration_without_erasure_is_rejected(self, decision):
         with pytest.raises(DatabaseError, match="append-only"):
             self.tampered(
                 "UPDATE governance_decision SET wording = replace(wording, %s, %s)",
@@ -197,17 +194,17 @@ class TestTheDatabaseGuards:
             "wording = replace(wording, 'be', '[erased]')",
         ],
     )
-    def test_an_erasure_opens_its_words_and_nothing_else(self, monitoring, protection, decision, change):
-        withheld(decision, monitoring, "reasons")
-        erased(decision, monitoring, protection, part="reasons")
+    def test_erasure_allows_no_other_change(self, monitoring, protection, decision, change):
+        withhold(decision, monitoring, "reasons")
+        erase_row(decision, monitoring, protection, part="reasons")
 
         with pytest.raises(DatabaseError, match="append-only"):
             self.tampered(f"UPDATE governance_decision SET {change}", subject=f"decision:{decision.pk}", words=SECRET)
 
-    def test_nor_another_row(self, monitoring, protection, decision, send_board):
+    def test_erasure_does_not_apply_to_other_rows(self, monitoring, protection, decision, send_board):
         other = making.record(send_board, making.item(send_board), wording=f"{SECRET} again")
-        withheld(decision, monitoring, "reasons")
-        erased(decision, monitoring, protection, part="reasons")
+        withhold(decision, monitoring, "reasons")
+        erase_row(decision, monitoring, protection, part="reasons")
 
         with pytest.raises(DatabaseError, match="append-only"):
             self.tampered(
@@ -219,19 +216,19 @@ class TestTheDatabaseGuards:
                 words=SECRET,
             )
 
-    def test_a_row_is_not_deleted(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
-        erased(decision, monitoring, protection)
+    def test_erasure_does_not_allow_delete(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
+        erase_row(decision, monitoring, protection)
 
         with pytest.raises(DatabaseError, match="append-only"):
             self.tampered("DELETE FROM governance_confirmation", subject=f"decision:{decision.pk}")
 
 
-def test_an_erasure_that_nobody_entered_is_found(decision):
+def test_erasure_missing_from_ledger_is_detected(decision):
     request = ErasureRequest(subject=f"decision:{decision.pk}", basis=Basis.PERSON, reason="x")
     request.asked_by_id, request.asked_at = decision.recorded_by_id, timezone.now()
-    making.slip_in(request)
-    making.slip_in(
+    making.save_without_ledger(request)
+    making.save_without_ledger(
         Erasure(request=request, subject=f"decision:{decision.pk}", sha256="", up_to=9999, at=timezone.now())
     )
     with (
@@ -247,19 +244,19 @@ def test_an_erasure_that_nobody_entered_is_found(decision):
     assert any(f"decision:{decision.pk} does not match entry" in each for each in problems)
 
 
-def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send_board, django_capture_on_commit_callbacks):
+def test_file_content_is_deleted(monitoring, protection, send_board, django_capture_on_commit_callbacks):
     kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
-    withheld(kept, monitoring)
+    withhold(kept, monitoring)
 
     with django_capture_on_commit_callbacks(execute=True):
-        erased(kept, monitoring, protection)
+        erase_row(kept, monitoring, protection)
 
     assert not storage.path(kept.sha256).exists()
     assert integrity.verify().problems == ()
 
 
 @pytest.mark.slow
-def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, protection, send_board):
+def test_withdrawn_snapshot_is_erased_with_drafts_and_revisions(monitoring, protection, send_board):
     edition = making.draft(send_board, OTHER)
     making.submit(edition, making.route(send_board), send_board)
     submit.withdraw_edition(edition=edition, reason="A slip.", by=send_board.lead)
@@ -268,20 +265,20 @@ def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, pr
         edition.state = "withdrawn"
         chain.save_with_entry(edition, action="edition.withdrawn", by=BY)
     pin = edition.pins.get()
-    withheld(pin, monitoring)
+    withhold(pin, monitoring)
 
-    erased(pin, monitoring, protection)
+    erase_row(pin, monitoring, protection)
 
-    assert where(OTHER) == []
+    assert rows_containing(OTHER) == []
     assert integrity.verify().problems == ()
 
 
-class TestRefusals:
-    def test_what_the_public_still_reads(self, protection, decision):
+class TestValidation:
+    def test_public_text_is_rejected(self, protection, decision):
         with raises_code(ActionError, "still_public"):
-            erase.request_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
-    def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send_board):
+    def test_only_published_minutes_must_be_withheld_first(self, protection, send_board):
         minutes = minutes_actions.write_minutes(
             meeting=making.item(send_board).meeting, text=f"{SECRET} came.", by=send_board.clerk
         )
@@ -289,20 +286,22 @@ class TestRefusals:
 
         minutes = minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
 
-        assert "still_public" in error_codes(erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection))
+        assert "still_public" in error_codes(
+            erase.validate_erasure_request(subject=minutes, basis=Basis.PERSON, by=protection)
+        )
 
-    def test_a_hold(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
+    def test_legal_hold_blocks_erasure(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
         placed = dispose.place_hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match="An inquiry sits"):
-            erase.request_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
 
-        assert erase.request_erasure(subject=decision, by=protection, **ASKED)
+        assert erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
     @pytest.mark.slow
-    def test_a_hold_whose_day_has_passed_until_somebody_lifts_it(self, protection, decision):
+    def test_hold_continues_after_review_date(self, protection, decision):
         meeting = decision.agenda_item.meeting
         day = timezone.localdate() + timedelta(days=9)
         placed = dispose.place_hold(subject=meeting, reason="An inquiry sits.", until=day, by=protection)
@@ -310,7 +309,7 @@ class TestRefusals:
 
         with making.clock(timezone.now() + timedelta(days=10)):
             with pytest.raises(ActionError, match="An inquiry sits"):
-                erase.request_erasure(subject=decision, by=protection, **ASKED)
+                erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
             (due,) = todo.get_tasks(protection)
             assert due.subject == placed
             assert due.sentence == f"Review a legal hold: {meeting} (An inquiry sits.)"
@@ -322,102 +321,104 @@ class TestRefusals:
             assert "An inquiry sits" in erase.validate_erasure_request(subject=decision, by=protection)[0]
         assert integrity.verify().problems == ()
 
-    def test_a_hold_placed_after_it_was_asked_for(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
-        request = erase.request_erasure(subject=decision, by=protection, **ASKED)
+    def test_hold_placed_after_request_blocks_approval(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
+        request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=decision, reason="A claim came in.", by=monitoring)
 
         with pytest.raises(ActionError, match="A claim came in"):
             erase.approve_erasure(request=request, by=monitoring)
 
-    def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send_board):
+    def test_hold_on_row_repeating_text_blocks_erasure(self, monitoring, protection, send_board):
         person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
         minutes = minutes_actions.write_minutes(
             meeting=making.item(send_board).meeting, text="Nia Nurse spoke.", by=send_board.clerk
         )
         placed = dispose.place_hold(subject=minutes, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
-            erase.request_erasure(subject=person, by=protection, **ASKED)
+            erase.request_erasure(subject=person, by=protection, **REQUEST_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.request_erasure(subject=person, by=protection, **ASKED)
+        request = erase.request_erasure(subject=person, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=minutes, reason="A claim came in.", by=protection)
 
         with pytest.raises(ActionError, match="A claim came in"):
             erase.approve_erasure(request=request, by=monitoring)
 
-    def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send_board):
-        file, same = (file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk) for _ in range(2))
+    def test_hold_on_paper_with_same_file_blocks_erasure(self, monitoring, protection, send_board):
+        file, same = (
+            file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk) for _ in range(2)
+        )
         paper, other = (
             papers.attach_paper(agenda_item=making.item(send_board), title=title, file=each, by=send_board.clerk)
             for title, each in (("What the family wrote", file), ("Evidence", same))
         )
-        withheld(paper, monitoring)
+        withhold(paper, monitoring)
         placed = dispose.place_hold(subject=other, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"paper:{other.pk}, .*An inquiry sits"):
-            erase.request_erasure(subject=paper, by=protection, **ASKED)
+            erase.request_erasure(subject=paper, by=protection, **REQUEST_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.request_erasure(subject=paper, by=protection, **ASKED)
+        request = erase.request_erasure(subject=paper, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=other.meeting, reason="A claim came in.", by=protection)
 
         with pytest.raises(ActionError, match="A claim came in"):
             erase.approve_erasure(request=request, by=monitoring)
         assert storage.path(same.sha256).exists()
 
-    def test_a_hold_on_the_decision_that_a_signed_sheet_proves(self, monitoring, protection):
+    def test_hold_on_decision_protects_signed_sheet(self, monitoring, protection):
         board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
         decision = making.record(board, making.item(board))
         sheet = file_actions.store_file(name="signed.pdf", data=pdf("signed"), by=board.lead)
         confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=board.lead)
-        withheld(sheet, monitoring)
+        withhold(sheet, monitoring)
         dispose.place_hold(subject=decision, reason="An inquiry sits.", by=protection)
 
         with pytest.raises(ActionError, match="An inquiry sits"):
-            erase.request_erasure(subject=sheet, by=protection, **ASKED)
+            erase.request_erasure(subject=sheet, by=protection, **REQUEST_DETAILS)
 
-    def test_a_text_in_force(self, monitoring, protection, send_board):
+    def test_text_in_force_is_rejected(self, monitoring, protection, send_board):
         pin = making.adopted(send_board).pins.get()
-        withheld(pin, monitoring)
+        withhold(pin, monitoring)
 
         with raises_code(ActionError, "text_needed"):
-            erase.request_erasure(subject=pin, by=protection, **ASKED)
+            erase.request_erasure(subject=pin, by=protection, **REQUEST_DETAILS)
 
-    def test_somebody_who_still_sits(self, protection, send_board):
+    def test_current_member_is_rejected(self, protection, send_board):
         seat = making.member(send_board.body, Seat.NHS, "Nia Nurse")
 
         with raises_code(ActionError, "holds_seat"):
-            erase.request_erasure(subject=seat.person, by=protection, **ASKED)
+            erase.request_erasure(subject=seat.person, by=protection, **REQUEST_DETAILS)
 
-    def test_a_reason_that_repeats_the_words(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
+    def test_reason_repeating_text_is_rejected(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
 
         with raises_code(ActionError, "reason_repeats_text"):
             erase.request_erasure(
                 subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
             )
 
-    def test_the_clerk(self, send_board, decision):
+    def test_clerk_cannot_request_erasure(self, send_board, decision):
         with raises_code(ActionError, "not_data_protection_officer"):
-            erase.request_erasure(subject=decision, by=send_board.clerk, **ASKED)
+            erase.request_erasure(subject=decision, by=send_board.clerk, **REQUEST_DETAILS)
 
-    def test_twice(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
-        erased(decision, monitoring, protection)
+    def test_second_erasure_is_rejected(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
+        erase_row(decision, monitoring, protection)
 
         with raises_code(ActionError, "already_erased"):
-            erase.request_erasure(subject=decision, by=protection, **ASKED)
+            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
-    def test_it_stays_withheld(self, monitoring, protection, decision):
-        standing = withheld(decision, monitoring)
-        erased(decision, monitoring, protection)
+    def test_erased_text_cannot_be_restored(self, monitoring, protection, decision):
+        standing = withhold(decision, monitoring)
+        erase_row(decision, monitoring, protection)
 
         with raises_code(ActionError, "already_erased"):
             redaction_actions.lift(withholding=standing, why="Better so.", by=monitoring)
 
-    def test_a_refusal_gives_its_reason(self, monitoring, protection, decision):
-        withheld(decision, monitoring)
-        request = erase.request_erasure(subject=decision, by=protection, **ASKED)
+    def test_refused_request_erases_nothing(self, monitoring, protection, decision):
+        withhold(decision, monitoring)
+        request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
         erase.refuse_erasure(request=request, why="The law keeps it.", by=monitoring)
 
@@ -440,18 +441,18 @@ class TestDisposal:
             by=BY,
         )
 
-    def test_a_batch_is_put_forward_agreed_and_gone(self, monitoring, protection, seat):
+    def test_approved_batch_is_erased(self, monitoring, protection, seat):
         rows = [line.row for line in retention.due_for_disposal() if line.row in (seat, seat.person)]
         assert len(rows) == 2
 
         requests = dispose.request_disposal(rows=rows, reason="Six years are over.", by=protection)
         dispose.dispose(requests=requests, by=monitoring)
 
-        assert where("Nia Nurse") == []
+        assert rows_containing("Nia Nurse") == []
         assert retention.due_for_disposal() == []
         assert integrity.verify().problems == ()
 
-    def test_minutes_keep_a_name_whose_time_is_over(self, monitoring, protection, send_board, seat):
+    def test_disposal_leaves_name_in_minutes(self, monitoring, protection, send_board, seat):
         minutes = minutes_actions.write_minutes(
             meeting=making.item(send_board).meeting, text="Nia Nurse spoke.", by=send_board.clerk
         )
@@ -465,9 +466,7 @@ class TestDisposal:
         assert integrity.verify().problems == ()
 
     @pytest.mark.slow
-    def test_who_the_public_reads_by_name_is_so_for_good_and_who_by_post_by_the_seat_in_the_end(
-        self, monitoring, protection, send_board
-    ):
+    def test_published_name_is_kept_and_job_title_becomes_seat(self, monitoring, protection, send_board):
         dispose.create_default_rules(by=BY)
         over = {"body": send_board.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
         by_name, by_post = (
@@ -501,7 +500,7 @@ class TestDisposal:
         assert integrity.verify().problems == ()
 
     @pytest.mark.slow
-    def test_an_edition_that_was_given_up_goes_with_its_texts_page_and_files(
+    def test_withdrawn_edition_is_disposed_of_with_page_and_files(
         self, monitoring, protection, send_board, django_capture_on_commit_callbacks
     ):
         dispose.create_default_rules(by=BY)
@@ -519,19 +518,21 @@ class TestDisposal:
             with django_capture_on_commit_callbacks(execute=True):
                 dispose.dispose(requests=requests, by=monitoring)
 
-        assert where(OTHER) == []
+        assert rows_containing(OTHER) == []
         assert not storage.path(file.sha256).exists()
         assert integrity.verify().problems == ()
 
-    def test_a_draft_that_was_never_submitted_is_due_too(self, send_board):
+    def test_unsubmitted_draft_becomes_due(self, send_board):
         dispose.create_default_rules(by=BY)
         edition = making.draft(send_board)
         submit.withdraw_edition(edition=edition, reason="Nobody wants it.", by=send_board.lead)
 
-        assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=800))] == [edition]
+        assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=800))] == [
+            edition
+        ]
 
     @pytest.mark.slow
-    def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send_board, wellbeing):
+    def test_decided_edition_is_retained(self, send_board, wellbeing):
         dispose.create_default_rules(by=BY)
         edition = making.draft(send_board)
         making.submit(edition, making.route(send_board, wellbeing), send_board)
@@ -540,7 +541,7 @@ class TestDisposal:
 
         assert retention.due_for_disposal(timezone.localdate() + timedelta(days=800)) == []
 
-    def test_background_papers_are_due_though_nothing_of_their_meeting_was_published(self, send_board):
+    def test_unpublished_background_papers_become_due(self, send_board):
         dispose.create_default_rules(by=BY)
         agenda_item = making.item(send_board)
         file = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
@@ -551,13 +552,15 @@ class TestDisposal:
         assert paper.published_at is None
         assert [line.row for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=1500))] == [paper]
 
-    def test_what_is_not_due_is_refused(self, protection, decision):
+    def test_row_without_retention_rule_is_rejected(self, protection, decision):
         dispose.create_default_rules(by=BY)
         with raises_code(ActionError, "no_retention_rule"):
             dispose.request_disposal(rows=[decision], reason="Tidy up.", by=protection)
 
-    def test_a_hold_takes_it_off_the_batch(self, protection, seat):
-        dispose.place_hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
+    def test_hold_blocks_disposal(self, protection, seat):
+        dispose.place_hold(
+            subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection
+        )
 
         line = next(line for line in retention.due_for_disposal() if line.row == seat)
 
@@ -567,7 +570,7 @@ class TestDisposal:
 
 
 @pytest.mark.slow
-def test_the_upload_goes_with_the_text_that_was_pinned_from_it(
+def test_upload_is_deleted_with_its_snapshot(
     send_board, monitoring, protection, client, django_capture_on_commit_callbacks
 ):
     upload = approval_rounds.document(f"{OTHER}.txt", f"{OTHER} is to be placed.".encode())
@@ -580,13 +583,13 @@ def test_the_upload_goes_with_the_text_that_was_pinned_from_it(
     making.submit(edition, making.route(send_board), send_board)
     submit.withdraw_edition(edition=edition, reason="It is over.", by=send_board.lead)
     pin = Pin.objects.get()
-    withheld(pin, monitoring)
-    address, stored = upload.url, Path(upload.file.path)
+    withhold(pin, monitoring)
+    url, stored = upload.url, Path(upload.file.path)
 
     with django_capture_on_commit_callbacks(execute=True):
-        erased(pin, monitoring, protection)
+        erase_row(pin, monitoring, protection)
 
-    assert client.get(address).status_code == 404
+    assert client.get(url).status_code == 404
     assert not stored.exists()
-    assert where(OTHER) == []
+    assert rows_containing(OTHER) == []
     assert integrity.verify().is_whole

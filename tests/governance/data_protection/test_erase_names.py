@@ -32,9 +32,9 @@ from governance.states import EditionState
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
-from tests.governance.data_protection.test_erase import ASKED, erased
+from tests.governance.data_protection.test_erase import REQUEST_DETAILS, erase_row
 from tests.governance.support import approval_rounds
-from tests.governance.support.database_dump import where
+from tests.governance.support.database_dump import rows_containing
 
 pytestmark = pytest.mark.django_db
 
@@ -56,10 +56,10 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
         by=BY,
     )
 
-    erased(person, monitoring, protection)
+    erase_row(person, monitoring, protection)
 
-    assert where("Nia Nurse") == []
-    assert where(person.salt) == []
+    assert rows_containing("Nia Nurse") == []
+    assert rows_containing(person.salt) == []
     assert person not in AppointmentForm().fields["person"].queryset
     assert Minutes.objects.get().text == f"{ERASED} spoke."
     with as_the_public():
@@ -77,7 +77,7 @@ def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring
         for _ in range(2)
     )
 
-    erased(gone, monitoring, protection, also_in=[f"minutes:{said_by_gone.pk}"])
+    erase_row(gone, monitoring, protection, also_in=[f"minutes:{said_by_gone.pk}"])
 
     for row in (gone, chair, said_by_gone, said_by_chair):
         row.refresh_from_db()
@@ -100,14 +100,14 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
 
     first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
     first()
-    request = erase.request_erasure(subject=gone, by=protection, **ASKED)
+    request = erase.request_erasure(subject=gone, by=protection, **REQUEST_DETAILS)
     then()
     minutes = Minutes.objects.get()
     with pytest.raises(ActionError, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
         erase.approve_erasure(request=request, by=monitoring)
 
     erase.refuse_erasure(request=request, why="To be asked anew.", by=monitoring)
-    erased(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
+    erase_row(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
 
     assert Minutes.objects.get().text == f"{ERASED} spoke."
 
@@ -118,10 +118,10 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
     edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
     submission = approval_rounds.submit(cast, edition)
 
-    erased(person, monitoring, protection)
+    erase_row(person, monitoring, protection)
 
-    assert where("Zoé Nurse") == []
-    assert where("Zo\\u00e9 Nurse") == []
+    assert rows_containing("Zoé Nurse") == []
+    assert rows_containing("Zo\\u00e9 Nurse") == []
     submission.refresh_from_db()
     assert decision_base.validate_submitted_text(submission) == []
     submit.return_to_draft(edition=edition, reason="A name was erased.", by=cast.lead)
@@ -146,13 +146,15 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
     approval_rounds.submit(cast, edition)
     draft = approval_rounds.decide(cast, edition, confirmed=False)
 
-    erased(person, monitoring, protection)
+    erase_row(person, monitoring, protection)
 
     again = {"agenda_item": draft.agenda_item, "submission": draft.submission, "replaces": draft}
     said = {"outcome": draft.outcome, "decided_on": draft.decided_on, "wording": "That it be approved."}
     decision = making.record_decision(**again, **said, by=cast.clerk)
     confirm.confirm_decision(decision=decision, by=cast.chair)
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=making.begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(
+        body=cast.board, starts_at=making.recent_start_time(), in_the_past=True, by=cast.clerk
+    )
     item = agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     corrected = making.record_decision(
@@ -167,11 +169,11 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
     pin = approval_rounds.submit(cast, edition).pin
-    erased(person, monitoring, protection)
+    erase_row(person, monitoring, protection)
     pin.refresh_from_db()
     assert snapshots.validate_integrity(pin) == []
 
-    making.drop_guards("governance_pin")
+    making.drop_triggers("governance_pin")
     with connection.cursor() as cursor:
         cursor.execute("UPDATE governance_pin SET html = replace(html, 'Every', 'No')")
     pin.refresh_from_db()

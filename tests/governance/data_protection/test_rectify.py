@@ -1,4 +1,4 @@
-"""What is recorded of somebody and is not right: a note beside it, which anyone reads; the record stays as it was."""
+"""Rectification notes are public and leave the original record unchanged."""
 
 from datetime import timedelta
 
@@ -20,7 +20,7 @@ NOTE = "Sam Jones was not there. It was Sam Johnson."
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """A board has decided, and there is who adds notes to that."""
+    """A confirmed decision and the data protection officer."""
     send, protection = board("SEND Board"), council_officer(Post.DATA_PROTECTION_OFFICER)
     return {"send": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
 
@@ -29,7 +29,7 @@ def add(about, by, **told):
     return rectify.add_note(**{"about": about, "note": NOTE, "asked_on": timezone.localdate(), "by": by} | told)
 
 
-def test_a_note_stands_beside_the_decision_which_stays_as_it_was(client, protection, decision):
+def test_note_is_shown_with_unchanged_decision(client, protection, decision):
     before = Decision.objects.filter(pk=decision.pk).values().get()
     add(decision, protection)
 
@@ -41,7 +41,7 @@ def test_a_note_stands_beside_the_decision_which_stays_as_it_was(client, protect
     assert not integrity.verify().problems
 
 
-def test_a_note_stands_beside_what_is_recorded_of_a_meeting(client, protection, decision):
+def test_note_is_shown_with_meeting(client, protection, decision):
     add(decision.agenda_item.meeting, protection)
 
     assert NOTE in officers.text(client.get(reverse("governance:meeting", args=[decision.agenda_item.meeting_id])))
@@ -54,17 +54,17 @@ def test_a_note_stands_beside_what_is_recorded_of_a_meeting(client, protection, 
         ({"asked_on": timezone.localdate() + timedelta(days=2)}, "date_in_future"),
     ],
 )
-def test_a_note_is_refused_with_what_to_do(protection, decision, told, because):
+def test_invalid_note_is_rejected(protection, decision, told, because):
     with raises_code(ActionError, because):
         add(decision, protection, **told)
 
 
-def test_only_the_two_officers_of_the_council_add_one(send_board, decision):
+def test_clerk_cannot_add_note(send_board, decision):
     with raises_code(ActionError, "not_data_protection_officer"):
         add(decision, send_board.clerk)
 
 
-def test_a_note_to_a_private_decision_is_in_no_export(send_board, protection, decision):
+def test_note_on_private_decision_is_not_exported(send_board, protection, decision):
     note = add(decision, protection)
     item = decision.agenda_item
     item.access = Access.EXEMPT
@@ -74,12 +74,12 @@ def test_a_note_to_a_private_decision_is_in_no_export(send_board, protection, de
     assert visibility.grounds()[f"rectification:{note.pk}"] == "Exempt (Schedule 12A)"
 
 
-def test_the_data_protection_officer_adds_it_on_the_screen(protection, decision):
+def test_note_can_be_added_in_admin(protection, decision):
     browser = officers.signed_in(protection, role="Data protection officer")
-    there = reverse("governance_admin:act", args=["decision", decision.pk, "note"])
-    held = officers.text(browser.get(reverse("governance_admin:record", args=["decision", decision.pk])))
-    assert "Add rectification note" in held
+    url = reverse("governance_admin:act", args=["decision", decision.pk, "note"])
+    page = officers.text(browser.get(reverse("governance_admin:record", args=["decision", decision.pk])))
+    assert "Add rectification note" in page
 
-    browser.post(there, {"note": NOTE, "asked_on": timezone.localdate().isoformat()})
+    browser.post(url, {"note": NOTE, "asked_on": timezone.localdate().isoformat()})
 
     assert decision.rectifications.get().note == NOTE

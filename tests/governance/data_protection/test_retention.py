@@ -1,4 +1,4 @@
-"""How long each class of record is kept, and what is due for disposal."""
+"""Retention rules and the rows due for disposal."""
 
 from datetime import date, timedelta
 
@@ -22,32 +22,33 @@ from tests.governance.support import officers
 pytestmark = pytest.mark.django_db
 
 
-def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protection):
+def test_default_rules_do_not_overwrite_changes(protection):
     dispose.create_default_rules(by=making.BY)
     assert integrity.verify().is_whole
     rule = RetentionRule.objects.get(record_class="attendance")
     officer = officers.signed_in(protection, role="Data protection officer")
-    address = reverse("governance_admin:act", args=["retention-rule", rule.pk, "change"])
+    url = reverse("governance_admin:act", args=["retention-rule", rule.pk, "change"])
     record = reverse("governance_admin:record", args=["retentionrule", rule.pk])
-    assert address in officers.text(officer.get(record))
+    assert url in officers.text(officer.get(record))
 
-    refused = officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": " "})
-    officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": "Two terms of office."})
+    invalid = officer.post(url, {"months": "84", "authority": "Schedule 7", "reason": " "})
+    officer.post(url, {"months": "84", "authority": "Schedule 7", "reason": "Two terms of office."})
     dispose.create_default_rules(by=making.BY)
 
-    assert refused.status_code == 422
+    assert invalid.status_code == 422
     assert RetentionRule.objects.count() == len(retention.CLASSES)
     assert RetentionRule.objects.get(record_class="attendance").months == 84
     assert "Two terms of office." in officers.text(officer.get(record))
     assert integrity.verify().is_whole
 
 
-def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts_change_a_rule(send_board, protection):
+def test_rule_change_is_validated(send_board, protection):
     dispose.create_default_rules(by=making.BY)
     minutes = RetentionRule.objects.get(record_class="minutes")
 
     assert (
-        "Only the data protection officer" in dispose.validate_rule_change(retention_rule=minutes, by=send_board.clerk)[0]
+        "Only the data protection officer"
+        in dispose.validate_rule_change(retention_rule=minutes, by=send_board.clerk)[0]
     )
     with raises_code(ActionError, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
@@ -55,7 +56,7 @@ def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts
         dispose.change_rule(retention_rule=minutes, months=None, authority=" ", reason="Space", by=protection)
 
 
-def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send_board):
+def test_seat_and_name_become_due_after_retention_period(send_board):
     dispose.create_default_rules(by=making.BY)
     person = registers.save_record(row=Person(name="Nia Nurse"), by=making.BY)
     seat = appointments.seat_member(
@@ -74,7 +75,7 @@ def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send_board):
     assert {line.row for line in after} == {seat, person}
 
 
-def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send_board, protection, monitoring):
+def test_disposed_attendance_is_not_shown_as_unrecorded(client, send_board, protection, monitoring):
     dispose.create_default_rules(by=making.BY)
     listed = making.item(send_board, days_ago=7 * 365)
     member = making.member(send_board.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
@@ -87,15 +88,15 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send_board, p
     requests = dispose.request_disposal(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
     dispose.dispose(requests=requests, by=monitoring)
 
-    said = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
-    assert said in printed.generate_draft(listed.meeting)
+    notice = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
+    assert notice in printed.generate_draft(listed.meeting)
     assert "not recorded" not in printed.generate_draft(listed.meeting)
-    assert said in client.get(f"/meetings/{listed.meeting_id}/").content.decode()
+    assert notice in client.get(f"/meetings/{listed.meeting_id}/").content.decode()
     assert Paragraph("Asha Nurse came.") in printed.minutes(confirmed).parts
     assert integrity.verify().is_whole
 
 
-def test_what_is_kept_for_good_is_never_due(send_board):
+def test_permanent_records_are_never_due(send_board):
     dispose.create_default_rules(by=making.BY)
     making.item(send_board)
 
@@ -104,7 +105,7 @@ def test_what_is_kept_for_good_is_never_due(send_board):
     }
 
 
-def test_the_rules_and_what_is_due_are_on_a_screen():
+def test_admin_lists_rules_and_due_records():
     dispose.create_default_rules(by=making.BY)
 
     shown = officers.text(officers.of_role("Data protection officer").get(reverse("governance_admin:disposal")))

@@ -1,4 +1,4 @@
-"""What the record holds about somebody who asks for it."""
+"""The subject access search."""
 
 import json
 
@@ -17,20 +17,23 @@ from tests.governance.support import approval_rounds, officers
 pytestmark = pytest.mark.django_db
 
 
-def test_when_somebody_came_and_what_they_declared_is_held_about_them(send_board):
+def test_finds_attendance_and_interests(send_board):
     item = making.item(send_board)
     seat = making.member(send_board.body, Seat.PARENT_CARER, "Sam Jones")
     making.attend(item, send_board.clerk, seat)
     attendance.declare_interest(agenda_item=item, membership=seat, nature="Works at the school.", by=send_board.clerk)
 
-    held = {each.subject.partition(":")[0]: each.says for each in subject_access.search_by_name("sam jones", body=send_board.body)}
+    matches = {
+        match.subject.partition(":")[0]: match.says
+        for match in subject_access.search_by_name("sam jones", body=send_board.body)
+    }
 
-    assert {"membership", "attendance", "interest"} <= held.keys()
-    assert "Sam Jones" in held["attendance"]
+    assert {"membership", "attendance", "interest"} <= matches.keys()
+    assert "Sam Jones" in matches["attendance"]
 
 
-def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send_board):
-    """What erasing takes, whoever asks is told of."""
+def test_finds_earlier_versions_and_former_names(send_board):
+    """The search covers everything that an erasure would."""
     person = making.person("Mary Khan")
     person.name = "Mary Jones"
     registers.save_record(row=person, by=making.BY)
@@ -38,26 +41,26 @@ def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send_bo
     minutes_actions.write_minutes(meeting=meeting, text="Mary Khan asked about a place.", by=send_board.clerk)
     minutes_actions.write_minutes(meeting=meeting, text="A parent asked about a place.", by=send_board.clerk)
 
-    held = {each.kind: each.says for each in subject_access.search_by_name("Mary Jones")}
+    matches = {match.kind: match.says for match in subject_access.search_by_name("Mary Jones")}
 
-    assert "in an earlier version: Mary Khan asked about a place." in held["minutes"]
-    assert "Mary Khan" in held["person"]
+    assert "in an earlier version: Mary Khan asked about a place." in matches["minutes"]
+    assert "Mary Khan" in matches["person"]
 
 
-def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(send_board):
+def test_finds_reasons_but_not_codes_salts_or_digests(send_board):
     edition = making.draft(send_board)
     submit.withdraw_edition(edition=edition, reason="Sam Jones asked for it.", by=send_board.lead)
     entered = LedgerPayload.objects.filter(entry__subject=f"person:{send_board.clerk.pk}").first()
-    beside = json.loads(entered.canonical)
+    payload = json.loads(entered.canonical)
 
-    held = {each.kind: each.says for each in subject_access.search_by_name("Sam Jones")}
+    matches = {match.kind: match.says for match in subject_access.search_by_name("Sam Jones")}
 
-    assert held == {"edition": "why it was changed: Sam Jones asked for it."}
-    for number_or_code in (beside["salt"], beside["row"]["name"]["salted"], Post.LEAD_OFFICER):
+    assert matches == {"edition": "why it was changed: Sam Jones asked for it."}
+    for number_or_code in (payload["salt"], payload["row"]["name"]["salted"], Post.LEAD_OFFICER):
         assert subject_access.search_by_name(number_or_code) == []
 
 
-def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send_board, wellbeing, protection):
+def test_body_filter_covers_snapshots_and_files(send_board, wellbeing, protection):
     edition = making.draft(send_board, "Sam Jones leads.")
     page = edition.page.specific
     page.body = approval_rounds.body_of("Sam Jones leads.", approval_rounds.document("about-sam.txt", b"Sam Jones"))
@@ -66,7 +69,9 @@ def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send_board, we
     screen = reverse("governance_admin:disclosure")
     officer = officers.signed_in(protection, role="Data protection officer")
 
-    assert "submitted version" in {each.kind for each in subject_access.search_by_name("Sam Jones", body=send_board.body)}
+    assert "submitted version" in {
+        each.kind for each in subject_access.search_by_name("Sam Jones", body=send_board.body)
+    }
     assert subject_access.search_by_name("Sam Jones", body=wellbeing.body) == []
     assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send_board.body.pk}))
     assert "about-sam.txt" not in officers.text(officer.get(screen, {"name": "Nobody", "body": wellbeing.body.pk}))
@@ -82,11 +87,13 @@ def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send_board, we
         '<a href="/x" title="Sam O\'Neil">he</a>',
     ],
 )
-def test_a_name_is_held_however_it_is_typed(send_board, typed):
-    """Who asks what is held about them is not told “nothing” for another apostrophe or a link."""
-    minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text=f"Then {typed} spoke.", by=send_board.clerk)
+def test_finds_name_in_any_spelling(send_board, typed):
+    """A different apostrophe or a link must not hide a match."""
+    minutes_actions.write_minutes(
+        meeting=making.item(send_board).meeting, text=f"Then {typed} spoke.", by=send_board.clerk
+    )
 
-    for asked in ("Sam O'Neil", "sam  o’neil"):
-        assert [each.kind for each in subject_access.search_by_name(asked)] == ["minutes"]
+    for query in ("Sam O'Neil", "sam  o’neil"):
+        assert [each.kind for each in subject_access.search_by_name(query)] == ["minutes"]
     assert subject_access.search_by_name("Sam Jones") == []
     assert subject_access.search_by_name("\u200b") == []

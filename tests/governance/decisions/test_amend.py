@@ -28,11 +28,11 @@ from tests.factories.governance import (
     route,
     settle,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 AMENDED = "Every child is heard, and so is every parent."
 
@@ -56,7 +56,7 @@ def resubmitted(send, edition):
 
 def amend(send, before, edition, words=AMENDED, outcome=Outcome.APPROVED):
     """Amend the text in a meeting and confirm the decision on it."""
-    agenda_item = item(before, waiting(edition))
+    agenda_item = item(before, pending_submission(edition))
     write(edition, words, author=send.lead)
     amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
     decision = settle(before, record(before, agenda_item, outcome, amended=amended))
@@ -88,11 +88,11 @@ class TestMinorAndMaterial:
         to_judge = f"Decide whether the change to {edition} is minor ({wellbeing.body})"
 
         assert to_judge in [each.sentence for each in todo.get_tasks(wellbeing.clerk)]
-        assert "minor_change_not_agreed" in error_codes(why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk))
+        assert "minor_change_not_agreed" in error_codes(recording_errors(agenda_item=agenda_item, by=wellbeing.clerk))
 
         amend_actions.agree_minor(passage=agenda_item.submission.passage, by=wellbeing.clerk)
         agenda_item.refresh_from_db()
-        assert why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk) == []
+        assert recording_errors(agenda_item=agenda_item, by=wellbeing.clerk) == []
         assert to_judge not in [each.sentence for each in todo.get_tasks(wellbeing.clerk)]
 
     def test_earlier_approvals_remain_valid(self, send_board, wellbeing, edition, submission):
@@ -130,23 +130,23 @@ class TestMinorAndMaterial:
     def test_only_referring_clerk_assesses_change(self, send_board, wellbeing, edition, submission, post):
         passage = resubmitted(send_board, edition).passage
 
-        refused("not_clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
-        refused("not_clerk", amend_actions.agree_minor, passage=passage, by=send_board.clerk)
+        assert_rejected("not_clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
+        assert_rejected("not_clerk", amend_actions.agree_minor, passage=passage, by=send_board.clerk)
 
     def test_only_lead_officer_resubmits_with_a_reason(self, send_board, wellbeing, edition, submission):
-        refused(
+        assert_rejected(
             "not_lead_officer",
             amend_actions.resubmit_as_minor,
             edition=edition,
             reason="A slip.",
             by=wellbeing.clerk,
         )
-        refused("reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send_board.lead)
+        assert_rejected("reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send_board.lead)
 
     def test_first_draft_cannot_be_a_minor_change(self, send_board):
         first = draft(send_board, slug="2030")
 
-        refused(
+        assert_rejected(
             "not_referred_back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send_board.lead
         )
 
@@ -170,13 +170,13 @@ def test_unauthorised_amendment_is_not_adopted(send_board, wellbeing, edition, s
     decide(send_board, edition)
     write(edition, "Something nobody has seen.", author=send_board.lead)
     claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
-    pending = waiting(edition)
+    pending = pending_submission(edition)
     pending.pin = claimed
     chain.save_with_entry(pending, action="submission.forged", by=BY)
 
     agenda_item = item(wellbeing, pending)
     decision = record(wellbeing, agenda_item)
-    refused(
+    assert_rejected(
         "different_versions_approved",
         confirm_for_board,
         before=wellbeing,
@@ -195,14 +195,14 @@ class TestInTheMeeting:
 
         assert decision.pin != submission.pin
         assert decision.pin.amends == submission.pin
-        assert waiting(edition).pin == decision.pin
+        assert pending_submission(edition).pin == decision.pin
 
     @pytest.mark.slow
     def test_only_earlier_bodies_must_concur(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         decision = amend(send_board, wellbeing, edition)
 
-        asked = waiting(edition)
+        asked = pending_submission(edition)
         assert (asked.body, asked.pin, asked.passage.change) == (send_board.body, decision.pin, Passage.Change.AGAIN)
         assert approval_status.adopted_pin(edition) is None
         decide(send_board, edition)
@@ -215,7 +215,7 @@ class TestInTheMeeting:
     def test_correcting_minutes_does_not_move_edition(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         amend(send_board, wellbeing, edition)
-        asked = waiting(edition)
+        asked = pending_submission(edition)
 
         correction = record(
             send_board,
@@ -227,7 +227,7 @@ class TestInTheMeeting:
         settle(send_board, correction)
 
         page = Page.objects.get(pk=edition.page_id)
-        assert waiting(edition) == asked
+        assert pending_submission(edition) == asked
         assert page.locked
         assert page.current_workflow_task.body == send_board.body
 
@@ -256,7 +256,7 @@ class TestInTheMeeting:
         if is_decided:
             assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, amended)
         else:
-            assert (waiting(edition).body, waiting(edition).pin) == (send_board.body, amended)
+            assert (pending_submission(edition).body, pending_submission(edition).pin) == (send_board.body, amended)
 
     @pytest.mark.slow
     def test_second_amendment_goes_back_to_other_body(self, send_board, wellbeing, edition, submission):
@@ -264,7 +264,7 @@ class TestInTheMeeting:
         amend(send_board, wellbeing, edition)
         last = amend(send_board, send_board, edition, words="Every child and every parent is heard.")
 
-        assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, last.pin)
+        assert (pending_submission(edition).body, pending_submission(edition).pin) == (wellbeing.body, last.pin)
         decide(wellbeing, edition)
         assert approval_status.adopted_pin(edition) == last.pin
 
@@ -282,15 +282,15 @@ class TestInTheMeeting:
     def test_route_can_forbid_amendment(self, send_board, wellbeing):
         edition = draft(send_board, slug="2030")
         submit(edition, route(send_board, wellbeing, amending=RouteStage.Amending.NO, named="As it is"), send_board)
-        agenda_item = item(send_board, waiting(edition))
+        agenda_item = item(send_board, pending_submission(edition))
         write(edition, AMENDED, author=send_board.lead)
 
-        refused("amendment_not_allowed", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send_board.lead)
+        assert_rejected("amendment_not_allowed", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send_board.lead)
 
     def test_nothing_is_amended_before_the_meeting(self, send_board, edition, submission):
         agenda_item = item(send_board, submission, held=False)
 
-        refused(
+        assert_rejected(
             "meeting_not_held",
             amend_actions.amend_in_meeting,
             agenda_item=agenda_item,
@@ -301,7 +301,7 @@ class TestInTheMeeting:
         agenda_item = item(send_board, submission)
         unrelated = snapshots.pin_edition(edition=edition, by=BY)
 
-        errors = why_not_recorded(agenda_item=agenda_item, by=send_board.clerk, amended=unrelated)
+        errors = recording_errors(agenda_item=agenda_item, by=send_board.clerk, amended=unrelated)
 
         assert error_codes(errors) == ["amendment_of_other_version"]
 
@@ -310,7 +310,7 @@ class TestInTheMeeting:
         write(edition, AMENDED, author=send_board.clerk)
         amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
 
-        assert why_not_recorded(agenda_item=agenda_item, by=send_board.clerk, amended=amended) == [
+        assert recording_errors(agenda_item=agenda_item, by=send_board.clerk, amended=amended) == [
             "You helped to write this document, so someone else must record the decision on it."
         ]
 
@@ -397,7 +397,7 @@ class TestClericalCorrection:
 
         assert approval_status.public_pin(edition) == submission.pin
         assert not Decision.objects.unconfirmed().exists()
-        refused(
+        assert_rejected(
             "decision_confirmed", amend_actions.rerecord_correction, replaces=replacement, by=wellbeing.clerk, **kwargs
         )
 
@@ -411,13 +411,13 @@ class TestClericalCorrection:
         first = Decision.objects.get(body=send_board.body)
         write(edition, "Every child is heard!", author=send_board.lead)
 
-        refused("later_stage_reached", amend_actions.amend_under, decision=first, by=send_board.lead)
+        assert_rejected("later_stage_reached", amend_actions.amend_under, decision=first, by=send_board.lead)
 
     def test_author_cannot_approve_correction(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
 
-        refused(
+        assert_rejected(
             "decision_maker_is_author",
             self.corrected,
             wellbeing=wellbeing,
@@ -452,6 +452,6 @@ def test_submitted_page_is_editable_only_between_meeting_and_decision(send_board
 def test_other_boards_lead_officer_cannot_amend(send_board, edition, submission):
     stranger = board("Another board")
 
-    refused(
+    assert_rejected(
         "not_lead_officer", amend_actions.amend_in_meeting, agenda_item=item(send_board, submission), by=stranger.lead
     )

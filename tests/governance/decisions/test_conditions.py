@@ -27,12 +27,12 @@ from tests.factories.governance import (
     record_decision,
     settle,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
 from tests.governance.support import officers
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 CONDITIONS = Outcome.APPROVED_WITH_CONDITIONS
 
@@ -62,7 +62,7 @@ def discharge(send, owed, **changed):
 
 
 def test_conditional_approval_requires_conditions(send_board, item):
-    refused(
+    assert_rejected(
         "conditions_required",
         record_decision,
         agenda_item=item,
@@ -78,9 +78,9 @@ def test_conditions_are_not_allowed_on_a_rejection(send_board, item):
 
     assert any(
         sentence.code == "conditions_not_allowed"
-        for sentence in why_not_recorded(agenda_item=item, by=send_board.clerk, outcome=Outcome.REJECTED, **with_one)
+        for sentence in recording_errors(agenda_item=item, by=send_board.clerk, outcome=Outcome.REJECTED, **with_one)
     )
-    assert why_not_recorded(agenda_item=item, by=send_board.clerk, outcome=CONDITIONS, **with_one) == []
+    assert recording_errors(agenda_item=item, by=send_board.clerk, outcome=CONDITIONS, **with_one) == []
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_conditions_are_not_allowed_on_a_rejection(send_board, item):
     ],
 )
 def test_condition_fields_are_validated(send_board, item, changed, because):
-    errors = why_not_recorded(
+    errors = recording_errors(
         agenda_item=item,
         by=send_board.clerk,
         outcome=CONDITIONS,
@@ -115,13 +115,13 @@ def test_suspensive_condition_blocks_edition_until_met(send_board, wellbeing, ed
 
     owed.refresh_from_db()
     assert (owed.state, owed.discharge, decision.kind) == (ConditionState.MET, decision, Decision.Kind.DISCHARGE)
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
 
 
 def test_non_suspensive_condition_does_not_block(send_board, wellbeing, edition, submission):
     approved_with(send_board, edition, suspensive=False)
 
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
@@ -147,7 +147,7 @@ def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, editi
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
 
     discharge(send_board, decision.conditions.get(number=2))
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
 
 
 @pytest.mark.slow
@@ -177,7 +177,7 @@ def test_owner_cannot_discharge_without_override(send_board, edition, submission
         "by": send_board.clerk,
     }
 
-    refused("owner_conflict", conditions.discharge_condition, **recording)
+    assert_rejected("owner_conflict", conditions.discharge_condition, **recording)
 
     override(
         owed.decision.agenda_item,
@@ -208,7 +208,7 @@ def test_owner_cannot_confirm_discharge(
         )
 
     assert [mail.to for mail in mailoutbox] == [[finance.user.email]]
-    refused("owner_conflict", confirm.confirm_decision, decision=met, by=send_board.chair)
+    assert_rejected("owner_conflict", confirm.confirm_decision, decision=met, by=send_board.chair)
     assert confirm.confirm_decision(decision=met, by=finance)
 
 
@@ -216,7 +216,7 @@ def test_named_officer_discharges_condition(send_board, edition, submission):
     finance = person("Finance officer")
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
 
-    refused(
+    assert_rejected(
         "discharge_reserved_to_officer",
         conditions.discharge_condition,
         condition=owed,
@@ -233,7 +233,7 @@ def test_body_discharges_condition_at_meeting(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.BODY)
     recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send_board.clerk}
 
-    refused(
+    assert_rejected(
         "discharge_reserved_to_body",
         conditions.discharge_condition,
         decided_on=timezone.localdate(),
@@ -273,7 +273,7 @@ def test_body_can_discharge_instead_of_named_officer(send_board, edition, submis
 def test_discharge_requires_evidence_text_or_file(send_board, edition, submission):
     owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
-    refused(
+    assert_rejected(
         "evidence_required",
         conditions.discharge_condition,
         condition=owed,
@@ -302,10 +302,10 @@ def test_condition_is_met_once_on_confirmation(send_board, edition, submission):
     owed.refresh_from_db()
     assert owed.state == ConditionState.OPEN
 
-    refused("discharge_pending", conditions.discharge_condition, **recording | {"condition": owed})
+    assert_rejected("discharge_pending", conditions.discharge_condition, **recording | {"condition": owed})
     settle(send_board, first)
     owed.refresh_from_db()
-    refused("condition_closed", conditions.discharge_condition, **recording | {"condition": owed})
+    assert_rejected("condition_closed", conditions.discharge_condition, **recording | {"condition": owed})
 
 
 @pytest.mark.slow
@@ -328,7 +328,7 @@ def test_text_amended_for_condition_replaces_original(send_board, wellbeing, edi
     amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
 
     discharge(send_board, owed, amended=amended)
-    asked = waiting(edition)
+    asked = pending_submission(edition)
     decide(wellbeing, edition)
 
     assert (amended.amends, asked.pin) == (submission.pin, amended)
@@ -341,7 +341,7 @@ def test_cannot_amend_after_next_stage_is_reached(send_board, wellbeing, edition
     owed = approved_with(send_board, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
 
-    refused("later_stage_reached", amend.amend_under, decision=owed.decision, by=send_board.lead)
+    assert_rejected("later_stage_reached", amend.amend_under, decision=owed.decision, by=send_board.lead)
 
 
 def test_register_lists_due_and_overdue_conditions(send_board, edition, submission):
@@ -435,7 +435,7 @@ def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, e
         "reasons": "It was another letter.",
     }
 
-    refused("condition_cannot_reopen", record, before=send_board, agenda_item=item(send_board), **taking_back)
+    assert_rejected("condition_cannot_reopen", record, before=send_board, agenda_item=item(send_board), **taking_back)
 
 
 @pytest.mark.slow

@@ -51,7 +51,7 @@ from tests.factories.governance import (
     submit,
 )
 from tests.governance.support import officers
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 
 @pytest.fixture
@@ -246,7 +246,7 @@ class TestByLink:
         assert client.post(url, {"code": "guessed"}).status_code == 403
 
     def test_the_chair_does_not_sign_in_instead(self, by_link):
-        refused(
+        assert_rejected(
             "wrong_confirmation_method",
             confirm.confirm_decision,
             decision=record(by_link, item(by_link)),
@@ -265,14 +265,14 @@ class TestByLink:
         decision = record(by_link, item(by_link))
         sending = {"decision": decision, "by": by_link.clerk}
 
-        refused("not_clerk", confirm.send_link, **sending | {"by": send_board.clerk, "person": by_link.chair})
-        refused("not_chair", confirm.send_link, person=send_board.chair, **sending)
-        refused("no_email_address", confirm.send_link, person=person("A guest"), **sending)
+        assert_rejected("not_clerk", confirm.send_link, **sending | {"by": send_board.clerk, "person": by_link.chair})
+        assert_rejected("not_chair", confirm.send_link, person=send_board.chair, **sending)
+        assert_rejected("no_email_address", confirm.send_link, person=person("A guest"), **sending)
 
     def test_link_requires_link_method(self, send_board):
         decision = record(send_board, item(send_board))
 
-        refused(
+        assert_rejected(
             "wrong_confirmation_method",
             confirm.send_link,
             decision=decision,
@@ -297,7 +297,7 @@ class TestBySheet:
         assert Decision.objects.get(pk=decision.pk).is_settled
 
     def test_recorder_cannot_confirm(self, by_sheet, decision, sheet):
-        refused(
+        assert_rejected(
             "confirmer_is_recorder",
             confirm.confirm_against_sheet,
             decision=decision,
@@ -309,7 +309,7 @@ class TestBySheet:
         decision = record(by_sheet, item(by_sheet, submit(draft(by_sheet), route(by_sheet), by_sheet)))
         sheet = file_actions.store_file(name="other.pdf", data=pdf("other"), by=by_sheet.lead)
 
-        refused(
+        assert_rejected(
             "author_conflict",
             confirm.confirm_against_sheet,
             decision=decision,
@@ -318,7 +318,7 @@ class TestBySheet:
         )
 
     def test_other_bodys_officer_cannot_confirm(self, send_board, decision, sheet):
-        refused(
+        assert_rejected(
             "not_an_officer",
             confirm.confirm_against_sheet,
             decision=decision,
@@ -327,7 +327,7 @@ class TestBySheet:
         )
 
     def test_sheet_requires_sheet_method(self, send_board, sheet):
-        refused(
+        assert_rejected(
             "wrong_confirmation_method",
             confirm.confirm_against_sheet,
             decision=record(send_board, item(send_board)),
@@ -336,7 +336,7 @@ class TestBySheet:
         )
 
     def test_the_chair_does_not_sign_in_instead(self, by_sheet, decision):
-        refused(
+        assert_rejected(
             "wrong_confirmation_method",
             confirm.confirm_decision,
             decision=decision,
@@ -353,12 +353,12 @@ class TestBySheet:
     def test_text_file_is_rejected(self, by_sheet, decision):
         text = file_actions.store_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
 
-        refused("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
+        assert_rejected("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
 
     def test_sheet_older_than_decision_is_rejected(self, by_sheet, decision, sheet):
         later = record(by_sheet, item(by_sheet))
 
-        refused(
+        assert_rejected(
             "sheet_too_old",
             confirm.confirm_against_sheet,
             decision=later,
@@ -371,7 +371,7 @@ class TestBySheet:
         later = record(by_sheet, item(by_sheet))
         same = file_actions.store_file(name="again.pdf", data=pdf("signed"), by=by_sheet.lead)
 
-        refused(
+        assert_rejected(
             "sheet_reused",
             confirm.confirm_against_sheet,
             decision=later,
@@ -383,7 +383,7 @@ class TestBySheet:
         paper = file_actions.store_file(name="paper.pdf", data=pdf("paper"), by=by_sheet.clerk)
         papers.attach_paper(agenda_item=item(by_sheet, held=False), title="A paper", file=paper, by=by_sheet.clerk)
 
-        refused("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
+        assert_rejected("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
 
 
 class TestAttendanceChanges:

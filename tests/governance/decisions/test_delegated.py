@@ -43,11 +43,11 @@ from tests.factories.governance import (
     record,
     record_decision,
     settle,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
 )
 from tests.governance.support import officers
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 from tests.properties import examples
 
 CLAUSE = "Constitution, part 3, paragraph 12"
@@ -156,10 +156,10 @@ def test_authority_is_a_clause_or_a_confirmed_resolution(send_board):
     delegation = record(send_board, item(send_board), delegates=Basis.CHAIRS_ACTION)
     resting = {"clause": "", "authorised_by": delegation}
 
-    refused("authority_required", decide_between_meetings, **decision_kwargs(send_board, clause=" "))
-    refused("delegation_not_in_effect", decide_between_meetings, **decision_kwargs(send_board, **resting))
+    assert_rejected("authority_required", decide_between_meetings, **decision_kwargs(send_board, clause=" "))
+    assert_rejected("delegation_not_in_effect", decide_between_meetings, **decision_kwargs(send_board, **resting))
     settle(send_board, delegation)
-    refused("two_authorities", decide_between_meetings, **decision_kwargs(send_board, authorised_by=delegation))
+    assert_rejected("two_authorities", decide_between_meetings, **decision_kwargs(send_board, authorised_by=delegation))
     assert record_delegated(send_board, **resting).authorised_by == delegation
 
 
@@ -170,7 +170,7 @@ class TestDelegatingResolution:
     def test_must_be_from_same_body(self, send_board, wellbeing):
         delegation = settle(wellbeing, record(wellbeing, item(wellbeing), delegates=Basis.CHAIRS_ACTION))
 
-        refused(
+        assert_rejected(
             "delegation_by_other_body",
             decide_between_meetings,
             **self.kwargs_under(send_board, delegation),
@@ -180,7 +180,7 @@ class TestDelegatingResolution:
     def test_must_be_approved(self, send_board, outcome):
         delegation = settle(send_board, record(send_board, item(send_board), outcome))
 
-        refused("delegation_not_approved", decide_between_meetings, **self.kwargs_under(send_board, delegation))
+        assert_rejected("delegation_not_approved", decide_between_meetings, **self.kwargs_under(send_board, delegation))
 
     @pytest.mark.slow
     def test_delegation_fields_are_validated(self, client, send_board):
@@ -189,9 +189,9 @@ class TestDelegatingResolution:
         yesterday = timezone.localdate() - timedelta(days=1)
         until = timezone.localdate() + timedelta(days=40)
 
-        refused("outcome_cannot_delegate", lambda: record(send_board, listed, Outcome.REJECTED, **power))
-        refused("delegation_ends_too_early", lambda: record(send_board, listed, delegates_until=yesterday, **power))
-        refused("delegation_missing", lambda: record(send_board, listed, delegates_until=until))
+        assert_rejected("outcome_cannot_delegate", lambda: record(send_board, listed, Outcome.REJECTED, **power))
+        assert_rejected("delegation_ends_too_early", lambda: record(send_board, listed, delegates_until=yesterday, **power))
+        assert_rejected("delegation_missing", lambda: record(send_board, listed, delegates_until=until))
         decision = record(send_board, listed, delegates_until=until, **power)
 
         page = client.get(decision.get_absolute_url()).content.decode()
@@ -200,12 +200,12 @@ class TestDelegatingResolution:
     def test_must_delegate_a_power(self, send_board):
         delegation = settle(send_board, record(send_board, item(send_board)))
 
-        refused("no_delegation", decide_between_meetings, **self.kwargs_under(send_board, delegation))
+        assert_rejected("no_delegation", decide_between_meetings, **self.kwargs_under(send_board, delegation))
 
     def test_must_match_basis(self, send_board):
         delegation = settle(send_board, record(send_board, item(send_board), delegates=Basis.DELEGATED))
 
-        refused(
+        assert_rejected(
             "delegation_for_other_basis",
             decide_between_meetings,
             **self.kwargs_under(send_board, delegation),
@@ -215,7 +215,7 @@ class TestDelegatingResolution:
         delegation = settle(send_board, record(send_board, item(send_board), delegates=Basis.CHAIRS_ACTION))
         the_day_before = delegation.decided_on - timedelta(days=1)
 
-        refused(
+        assert_rejected(
             "delegation_not_started",
             decide_between_meetings,
             **self.kwargs_under(send_board, delegation, decided_on=the_day_before),
@@ -228,7 +228,7 @@ class TestDelegatingResolution:
             record(send_board, item(send_board, days_ago=9), delegates=Basis.CHAIRS_ACTION, delegates_until=until),
         )
 
-        refused("delegation_expired", decide_between_meetings, **self.kwargs_under(send_board, delegation))
+        assert_rejected("delegation_expired", decide_between_meetings, **self.kwargs_under(send_board, delegation))
         assert record_delegated(send_board, clause="", authorised_by=delegation, decided_on=until)
 
     def test_decision_after_rescission_is_rejected(self, send_board):
@@ -236,7 +236,7 @@ class TestDelegatingResolution:
         rescission = {"kind": Decision.Kind.RESCISSION, "concerns": delegation, "reasons": "Not wanted."}
         settle(send_board, record(send_board, item(send_board), **rescission))
 
-        refused("delegation_not_in_effect", decide_between_meetings, **self.kwargs_under(send_board, delegation))
+        assert_rejected("delegation_not_in_effect", decide_between_meetings, **self.kwargs_under(send_board, delegation))
 
     def test_decision_before_rescission_can_be_recorded(self, send_board):
         delegation = settle(send_board, record(send_board, item(send_board, days_ago=9), delegates=Basis.CHAIRS_ACTION))
@@ -254,12 +254,12 @@ def test_decision_maker_confirms(send_board):
     officer = make_officer(send_board, "Director of Education")
     decision = record_delegated(send_board, basis=Basis.DELEGATED, decided_by=officer)
 
-    refused("not_decision_maker_or_chair", confirm.confirm_decision, decision=decision, by=send_board.lead)
+    assert_rejected("not_decision_maker_or_chair", confirm.confirm_decision, decision=decision, by=send_board.lead)
     assert confirm.confirm_decision(decision=decision, by=officer)
 
 
 def test_recorder_cannot_be_decision_maker(send_board):
-    refused(
+    assert_rejected(
         "recorder_is_decision_maker",
         decide_between_meetings,
         **decision_kwargs(send_board, basis=Basis.DELEGATED, decided_by=send_board.clerk),
@@ -268,7 +268,7 @@ def test_recorder_cannot_be_decision_maker(send_board):
 
 def test_only_an_officer_of_the_body_decides_under_delegated_powers(send_board, wellbeing):
     for nobody in (person("A stranger"), wellbeing.lead, send_board.chair):
-        refused(
+        assert_rejected(
             "decision_maker_not_officer",
             decide_between_meetings,
             **decision_kwargs(send_board, basis=Basis.DELEGATED, decided_by=nobody),
@@ -281,7 +281,7 @@ def test_officer_must_be_in_post_on_decision_date(send_board):
     appointments.appoint(person=officer, body=send_board.body, post=Post.SCRUTINY_OFFICER, valid_from=today, by=BY)
     delegated = {"basis": Basis.DELEGATED, "decided_by": officer}
 
-    refused(
+    assert_rejected(
         "decision_maker_not_officer",
         decide_between_meetings,
         **decision_kwargs(send_board, **delegated, decided_on=today - timedelta(days=1)),
@@ -290,7 +290,7 @@ def test_officer_must_be_in_post_on_decision_date(send_board):
 
 
 def test_decision_before_terms_of_reference_is_rejected(send_board):
-    refused(
+    assert_rejected(
         "before_terms_of_reference",
         decide_between_meetings,
         **decision_kwargs(send_board, decided_on=LONG_AGO - timedelta(days=1)),
@@ -298,7 +298,7 @@ def test_decision_before_terms_of_reference_is_rejected(send_board):
 
 
 def test_written_procedure_has_no_single_decision_maker(send_board):
-    refused(
+    assert_rejected(
         "decision_maker_in_written_procedure",
         decide_between_meetings,
         **decision_kwargs(send_board, basis=Basis.WRITTEN_PROCEDURE),
@@ -321,7 +321,7 @@ def written_procedure_kwargs(before, **answers):
 def test_written_procedure_needs_quorum_and_majority(db, votes, because):
     five = board("Forum", rule={"at_least": 3}, seats=[Seat.SCHOOL] * 5)
 
-    refused(because, decide_between_meetings, **written_procedure_kwargs(five, votes=votes))
+    assert_rejected(because, decide_between_meetings, **written_procedure_kwargs(five, votes=votes))
 
 
 def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answers(db, client):
@@ -366,7 +366,7 @@ def test_lawful_bases_depend_on_legal_kind(db, kind, basis, because):
     body = board("A body", kind=kind)
     decider = None if basis == Basis.WRITTEN_PROCEDURE else body.chair
 
-    refused(
+    assert_rejected(
         because, decide_between_meetings, **decision_kwargs(body, basis=basis, decided_by=decider, alternatives="None.")
     )
 
@@ -455,16 +455,16 @@ class TestInPrivate:
         ],
     )
     def test_public_fields_and_ground_are_required(self, send_board, changed, because):
-        refused(because, decide_between_meetings, **decision_kwargs(send_board, **self.PRIVATELY | changed))
+        assert_rejected(because, decide_between_meetings, **decision_kwargs(send_board, **self.PRIVATELY | changed))
 
     def test_executive_needs_exemption_paragraph(self, client, db):
         executive = cabinet()
         delegated = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
         refusing = decision_kwargs(executive, **self.PRIVATELY | delegated)
 
-        refused("wrong_ground", decide_between_meetings, **refusing)
+        assert_rejected("wrong_ground", decide_between_meetings, **refusing)
         exempt = Privacy(access=Access.EXEMPT, closed_reason="It is a bid.")
-        refused("exempt_paragraph_required", decide_between_meetings, **refusing | {"privacy": exempt})
+        assert_rejected("exempt_paragraph_required", decide_between_meetings, **refusing | {"privacy": exempt})
         exempt = Privacy(access=Access.EXEMPT, exempt_paragraph=3, closed_reason="It is a bid.")
         decision = decide_between_meetings(**refusing | {"privacy": exempt})
         assert decision.exempt_paragraph == 3
@@ -508,7 +508,7 @@ class TestInPrivate:
         assert Decision.objects.filter(pk=decision.pk).values().get() == before
         assert "The lease is signed." in LedgerEntry.objects.get(action="decision.opened").payload.canonical
         assert integrity.verify().is_whole
-        refused(
+        assert_rejected(
             "not_private_decision",
             private_session.make_decision_public,
             decision=decision,
@@ -533,10 +533,10 @@ class TestInPrivate:
 def test_decision_maker_must_match_basis(send_board):
     stranger = person("A stranger")
 
-    refused("decision_maker_not_chair", decide_between_meetings, **decision_kwargs(send_board, decided_by=stranger))
-    refused("decision_maker_required", decide_between_meetings, **decision_kwargs(send_board, decided_by=None))
-    refused("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.MEETING))
-    refused("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.IMPORTED))
+    assert_rejected("decision_maker_not_chair", decide_between_meetings, **decision_kwargs(send_board, decided_by=stranger))
+    assert_rejected("decision_maker_required", decide_between_meetings, **decision_kwargs(send_board, decided_by=None))
+    assert_rejected("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.MEETING))
+    assert_rejected("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.IMPORTED))
     assert record_delegated(send_board, basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
 
 
@@ -545,23 +545,23 @@ def test_only_a_member_of_the_executive_decides_alone(send_board):
     seat = member(portfolio.body, Seat.COUNCILLOR, "Councillor Ada")
     alone = {"basis": Basis.INDIVIDUAL_EXECUTIVE, "decided_by": seat.person, "alternatives": "None."}
 
-    refused("decision_maker_not_executive", decide_between_meetings, **decision_kwargs(send_board, **alone))
+    assert_rejected("decision_maker_not_executive", decide_between_meetings, **decision_kwargs(send_board, **alone))
     assert record_delegated(portfolio, **alone).basis == Basis.INDIVIDUAL_EXECUTIVE
 
 
 def test_recorder_date_and_title_are_validated(send_board, wellbeing):
     tomorrow = timezone.localdate() + timedelta(days=1)
 
-    refused("not_clerk", decide_between_meetings, **decision_kwargs(send_board, by=wellbeing.clerk))
-    refused("date_in_future", decide_between_meetings, **decision_kwargs(send_board, decided_on=tomorrow))
-    refused("title_required", decide_between_meetings, **decision_kwargs(send_board, title=" "))
+    assert_rejected("not_clerk", decide_between_meetings, **decision_kwargs(send_board, by=wellbeing.clerk))
+    assert_rejected("date_in_future", decide_between_meetings, **decision_kwargs(send_board, decided_on=tomorrow))
+    assert_rejected("title_required", decide_between_meetings, **decision_kwargs(send_board, title=" "))
 
 
 class TestOnAnEdition:
     def test_decision_before_submission_is_rejected(self, send_board, submission):
         yesterday = timezone.localdate() - timedelta(days=1)
 
-        refused(
+        assert_rejected(
             "decided_before_submission",
             decide_between_meetings,
             **decision_kwargs(send_board, submission=submission, decided_on=yesterday),
@@ -572,13 +572,13 @@ class TestOnAnEdition:
 
         submission.refresh_from_db()
         assert (submission.state, submission.basis) == (SubmissionState.DECIDED, Basis.CHAIRS_ACTION)
-        assert waiting(edition).body == wellbeing.body
+        assert pending_submission(edition).body == wellbeing.body
 
     def test_submission_on_agenda_is_rejected(self, send_board, submission):
         item(send_board, submission, held=False)
         submission.refresh_from_db()
 
-        refused(
+        assert_rejected(
             "submission_on_agenda",
             decide_between_meetings,
             **decision_kwargs(send_board, submission=submission),
@@ -601,21 +601,21 @@ class TestOnAnEdition:
     def test_it_is_decided_once(self, send_board, submission):
         record_delegated(send_board, submission=submission)
 
-        assert ": approved" in refused(
+        assert ": approved" in assert_rejected(
             "submission_closed",
             decide_between_meetings,
             **decision_kwargs(send_board, submission=submission),
         )
 
     def test_other_bodys_submission_is_rejected(self, wellbeing, submission):
-        refused(
+        assert_rejected(
             "submitted_to_other_body",
             decide_between_meetings,
             **decision_kwargs(wellbeing, submission=submission),
         )
 
     def test_author_cannot_decide(self, send_board, submission):
-        refused(
+        assert_rejected(
             "decision_maker_is_author",
             decide_between_meetings,
             **decision_kwargs(send_board, submission=submission, basis=Basis.DELEGATED, decided_by=send_board.lead),
@@ -625,7 +625,7 @@ class TestOnAnEdition:
 def test_body_withdraws_edition_at_meeting(send_board, edition, submission):
     agenda_item = item(send_board, submission)
 
-    refused(
+    assert_rejected(
         "withdrawal_reason_required",
         record_decision,
         agenda_item=agenda_item,
@@ -642,7 +642,7 @@ def test_body_withdraws_edition_at_meeting(send_board, edition, submission):
 def test_referral_requires_reason(send_board, submission):
     agenda_item = item(send_board, submission)
 
-    assert why_not_recorded(
+    assert recording_errors(
         agenda_item=agenda_item, by=send_board.clerk, outcome=Outcome.REFERRED_BACK, reasons=" "
     ) == ["Enter why it is referred back and what must change."]
 
@@ -653,6 +653,6 @@ def test_a_workshop_decides_nothing(outcome, db):
     agenda_item = item(workshop)
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
-    errors = why_not_recorded(agenda_item=agenda_item, by=workshop.clerk, outcome=outcome, decided_on=day)
+    errors = recording_errors(agenda_item=agenda_item, by=workshop.clerk, outcome=outcome, decided_on=day)
     assert error_codes(errors) == ["body_cannot_decide"]
-    assert why_not_recorded(agenda_item=agenda_item, by=workshop.clerk, outcome=Outcome.NOTED, decided_on=day) == []
+    assert recording_errors(agenda_item=agenda_item, by=workshop.clerk, outcome=Outcome.NOTED, decided_on=day) == []

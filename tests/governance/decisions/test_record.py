@@ -37,14 +37,14 @@ from tests.factories.governance import (
     record,
     record_decision,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
 from tests.factories.governance import item as on_the_agenda
 from tests.factories.governance import person as making_person
 from tests.factories.governance import route as along
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 
 @pytest.fixture(scope="module")
@@ -94,10 +94,10 @@ def test_recorded_at_is_current_time(send_board, item):
 def test_nothing_is_recorded_before_the_meeting_was_held(send_board, submission):
     item = on_the_agenda(send_board, submission, held=False)
 
-    refused("meeting_not_held", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("meeting_not_held", record_decision, **record_kwargs(send_board, item))
 
     schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
-    assert why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send_board.clerk) == []
+    assert recording_errors(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send_board.clerk) == []
 
 
 def test_cancelled_meeting_cannot_have_decision(send_board, submission):
@@ -105,23 +105,23 @@ def test_cancelled_meeting_cannot_have_decision(send_board, submission):
     schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send_board.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
 
-    refused("meeting_called_off", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("meeting_called_off", record_decision, **record_kwargs(send_board, item))
 
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
 def test_only_the_clerk_records(send_board, item, post):
-    refused("not_clerk", record_decision, **record_kwargs(send_board, item, by=getattr(send_board, post)))
+    assert_rejected("not_clerk", record_decision, **record_kwargs(send_board, item, by=getattr(send_board, post)))
 
 
 def test_the_clerk_of_another_board_does_not_record(send_board, wellbeing, item):
-    refused("not_clerk", record_decision, **record_kwargs(send_board, item, by=wellbeing.clerk))
+    assert_rejected("not_clerk", record_decision, **record_kwargs(send_board, item, by=wellbeing.clerk))
 
 
 def test_a_clerk_whose_appointment_has_ended_does_not_record(send_board, item):
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=send_board.clerk.appointments.get(), on=yesterday, by=BY)
 
-    refused("not_clerk", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("not_clerk", record_decision, **record_kwargs(send_board, item))
 
 
 def test_author_cannot_record(send_board, route):
@@ -129,7 +129,7 @@ def test_author_cannot_record(send_board, route):
     edition = draft(send_board, slug="2030", author=author)
     item = on_the_agenda(send_board, submit(edition, route, send_board))
 
-    refused("author_conflict", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("author_conflict", record_decision, **record_kwargs(send_board, item))
 
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
@@ -142,13 +142,13 @@ def test_clerk_with_interest_cannot_record(send_board, item):
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
-    refused("interest_conflict", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("interest_conflict", record_decision, **record_kwargs(send_board, item))
 
 
 def test_second_recording_reports_existing_decision(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record_decision(**record_kwargs(send_board, item))
-        assert "14:02: approved" in refused(
+        assert "14:02: approved" in assert_rejected(
             "already_recorded",
             record_decision,
             **record_kwargs(send_board, item, outcome=Outcome.REJECTED),
@@ -161,17 +161,17 @@ def test_second_recording_reports_existing_decision(send_board, item):
 def test_decision_date_must_be_meeting_date(send_board, item, days):
     day = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
 
-    refused("not_meeting_date", record_decision, **record_kwargs(send_board, item, decided_on=day))
+    assert_rejected("not_meeting_date", record_decision, **record_kwargs(send_board, item, decided_on=day))
 
 
 def test_the_wording_is_needed(send_board, item):
-    refused("wording_required", record_decision, **record_kwargs(send_board, item, wording=" "))
+    assert_rejected("wording_required", record_decision, **record_kwargs(send_board, item, wording=" "))
 
 
 def test_submission_must_match_item(send_board, route, item):
     other = submit(draft(send_board, slug="other"), route, send_board)
 
-    refused("edition_not_for_item", record_decision, **record_kwargs(send_board, item, submission=other))
+    assert_rejected("edition_not_for_item", record_decision, **record_kwargs(send_board, item, submission=other))
 
 
 def test_endorsing_body_cannot_approve(send_board):
@@ -179,7 +179,7 @@ def test_endorsing_body_cannot_approve(send_board):
         send_board, submit(draft(send_board, slug="2030"), along(send_board, accepts=[Outcome.ENDORSED]), send_board)
     )
 
-    refused("cannot resolve “approved”", record_decision, **record_kwargs(send_board, asked, outcome=Outcome.APPROVED))
+    assert_rejected("cannot resolve “approved”", record_decision, **record_kwargs(send_board, asked, outcome=Outcome.APPROVED))
 
     assert record(send_board, asked, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
 
@@ -190,7 +190,7 @@ def test_a_board_short_of_its_quorum_cannot_decide(send_board, outcome):
     item = on_the_agenda(short, submit(draft(send_board, slug="2030"), along(short), send_board))
     attend(item, short.clerk, short.members[0])
 
-    refused("inquorate", record_decision, **record_kwargs(short, item, outcome=outcome))
+    assert_rejected("inquorate", record_decision, **record_kwargs(short, item, outcome=outcome))
     item.submission.refresh_from_db()
     assert item.submission.state == SubmissionState.SCHEDULED
 
@@ -210,7 +210,7 @@ def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send
 
     edition.refresh_from_db()
     assert edition.state == EditionState.IN_GOVERNANCE
-    assert waiting(edition).pk == item.submission_id
+    assert pending_submission(edition).pk == item.submission_id
 
 
 @pytest.mark.slow
@@ -225,7 +225,7 @@ def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     form = ItemForms(listed, outcomes=possible, members=Membership.objects.none()).decision
 
     assert form["wording"].value() == ""
-    refused(
+    assert_rejected(
         "inquorate_recommendation",
         record_decision,
         **record_kwargs(short, listed, outcome=Outcome.NOTED, wording="That it be granted. "),
@@ -258,7 +258,7 @@ def test_altered_attachment_blocks_recording(send_board, item, submission):
     storage.path(sha256).chmod(0o644)
     storage.path(sha256).write_bytes(b"another plan")
 
-    refused("snapshot_file_changed", record_decision, **record_kwargs(send_board, item))
+    assert_rejected("snapshot_file_changed", record_decision, **record_kwargs(send_board, item))
 
     storage.store(b"the plan")
     assert record(send_board, item).pin == submission.pin
@@ -271,7 +271,7 @@ def test_rerecording_keeps_both_records(send_board, item):
 
     assert list(Decision.objects.standing()) == [second]
     assert Decision.objects.count() == 2
-    refused("decision_re_recorded", confirm.confirm_decision, decision=first, by=send_board.chair)
+    assert_rejected("decision_re_recorded", confirm.confirm_decision, decision=first, by=send_board.chair)
     confirm.confirm_decision(decision=second, by=send_board.chair)
 
 
@@ -293,17 +293,17 @@ def test_only_its_recorder_replaces_an_entry_and_only_the_last(send_board, item)
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send_board.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
 
-    refused("not_the_recorder", record_decision, **record_kwargs(send_board, item, by=deputy, replaces=first))
+    assert_rejected("not_the_recorder", record_decision, **record_kwargs(send_board, item, by=deputy, replaces=first))
 
     record(send_board, item, Outcome.DEFERRED, replaces=first)
-    refused("decision_re_recorded", record_decision, **record_kwargs(send_board, item, replaces=first))
+    assert_rejected("decision_re_recorded", record_decision, **record_kwargs(send_board, item, replaces=first))
 
 
 def test_confirmed_decision_cannot_be_rerecorded(send_board, item):
     decision = record(send_board, item)
     confirm.confirm_decision(decision=decision, by=send_board.chair)
 
-    refused(
+    assert_rejected(
         "decision_confirmed",
         record_decision,
         **record_kwargs(send_board, item, replaces=decision, outcome=Outcome.REJECTED),
@@ -327,7 +327,7 @@ def test_the_vice_chair_confirms_in_the_chairs_place(send_board, item, wellbeing
 
 @pytest.mark.parametrize("post", ["lead", "clerk"])
 def test_nobody_else_confirms(send_board, item, post):
-    refused(
+    assert_rejected(
         "not_chair",
         confirm.confirm_decision,
         decision=record(send_board, item),
@@ -337,20 +337,20 @@ def test_nobody_else_confirms(send_board, item, post):
 
 
 def test_the_chair_of_another_board_does_not_confirm(send_board, wellbeing, item):
-    refused("not_chair", confirm.confirm_decision, decision=record(send_board, item), by=wellbeing.chair)
+    assert_rejected("not_chair", confirm.confirm_decision, decision=record(send_board, item), by=wellbeing.chair)
 
 
 def test_the_recorder_does_not_confirm_even_as_chair(send_board, item):
     appointments.appoint(person=send_board.clerk, body=send_board.body, post=Post.CHAIR, valid_from=LONG_AGO, by=BY)
 
-    refused("confirmer_is_recorder", confirm.confirm_decision, decision=record(send_board, item), by=send_board.clerk)
+    assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=record(send_board, item), by=send_board.clerk)
 
 
 def test_an_author_does_not_confirm_even_as_chair(send_board, route):
     edition = draft(send_board, slug="2030", author=send_board.chair)
     decision = record(send_board, on_the_agenda(send_board, submit(edition, route, send_board)))
 
-    refused("author_conflict", confirm.confirm_decision, decision=decision, by=send_board.chair)
+    assert_rejected("author_conflict", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
 
 def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
@@ -359,14 +359,14 @@ def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
-    refused("interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair)
+    assert_rejected("interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair)
 
 
 def test_it_is_confirmed_once(send_board, item):
     decision = record(send_board, item)
     confirm.confirm_decision(decision=decision, by=send_board.chair)
 
-    refused("already_confirmed", confirm.confirm_decision, decision=decision, by=send_board.chair)
+    assert_rejected("already_confirmed", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
 
 def test_attendance_is_locked_after_confirmation(send_board, item):
@@ -374,7 +374,7 @@ def test_attendance_is_locked_after_confirmation(send_board, item):
     attend(item, send_board.clerk, seat)
     confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
 
-    refused(
+    assert_rejected(
         "attendance_affects_confirmed_decision",
         attendance.record_attendance,
         meeting=item.meeting,
@@ -390,7 +390,7 @@ def test_attendance_change_blocks_confirmation(send_board, item):
     decision = record(send_board, item)
     attendance.record_attendance(meeting=item.meeting, membership=seat, state="absent", by=send_board.clerk)
 
-    message = refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
+    message = assert_rejected("attendance_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
     assert "A member" in message
 
     again = record(send_board, item, replaces=decision)
@@ -407,7 +407,7 @@ def test_missing_attachment_blocks_confirmation(send_board, item, submission):
     decision = record(send_board, item)
     storage.path(sha256).unlink()
 
-    refused("snapshot_file_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
+    assert_rejected("snapshot_file_changed", confirm.confirm_decision, decision=decision, by=send_board.chair)
 
     storage.store(b"the plan of the day")
     assert confirm.confirm_decision(decision=decision, by=send_board.chair)
@@ -467,7 +467,7 @@ def test_attendee_cannot_be_added_to_confirmed_item(send_board, item):
     attend(item, send_board.clerk, nurse)
     confirm.confirm_decision(decision=record(send_board, item), by=send_board.chair)
 
-    refused(
+    assert_rejected(
         "attendance_affects_confirmed_decision",
         attendance.record_attendance,
         meeting=item.meeting,
@@ -481,4 +481,4 @@ def test_attendee_cannot_be_added_to_confirmed_item(send_board, item):
 def test_implausible_effective_year_is_rejected(send_board, item, days):
     day = min(date(9999, 12, 31), timezone.localdate() + timedelta(days=min(days, 2_900_000)))
 
-    assert "Check the year" in " ".join(why_not_recorded(agenda_item=item, by=send_board.clerk, effective_on=day))
+    assert "Check the year" in " ".join(recording_errors(agenda_item=item, by=send_board.clerk, effective_on=day))

@@ -32,15 +32,15 @@ from tests.factories.governance import (
     item,
     record,
     record_decision,
-    record_met,
+    record_discharge,
     route,
     settle,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 RESCISSION, CORRECTION = Decision.Kind.RESCISSION, Decision.Kind.CORRECTION
 
@@ -94,14 +94,14 @@ def test_superseded_decision_links_to_later_one(client, send_board, kind):
 @pytest.mark.slow
 def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edition, submission):
     first = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(discharging="chair")])
-    met = record_met(send_board, first.conditions.get())
+    met = record_discharge(send_board, first.conditions.get())
     again, corrected = (
         record(send_board, item(send_board), **concerning(first, kind)) for kind in (RESCISSION, CORRECTION)
     )
     revisit(send_board, first, RESCISSION)
 
     for waits in (met, again, corrected):
-        refused("earlier_decision_not_in_effect", confirm.confirm_decision, decision=waits, by=send_board.chair)
+        assert_rejected("earlier_decision_not_in_effect", confirm.confirm_decision, decision=waits, by=send_board.chair)
 
     assert first.conditions.get().state == ConditionState.LAPSED
     in_a_year = timezone.localdate() + timedelta(days=365)
@@ -112,7 +112,7 @@ def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edit
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_next_bodys_decision_has_no_effect_after_rescission(send_board, wellbeing, edition, submission, outcome):
     first = decide(send_board, edition)
-    waits = record(wellbeing, item(wellbeing, waiting(edition)), outcome)
+    waits = record(wellbeing, item(wellbeing, pending_submission(edition)), outcome)
     revisit(send_board, first, RESCISSION)
 
     settle(wellbeing, waits)
@@ -148,14 +148,14 @@ def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
     for kind in (RESCISSION, CORRECTION):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
             without_quorum = recorded | {"outcome": outcome, **concerning(first, kind)}
-            refused("inquorate", record_decision, **without_quorum)
+            assert_rejected("inquorate", record_decision, **without_quorum)
     assert Decision.objects.write_lock().get(pk=first.pk)
 
 
 def test_rescission_cannot_be_noted(send_board):
     first = settle(send_board, record(send_board, item(send_board)))
 
-    refused(
+    assert_rejected(
         "rescission_outcome_invalid",
         record_decision,
         **record_kwargs(send_board, outcome=Outcome.NOTED, **concerning(first, RESCISSION)),
@@ -282,7 +282,7 @@ class TestRescission:
         """Otherwise a clerk who selected the decision but not the kind would think it was rescinded."""
         first = settle(send_board, record(send_board, item(send_board)))
 
-        refused("decision_kind_required", record_decision, **record_kwargs(send_board, concerns=first))
+        assert_rejected("decision_kind_required", record_decision, **record_kwargs(send_board, concerns=first))
 
     def test_requires_confirmed_decision_of_same_body(self, send_board, wellbeing):
         unconfirmed = record(send_board, item(send_board))
@@ -290,17 +290,17 @@ class TestRescission:
         of_send, of_wellbeing = record_kwargs(send_board), record_kwargs(wellbeing)
 
         for kind in ({"kind": RESCISSION}, {"kind": CORRECTION}):
-            refused("earlier_decision_unconfirmed", record_decision, **of_send | kind, concerns=unconfirmed)
-            refused("other_body", record_decision, **of_wellbeing | kind, concerns=confirmed)
-            refused("earlier_decision_required", record_decision, **of_send | kind)
-            refused("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
+            assert_rejected("earlier_decision_unconfirmed", record_decision, **of_send | kind, concerns=unconfirmed)
+            assert_rejected("other_body", record_decision, **of_wellbeing | kind, concerns=confirmed)
+            assert_rejected("earlier_decision_required", record_decision, **of_send | kind)
+            assert_rejected("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
     @pytest.mark.slow
     def test_cannot_rescind_twice(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
         revisit(send_board, first, RESCISSION)
 
-        refused(
+        assert_rejected(
             "earlier_decision_superseded", record_decision, **record_kwargs(send_board, kind=RESCISSION, concerns=first)
         )
 
@@ -310,7 +310,7 @@ class TestRescission:
         first = decide(send_board, edition)
         rescinded = record(send_board, item(send_board), **concerning(first, RESCISSION))
         corrected = revisit(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
-        refused("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair)
+        assert_rejected("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair)
         assert "Re-record the rescission against the corrected decision" in todo.get_tasks(send_board.clerk)[0].sentence
 
         again = record(send_board, rescinded.agenda_item, replaces=rescinded, **concerning(corrected, RESCISSION))
@@ -336,12 +336,12 @@ class TestCorrection:
     @pytest.mark.slow
     def test_approval_corrected_to_deferral_returns_to_body(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition)
-        item(wellbeing, waiting(edition), held=False)
+        item(wellbeing, pending_submission(edition), held=False)
 
         revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
         edition.refresh_from_db()
-        asked = waiting(edition)
+        asked = pending_submission(edition)
         assert (edition.state, asked.body, asked.pin) == (EditionState.IN_GOVERNANCE, send_board.body, submission.pin)
         decide(send_board, edition)
         decide(wellbeing, edition)
@@ -354,7 +354,7 @@ class TestCorrection:
 
         revisit(send_board, wrong, CORRECTION)
 
-        assert waiting(edition).body == wellbeing.body
+        assert pending_submission(edition).body == wellbeing.body
         assert decision_selectors.conditions() == []
 
     @pytest.mark.slow
@@ -365,7 +365,7 @@ class TestCorrection:
 
         revisit(send_board, wrong, CORRECTION, conditional, conditions=[condition()])
 
-        assert waiting(edition).body == wellbeing.body
+        assert pending_submission(edition).body == wellbeing.body
 
     @pytest.mark.slow
     def test_effective_date_is_corrected(self, send_board, wellbeing, edition):
@@ -396,7 +396,7 @@ class TestCorrection:
 
         revisit(send_board, wrongly, CORRECTION)
 
-        assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, submission.pin)
+        assert (pending_submission(edition).body, pending_submission(edition).pin) == (wellbeing.body, submission.pin)
         decide(wellbeing, edition)
         assert edition.state == EditionState.IN_FORCE
 
@@ -415,7 +415,7 @@ class TestCorrection:
         adoption = adopt(send_board, wellbeing, edition)
         in_ten_weeks = timezone.localdate() + timedelta(days=70)
 
-        refused(
+        assert_rejected(
             "already_in_force",
             record_decision,
             **record_kwargs(wellbeing, effective_on=in_ten_weeks, **concerning(adoption)),
@@ -426,12 +426,12 @@ class TestCorrection:
         owed = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
         conditional = Outcome.APPROVED_WITH_CONDITIONS
         wrong = decide(send_board, edition, conditional, conditions=[owed])
-        met = record_met(send_board, wrong.conditions.get())
+        met = record_discharge(send_board, wrong.conditions.get())
         settle(send_board, met)
         decide(wellbeing, edition)
 
         another = condition(text="That parents are asked.", suspensive=True)
-        errors = why_not_recorded(
+        errors = recording_errors(
             agenda_item=item(send_board),
             by=send_board.clerk,
             outcome=conditional,
@@ -451,7 +451,7 @@ class TestCorrection:
         owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition(due_on=decided_on)]}
         first = settle(send_board, record(send_board, agenda_item, decided_on=decided_on, **owed))
 
-        assert why_not_recorded(agenda_item=item(send_board), by=send_board.clerk, **owed, **concerning(first)) == []
+        assert recording_errors(agenda_item=item(send_board), by=send_board.clerk, **owed, **concerning(first)) == []
 
     @pytest.mark.slow
     @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
@@ -463,7 +463,7 @@ class TestCorrection:
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_GOVERNANCE
         assert (right.pin, right.submission) == (submission.pin, submission)
-        assert waiting(edition).body == wellbeing.body
+        assert pending_submission(edition).body == wellbeing.body
         decide(wellbeing, edition)
         assert approval_status.public_pin(edition) == submission.pin
         assert integrity.verify().is_whole
@@ -494,7 +494,7 @@ class TestCorrection:
     def test_inquorate_decision_cannot_be_corrected_to_approval(self, quorate, three):
         noted = settle(three, record(three, quorate(three, 0), Outcome.NOTED))
 
-        errors = why_not_recorded(
+        errors = recording_errors(
             agenda_item=quorate(three, 2), by=three.clerk, outcome=CORRECTING, **concerning(noted)
         )
 
@@ -512,9 +512,9 @@ class TestCorrection:
 
     def test_requires_separate_item(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
-        agenda_item = item(wellbeing, waiting(edition))
+        agenda_item = item(wellbeing, pending_submission(edition))
 
-        errors = why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
+        errors = recording_errors(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
 
         assert "separate_item_required" in error_codes(errors)
 
@@ -632,7 +632,7 @@ def test_correction_moves_edition_as_if_recorded_originally(
 @pytest.mark.parametrize("meant", [APPROVED, REJECTED])
 def test_correction_withdraws_item_from_next_agenda(client, send_board, edition, submission, meant):
     put_off = decide(send_board, edition, DEFERRED)
-    listed = item(send_board, waiting(edition))
+    listed = item(send_board, pending_submission(edition))
     page = f"/meetings/{listed.meeting_id}/"
     assert "it is not before this meeting any more" not in client.get(page).content.decode()
 
@@ -660,7 +660,7 @@ def test_adjourned_item_is_not_withdrawn_when_decided_at_next_meeting(send_board
 
 def amend_at_next_board(send, wellbeing, edition):
     """Have the second board amend the text in its meeting."""
-    agenda_item = item(wellbeing, waiting(edition))
+    agenda_item = item(wellbeing, pending_submission(edition))
     write(edition, "Every child and every parent is heard.", author=send.lead)
     amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
     in_a_while = timezone.localdate() + timedelta(days=14)
@@ -704,7 +704,7 @@ def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
 
     revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
-    asked = waiting(edition)
+    asked = pending_submission(edition)
     assert (asked.body, asked.pin) == (send_board.body, by_now)
 
 
@@ -712,12 +712,12 @@ def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
 def test_earlier_body_is_not_asked_again_about_minor_change(send_board, wellbeing, edition):
     decide(send_board, edition)
     changed = resubmit_minor_to_next_board(send_board, wellbeing, edition)
-    amend.agree_minor(passage=waiting(edition).passage, by=wellbeing.clerk)
+    amend.agree_minor(passage=pending_submission(edition).passage, by=wellbeing.clerk)
     wrong = decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=14))
 
     revisit(wellbeing, wrong, CORRECTION, Outcome.DEFERRED)
 
-    assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, changed)
+    assert (pending_submission(edition).body, pending_submission(edition).pin) == (wellbeing.body, changed)
     decide(wellbeing, edition)
     assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, changed)
 
@@ -731,7 +731,7 @@ def test_bodys_own_amendment_falls_with_its_decision(send_board, edition, submis
 
     revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
-    assert waiting(edition).pin == submission.pin
+    assert pending_submission(edition).pin == submission.pin
 
 
 @pytest.mark.slow
@@ -770,7 +770,7 @@ def test_cannot_rescind_or_correct_at_earlier_meeting(send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))
     earlier = item(send_board, days_ago=7)
 
-    errors = why_not_recorded(
+    errors = recording_errors(
         agenda_item=earlier,
         by=send_board.clerk,
         kind=kind,

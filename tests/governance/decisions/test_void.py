@@ -31,17 +31,17 @@ from tests.factories.governance import (
     draft,
     item,
     record,
-    record_met,
+    record_discharge,
     route,
     settle,
     submit,
-    waiting,
-    why_not_recorded,
+    pending_submission,
+    recording_errors,
     write,
 )
 from tests.governance.support import officers
-from tests.governance.support.public_pages import read, text_at, where
-from tests.governance.support.rejections import refused
+from tests.governance.support.public_pages import crawl, text_at, urls_containing
+from tests.governance.support.rejections import assert_rejected
 
 MISTAKE = Outcome.ENTERED_BY_MISTAKE
 WHY = "The chair decided on the accessibility plan."
@@ -99,24 +99,24 @@ def test_submission_reopens_when_void_is_confirmed(send_board, wellbeing, editio
     settle(send_board, mistake)
 
     edition.refresh_from_db()
-    assert (waiting(edition), edition.state) == (submission, EditionState.IN_GOVERNANCE)
+    assert (pending_submission(edition), edition.state) == (submission, EditionState.IN_GOVERNANCE)
     decide(send_board, edition)
-    assert waiting(edition).body == wellbeing.body
+    assert pending_submission(edition).body == wellbeing.body
     assert integrity.verify().is_whole
 
 
 def test_recorder_voids_and_decision_maker_confirms(send_board, submission):
     decision = decided(send_board, submission=submission)
 
-    refused("not_clerk", delegated.void_decision, replaces=decision, reason=WHY, by=send_board.lead)
-    refused("reason_required", delegated.void_decision, replaces=decision, reason=" ", by=send_board.clerk)
+    assert_rejected("not_clerk", delegated.void_decision, replaces=decision, reason=WHY, by=send_board.lead)
+    assert_rejected("reason_required", delegated.void_decision, replaces=decision, reason=" ", by=send_board.clerk)
     mistake = void(send_board, decision)
 
-    refused("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send_board.clerk)
-    refused("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send_board.chair)
-    refused("already_void", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
+    assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send_board.clerk)
+    assert_rejected("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send_board.chair)
+    assert_rejected("already_void", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
     settle(send_board, mistake)
-    refused("decision_confirmed", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
+    assert_rejected("decision_confirmed", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
 
 
 def test_author_cannot_confirm_void(send_board, wellbeing, route):
@@ -131,14 +131,14 @@ def test_author_cannot_confirm_void(send_board, wellbeing, route):
 
 
 def test_meeting_or_confirmed_decision_cannot_be_voided(send_board):
-    refused(
+    assert_rejected(
         "decided_at_meeting",
         delegated.void_decision,
         replaces=record(send_board, item(send_board)),
         reason=WHY,
         by=send_board.clerk,
     )
-    refused(
+    assert_rejected(
         "decision_confirmed",
         delegated.void_decision,
         replaces=settle(send_board, decided(send_board)),
@@ -204,35 +204,35 @@ class TestVoidingPrivateDecision:
     @pytest.mark.slow
     def test_text_visibility_is_restored_immediately(self, client, send_board, submission, edition):
         decision = self.decided(send_board, submission)
-        assert not where(read(client), edition.title)
+        assert not urls_containing(crawl(client), edition.title)
 
         void(send_board, decision)
 
-        pages = read(client)
-        assert edition.document.get_absolute_url() in where(pages, f"On its route: {edition.title}")
-        assert where(pages, self.NAME) == []
+        pages = crawl(client)
+        assert edition.document.get_absolute_url() in urls_containing(pages, f"On its route: {edition.title}")
+        assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
     def test_text_visibility_is_restored_by_correction(self, client, send_board, wellbeing, submission, edition):
         """The text had advanced to the next body in private."""
         decision = settle(send_board, self.decided(send_board, submission))
-        assert waiting(edition).access == Access.NOT_FOR_PUBLICATION
+        assert pending_submission(edition).access == Access.NOT_FOR_PUBLICATION
 
         void_by_correction(send_board, decision)
 
-        assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
-        pages = read(client)
-        assert edition.document.get_absolute_url() in where(pages, f"On its route: {edition.title}")
-        assert where(pages, self.NAME) == []
+        assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
+        pages = crawl(client)
+        assert edition.document.get_absolute_url() in urls_containing(pages, f"On its route: {edition.title}")
+        assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
     def test_text_visibility_is_restored_when_on_next_agenda(self, send_board, wellbeing, submission, edition):
         decision = settle(send_board, self.decided(send_board, submission))
-        item(wellbeing, waiting(edition), held=False)
+        item(wellbeing, pending_submission(edition), held=False)
 
         void_by_correction(send_board, decision)
 
-        assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
+        assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
 
     @pytest.mark.slow
     def test_text_visibility_is_restored_despite_different_ground(self, send_board):
@@ -242,7 +242,7 @@ class TestVoidingPrivateDecision:
             send_board, self.decided(send_board, submit(edition, route(send_board, committee), send_board))
         )
         private_session.make_item_private(
-            agenda_item=item(committee, waiting(edition), held=False),
+            agenda_item=item(committee, pending_submission(edition), held=False),
             access=Access.EXEMPT,
             exempt_paragraph=1,
             public_title="A placement",
@@ -252,12 +252,12 @@ class TestVoidingPrivateDecision:
 
         void_by_correction(send_board, decision)
 
-        assert (waiting(edition).body, waiting(edition).access) == (send_board.body, Access.OPEN)
+        assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
 
     @pytest.mark.slow
     def test_text_on_private_agenda_item_stays_private_until_item_is_public(self, send_board, submission, edition):
         deferred = settle(send_board, self.decided(send_board, submission, outcome=Outcome.DEFERRED))
-        listed = item(send_board, waiting(edition), held=False)
+        listed = item(send_board, pending_submission(edition), held=False)
         assert listed.access == Access.NOT_FOR_PUBLICATION
 
         void_by_correction(send_board, deferred)
@@ -271,7 +271,7 @@ class TestVoidingPrivateDecision:
     def test_text_made_private_separately_stays_private(self, send_board, submission, edition):
         deferred = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.DEFERRED))
         private_session.make_item_private(
-            agenda_item=item(send_board, waiting(edition), held=False),
+            agenda_item=item(send_board, pending_submission(edition), held=False),
             access=Access.NOT_FOR_PUBLICATION,
             public_title="A placement",
             closed_reason="It is about a child.",
@@ -302,9 +302,9 @@ class TestVoidingPrivateDecision:
 
         private_session.make_text_public(edition=edition, reason="It can be read now.", by=monitoring)
 
-        pages = read(client)
-        assert where(pages, f"On its route: {edition.title}")
-        assert where(pages, self.NAME) == []
+        pages = crawl(client)
+        assert urls_containing(pages, f"On its route: {edition.title}")
+        assert urls_containing(pages, self.NAME) == []
         chain.export(tmp_path / "chain")
         assert self.NAME not in (tmp_path / "chain").read_text()
 
@@ -412,7 +412,7 @@ class TestAfterConfirmation:
 
         correction = void_by_correction(send_board, decision)
 
-        assert waiting(edition).body == send_board.body
+        assert pending_submission(edition).body == send_board.body
         assert "the minutes corrected: entered by mistake" in officers.text(client.get("/decisions/"))
         assert correction not in Decision.objects.made()
         assert decision not in Decision.objects.made()
@@ -424,7 +424,7 @@ class TestAfterConfirmation:
 
         void_by_correction(send_board, deferred)
 
-        assert waiting(edition).body == wellbeing.body
+        assert pending_submission(edition).body == wellbeing.body
 
     @pytest.mark.slow
     def test_voided_decision_is_not_a_diff_baseline(self, send_board, route, edition, submission):
@@ -453,7 +453,7 @@ class TestAfterConfirmation:
     def test_voiding_discharge_keeps_original_decision(self, send_board):
         owed = [condition(discharging=Condition.Discharging.CHAIR)]
         approval = settle(send_board, decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=owed))
-        discharge = record_met(send_board, approval.conditions.get())
+        discharge = record_discharge(send_board, approval.conditions.get())
 
         void_by_correction(send_board, settle(send_board, discharge))
 
@@ -465,7 +465,7 @@ class TestAfterConfirmation:
         mistake = settle(send_board, void(send_board, decided(send_board)))
         listed = item(send_board)
 
-        errors = why_not_recorded(agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=WHY)
+        errors = recording_errors(agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=WHY)
 
         assert "already_void" in error_codes(errors)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
@@ -478,12 +478,12 @@ class TestAfterConfirmation:
         listed = item(send_board)
 
         for about in ({}, {"kind": Decision.Kind.CORRECTION, "concerns": first}):
-            errors = why_not_recorded(agenda_item=listed, by=send_board.clerk, **kwargs, **about)
+            errors = recording_errors(agenda_item=listed, by=send_board.clerk, **kwargs, **about)
             assert "cannot_void" in error_codes(errors)
 
 
 def test_imported_decision_cannot_be_void(send_board):
-    refused(
+    assert_rejected(
         "outcome_unknown",
         historic.record_imported_decision,
         body=send_board.body,

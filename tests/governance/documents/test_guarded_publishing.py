@@ -28,7 +28,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(
     scope="module",
-    params=[governed_page.on_its_route, governed_page.adopted_then_edited],
+    params=[governed_page.awaiting_approval, governed_page.adopted_then_edited],
     ids=["on its route", "adopted, then edited"],
 )
 def module_data(request, django_db_setup, django_db_blocker):
@@ -216,7 +216,7 @@ def test_a_superuser_cannot_move_or_copy_it_live_through_the_api(governed, api):
 
 
 def test_a_superuser_cannot_publish_an_edit_through_the_api(governed, api):
-    response = api("patch", "", {"title": governed_page.SLIPPED_IN, "meta": {"action": "publish"}})
+    response = api("patch", "", {"title": governed_page.UNAPPROVED, "meta": {"action": "publish"}})
 
     assert response.status_code == 403
     assert governed.unchanged()
@@ -272,7 +272,7 @@ def test_publishing_through_the_base_page_changes_nothing(governed):
 
 @pytest.mark.slow
 def test_updating_live_changes_nothing(governed):
-    StrategyPage.objects.filter(pk=governed.page.pk).update(live=True, title=governed_page.SLIPPED_IN, summary="New")
+    StrategyPage.objects.filter(pk=governed.page.pk).update(live=True, title=governed_page.UNAPPROVED, summary="New")
 
     assert governed.unchanged()
 
@@ -280,7 +280,7 @@ def test_updating_live_changes_nothing(governed):
 @pytest.mark.slow
 def test_saving_a_live_page_changes_nothing(governed):
     page = governed.page
-    page.live, page.title, page.body = True, governed_page.SLIPPED_IN, body_of(governed_page.SLIPPED_IN)
+    page.live, page.title, page.body = True, governed_page.UNAPPROVED, body_of(governed_page.UNAPPROVED)
     page.save()
 
     assert governed.unchanged()
@@ -364,7 +364,7 @@ def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
 def test_a_translation_shows_nothing_of_its_own(governed):
     Page.objects.filter(pk=governed.page.pk).update(live=True)
     welsh = governed.page.copy_for_translation(Locale.objects.create(language_code="cy"), copy_parents=True)
-    StrategyPage.objects.filter(pk=welsh.pk).update(live=True, title=governed_page.SLIPPED_IN)
+    StrategyPage.objects.filter(pk=welsh.pk).update(live=True, title=governed_page.UNAPPROVED)
     welsh.refresh_from_db()
 
     if governed.edition.state == EditionState.IN_FORCE:

@@ -24,7 +24,7 @@ def test_adopted_text_is_public_after_commit(committed):
 
 
 def test_denied_publish_is_rolled_back(committed):
-    governed = governed_page.on_its_route()
+    governed = governed_page.awaiting_approval()
     state = governed.page.current_workflow_state
 
     for rejected in (governed.draft.publish, state.finish):

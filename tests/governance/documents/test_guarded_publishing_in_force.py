@@ -39,7 +39,7 @@ def test_a_replaced_file_is_still_served_as_it_was(governed, upload):
     governed_page.replace(upload)
 
     assert (
-        b"".join(governed_page.Client().get(governed_page.file_address(governed)).streaming_content)
+        b"".join(governed_page.Client().get(governed_page.attachment_url(governed)).streaming_content)
         == b"the plan as it was"
     )
     assert governed.unchanged()
@@ -50,7 +50,7 @@ def test_a_deleted_file_is_still_served_as_it_was(governed, upload):
     upload.delete()
 
     assert (
-        b"".join(governed_page.Client().get(governed_page.file_address(governed)).streaming_content)
+        b"".join(governed_page.Client().get(governed_page.attachment_url(governed)).streaming_content)
         == b"the plan as it was"
     )
     assert governed.unchanged()
@@ -59,9 +59,9 @@ def test_a_deleted_file_is_still_served_as_it_was(governed, upload):
 def test_the_file_of_an_earlier_draft_is_for_editors_only(governed):
     drafted = document("draft.txt", b"a plan that was taken out again")
     page = governed.page
-    page.body = body_of(governed_page.SLIPPED_IN, drafted)
+    page.body = body_of(governed_page.UNAPPROVED, drafted)
     page.save_revision()
-    page.body = body_of(governed_page.SLIPPED_IN)
+    page.body = body_of(governed_page.UNAPPROVED)
     page.save_revision()
 
     assert governed_page.read(drafted.url)[0] == 404
@@ -88,7 +88,7 @@ def test_a_pinned_file_that_was_changed_in_the_store_is_not_served(governed):
     stored.chmod(0o644)
     stored.write_bytes(b"forged")
     try:
-        assert governed_page.read(governed_page.file_address(governed))[0] == 404
+        assert governed_page.read(governed_page.attachment_url(governed))[0] == 404
     finally:
         stored.write_bytes(kept)
 

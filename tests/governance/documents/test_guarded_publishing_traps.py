@@ -30,7 +30,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    return {"governed": governed_page.on_its_route()}
+    return {"governed": governed_page.awaiting_approval()}
 
 
 def _rewrite(edition, words):
@@ -80,7 +80,7 @@ def test_board_removed_from_workflow_must_still_decide(governed):
 def test_text_rewritten_after_referral_needs_both_boards(governed):
     decide(governed.cast, governed.edition)
     decide(governed.cast, governed.edition, Outcome.REFERRED_BACK)
-    _rewrite(governed.edition, governed_page.SLIPPED_IN)
+    _rewrite(governed.edition, governed_page.UNAPPROVED)
     submit(governed.cast, governed.edition)
 
     with pytest.raises(Submission.DoesNotExist):
@@ -96,14 +96,14 @@ def test_text_rewritten_after_referral_needs_both_boards(governed):
 def test_reapproval_on_edit_setting_has_no_effect(governed, settings):
     settings.WAGTAIL_WORKFLOW_REQUIRE_REAPPROVAL_ON_EDIT = True
     decide(governed.cast, governed.edition)
-    _rewrite(governed.edition, governed_page.SLIPPED_IN)
+    _rewrite(governed.edition, governed_page.UNAPPROVED)
 
     decide(governed.cast, governed.edition)
 
     status, content = governed_page.read(governed.edition.get_absolute_url())
     assert status == 200
     assert governed_page.DECIDED.encode() in content
-    assert governed_page.SLIPPED_IN.encode() not in content
+    assert governed_page.UNAPPROVED.encode() not in content
     assert [decision.body.name for decision in Decision.objects.order_by("pk")] == [
         "SEND Board",
         "Health and Wellbeing Board",
@@ -128,7 +128,7 @@ def test_final_confirmation_publishes_without_publish_permission(governed):
 
 def test_next_board_gets_approved_text_after_revert(governed):
     page = governed.page
-    _rewrite(governed.edition, governed_page.SLIPPED_IN)
+    _rewrite(governed.edition, governed_page.UNAPPROVED)
     later = page_of(governed.edition).latest_revision
     first = Submission.objects.get()
 
@@ -186,7 +186,7 @@ def test_lock_applies_to_superusers(governed):
 def test_base_task_cannot_approve(governed):
     superuser = governed_page.get_user_model().objects.create_superuser("root@example.org")
     decide(governed.cast, governed.edition)
-    governed.seen = governed_page.what_the_public_sees(governed.edition)
+    governed.seen = governed_page.public_responses(governed.edition)
     state = governed.page.current_workflow_state.current_task_state
     base = Task.objects.get(pk=state.task_id)
 
@@ -206,11 +206,11 @@ def test_overwriting_draft_revision_keeps_snapshot(governed):
     page, pin = governed.page, governed.edition.pins.get()
     authors = page.revisions.earliest("pk")
 
-    page.body = body_of(governed_page.SLIPPED_IN)
+    page.body = body_of(governed_page.UNAPPROVED)
     Revision.objects.filter(pk=authors.pk).update(content=page.serializable_data())
 
     assert pin.revision_id != authors.pk
-    assert governed_page.SLIPPED_IN not in str(Revision.objects.get(pk=pin.revision_id).content)
+    assert governed_page.UNAPPROVED not in str(Revision.objects.get(pk=pin.revision_id).content)
     assert integrity.verify().is_whole
 
 

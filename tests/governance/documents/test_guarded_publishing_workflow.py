@@ -17,14 +17,14 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    return {"governed": governed_page.on_its_route(), "root": governed_page.superuser()}
+    return {"governed": governed_page.awaiting_approval(), "root": governed_page.superuser()}
 
 
 @pytest.fixture
 def at_the_last_board(governed):
     """The page at the last stage, where one more approval would finish the workflow."""
     decide(governed.cast, governed.edition)
-    governed.seen = governed_page.what_the_public_sees(governed.edition)
+    governed.seen = governed_page.public_responses(governed.edition)
     return governed
 
 
@@ -210,7 +210,7 @@ def test_page_stays_locked_after_workflow_is_cancelled(governed):
 @pytest.mark.slow
 def test_an_edited_revision_is_refused(governed):
     pinned = Revision.objects.get(pk=Pin.objects.get().revision_id)
-    pinned.content["title"] = governed_page.SLIPPED_IN
+    pinned.content["title"] = governed_page.UNAPPROVED
 
     with pytest.raises(DatabaseError), transaction.atomic():
         pinned.save()
@@ -221,7 +221,7 @@ def test_an_edited_revision_is_refused(governed):
 @pytest.mark.slow
 def test_autosave_cannot_overwrite_snapshot_revision(governed):
     page = governed.page
-    page.body = body_of(governed_page.SLIPPED_IN)
+    page.body = body_of(governed_page.UNAPPROVED)
 
     with pytest.raises((DatabaseError, PermissionDenied)), transaction.atomic():
         page.save_revision(user=governed.cast.lead.user, overwrite_revision=governed.draft)
@@ -232,7 +232,7 @@ def test_autosave_cannot_overwrite_snapshot_revision(governed):
 @pytest.mark.slow
 def test_edits_during_approval_are_not_published(governed):
     page = governed.page
-    page.body = body_of(governed_page.SLIPPED_IN)
+    page.body = body_of(governed_page.UNAPPROVED)
     page.save_revision()
 
     decide(governed.cast, governed.edition)
@@ -241,8 +241,8 @@ def test_edits_during_approval_are_not_published(governed):
     status, content = governed_page.read(governed.edition.get_absolute_url())
     assert status == 200
     assert governed_page.DECIDED.encode() in content
-    assert governed_page.SLIPPED_IN.encode() not in content
-    assert governed_page.SLIPPED_IN not in str(governed.page.body)
+    assert governed_page.UNAPPROVED.encode() not in content
+    assert governed_page.UNAPPROVED not in str(governed.page.body)
 
 
 # Files
@@ -254,7 +254,7 @@ def test_edits_during_approval_are_not_published(governed):
 def test_the_file_of_a_draft_is_for_editors_only(governed, root, now):
     drafted = document("draft.txt", b"a plan nobody has decided on")
     page = now(governed).page
-    page.body = body_of(governed_page.SLIPPED_IN, drafted)
+    page.body = body_of(governed_page.UNAPPROVED, drafted)
     page.save_revision()
 
     for each in get_document_model().objects.all():
@@ -272,7 +272,7 @@ def test_a_file_replaced_on_the_way_does_not_stop_the_edition_from_being_public(
 
     assert governed_page.read(governed.edition.get_absolute_url())[0] == 200
     assert (
-        b"".join(governed_page.Client().get(governed_page.file_address(governed)).streaming_content)
+        b"".join(governed_page.Client().get(governed_page.attachment_url(governed)).streaming_content)
         == b"the plan as it was"
     )
     assert not page_of(governed.edition).live, "the row is no longer what was adopted, so it is not published"

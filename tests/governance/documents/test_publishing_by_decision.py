@@ -91,31 +91,31 @@ def _shorten_the_route(edition):
     """Remove every stage but the first."""
     passage = edition.passages.get()
     passage.stages = passage.stages[:1]
-    making.slip_in(passage)
+    making.save_without_ledger(passage)
 
 
 def _move_the_decision_on(edition):
     """Make the first board's decision look like the second board's."""
     passage = edition.passages.get()
     passage.stages = [passage.stages[1]]
-    making.slip_in(passage)
+    making.save_without_ledger(passage)
     submission = passage.submissions.get(stage=2)
     submission.stage, submission.state = 3, SubmissionState.DECIDED
-    making.slip_in(submission)
+    making.save_without_ledger(submission)
     first = passage.submissions.get(stage=1)
     first.stage = 2
-    making.slip_in(first)
+    making.save_without_ledger(first)
 
 
 def _swap_snapshot(edition):
     """Point the submissions at a later draft."""
     page = page_of(edition)
-    page.body = body_of(governed_page.SLIPPED_IN)
+    page.body = body_of(governed_page.UNAPPROVED)
     page.save_revision()
     later = snapshots.pin_edition(edition=edition, by=BY)
     for submission in Submission.objects.filter(passage__edition=edition):
         submission.pin = later
-        making.slip_in(submission)
+        making.save_without_ledger(submission)
 
 
 @pytest.mark.slow
@@ -130,7 +130,7 @@ def test_rows_that_bypass_ledger_publish_nothing():
             if tamper:
                 tamper(edition)
             edition.state, edition.effective_on = EditionState.IN_FORCE, timezone.localdate()
-            making.slip_in(edition)
+            making.save_without_ledger(edition)
 
             assert governed_page.read(edition.get_absolute_url())[0] == 404, tamper
             assert approval_status.adopted_pin(edition) is None, tamper
@@ -145,7 +145,7 @@ def test_state_that_bypasses_ledger_does_not_publish_early():
     assert governed_page.read(edition.get_absolute_url())[0] == 404
 
     edition.state, edition.effective_on = EditionState.IN_FORCE, timezone.localdate()
-    making.slip_in(edition)
+    making.save_without_ledger(edition)
 
     assert governed_page.read(edition.get_absolute_url())[0] == 404
 
@@ -155,7 +155,7 @@ def test_edition_without_snapshot_needs_ledger_entry_to_be_public():
     edition = draft(cast, governed_page.DECIDED)
 
     edition.state = EditionState.IN_FORCE
-    making.slip_in(edition)
+    making.save_without_ledger(edition)
 
     assert governed_page.read(edition.get_absolute_url())[0] == 404
     assert edition.title.encode() not in governed_page.read("/strategies/")[1]

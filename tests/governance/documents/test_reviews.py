@@ -12,7 +12,7 @@ from governance.ledger.actors import Command
 from governance.models import Document, Edition
 from governance.states import EditionState
 from tests.factories.governance import BY, adopted, board, clock
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 NIGHTLY = Command("bring_into_force")
 
@@ -76,18 +76,18 @@ def test_due_review_starts_automatically_once(in_force):
 
 
 def test_lead_officer_can_start_review_early(in_force, send_board):
-    refused("not_lead_officer", reviews.begin_review, edition=in_force, by=send_board.clerk)
+    assert_rejected("not_lead_officer", reviews.begin_review, edition=in_force, by=send_board.clerk)
 
     begun = reviews.begin_review(edition=in_force, by=send_board.lead)
 
-    refused("already_under_review", reviews.begin_review, edition=begun, by=send_board.lead)
+    assert_rejected("already_under_review", reviews.begin_review, edition=begun, by=send_board.lead)
 
 
 def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send_board):
     ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send_board.lead}
-    refused("not_under_review", reviews.end_review, edition=in_force, **ending)
+    assert_rejected("not_under_review", reviews.end_review, edition=in_force, **ending)
     begun = reviews.begin_review(edition=in_force, by=send_board.lead)
-    refused("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})
+    assert_rejected("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})
     with clock(timezone.now() + timedelta(days=400)):
         assert any(each.action == "Close review" for each in todo.get_tasks(send_board.lead))
 
@@ -101,7 +101,7 @@ def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, sen
 def test_review_date_cannot_be_in_the_past(in_force, send_board):
     yesterday = timezone.localdate() - timedelta(days=1)
 
-    refused("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send_board.lead)
+    assert_rejected("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send_board.lead)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from wagtail.models import Page
 from cms.models import StrategyPage
 from governance.documents.serializers import Attachment
 from governance.ledger.canonical_json import canonical
-from tests.governance.support.approval_rounds import body_of, document, shelf
+from tests.governance.support.approval_rounds import body_of, document, strategies_page
 
 pytestmark = pytest.mark.django_db
 
@@ -32,7 +32,7 @@ def page():
             {"type": "attachment", "value": document().pk},
         ]
     )
-    shelf().add_child(instance=page)
+    strategies_page().add_child(instance=page)
     return StrategyPage.objects.get(pk=page.pk)
 
 

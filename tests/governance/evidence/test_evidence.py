@@ -82,7 +82,7 @@ def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send_board, jsna
 @pytest.mark.slow
 def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
     shown, hidden, dropped = (
-        making.slip_in(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
+        making.save_without_ledger(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
         for slug in ("public-series", "private-series", "dropped-series")
     )
     data = {"title": "Demand <is> rising", "indicators": [shown.pk, hidden.pk, dropped.pk]}

@@ -13,7 +13,7 @@ from governance.files import storage
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import schedule
 from tests.factories import governance as making
-from tests.factories.governance import begun
+from tests.factories.governance import recent_start_time
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def minutes(cast):
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     return minutes_actions.write_minutes(
         meeting=meeting, text="# 1. Buses\nThe schools asked for more buses.", by=cast.clerk

@@ -20,12 +20,12 @@ from tests.factories.governance import (
     record,
     route,
     settle,
-    slip_in,
+    save_without_ledger,
     submit,
-    why_not_recorded,
+    recording_errors,
 )
 from tests.governance.support import officers
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 WHY = {"reasons": "It is needed.", "alternatives": "None."}
 URGENCY = Decision.Urgency
@@ -57,7 +57,7 @@ def noticed_entry(executive, days_ago, *, ahead=29, is_key=True, **notice):
 def decision_errors(executive, formalities, **resolved):
     agenda_item = item(executive)
     day = timezone.localdate(agenda_item.meeting.starts_at)
-    return why_not_recorded(
+    return recording_errors(
         agenda_item=agenda_item, by=executive.clerk, decided_on=day, formalities=formalities, **WHY, **resolved
     )
 
@@ -197,7 +197,7 @@ def test_only_executive_takes_key_decisions(send_board):
     agenda_item = item(send_board)
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
-    assert why_not_recorded(
+    assert recording_errors(
         agenda_item=agenda_item, by=send_board.clerk, decided_on=day, formalities=Formalities(is_key=True)
     ) == ["Only an executive body can take a key decision, and the SEND Board is not one."]
 
@@ -206,7 +206,7 @@ def test_only_executive_takes_key_decisions(send_board):
 def test_executive_decision_requires_reasons_and_alternatives(executive, missing):
     agenda_item = item(executive)
 
-    errors = why_not_recorded(
+    errors = recording_errors(
         agenda_item=agenda_item,
         by=executive.clerk,
         decided_on=timezone.localdate(agenda_item.meeting.starts_at),
@@ -221,14 +221,14 @@ def test_bad_entries_are_refused(executive, send_board):
     today = timezone.localdate()
     usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
 
-    refused(
+    assert_rejected(
         "not_executive", forward_plan_actions.plan_decision, **usual | {"body": send_board.body, "by": send_board.clerk}
     )
-    refused("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
-    refused("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
-    refused("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
-    refused("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
-    refused("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send_board.clerk})
+    assert_rejected("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
+    assert_rejected("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
+    assert_rejected("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
+    assert_rejected("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
+    assert_rejected("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send_board.clerk})
 
 
 def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
@@ -236,7 +236,7 @@ def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
         body=executive.body, title="The lease", decide_from=timezone.localdate(), by=executive.clerk
     )
 
-    refused(
+    assert_rejected(
         "urgency_reason_required",
         forward_plan_actions.give_notice,
         planned=entry,
@@ -245,7 +245,7 @@ def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
         by=executive.clerk,
     )
     forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
-    refused("notice_already_given", forward_plan_actions.give_notice, planned=entry, by=executive.clerk)
+    assert_rejected("notice_already_given", forward_plan_actions.give_notice, planned=entry, by=executive.clerk)
 
 
 @pytest.mark.parametrize("private", [{"is_key": True}, {"in_private": True, "private_reason": "It names a price."}])
@@ -259,8 +259,8 @@ def test_late_notice_error_gives_earliest_date(executive, private):
         giving = {"planned": entry, "by": executive.clerk}
         why = {"urgency_reason": "The grant ends.", "urgency_agreed_by": "The chair of scrutiny"}
 
-        refused("to 16 January 2027", forward_plan_actions.give_notice, **giving)
-        refused(
+        assert_rejected("to 16 January 2027", forward_plan_actions.give_notice, **giving)
+        assert_rejected(
             "to 16 January 2027" if entry.in_private else "to 30 December 2026",
             forward_plan_actions.give_notice,
             urgency=URGENCY.GENERAL_EXCEPTION,
@@ -274,7 +274,7 @@ def test_entry_can_be_moved_later_and_withdrawn(executive):
     entry = noticed_entry(executive, 1)
     sooner = entry.decide_from - timedelta(days=1)
 
-    refused(
+    assert_rejected(
         "earlier_than_notice",
         forward_plan_actions.move_decision,
         planned=entry,
@@ -286,9 +286,9 @@ def test_entry_can_be_moved_later_and_withdrawn(executive):
     )
     assert moved.noticed_at == entry.noticed_at
 
-    refused("reason_required", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
+    assert_rejected("reason_required", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
     forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
-    refused("entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk)
+    assert_rejected("entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk)
 
 
 def test_entry_cannot_be_used_by_two_decisions(executive):
@@ -345,7 +345,7 @@ def test_agreement_in_principle_without_edition_keeps_notice(executive):
 def test_reconsidered_decision_reuses_notice(executive):
     formal = Formalities(is_key=True, planned=noticed_entry(executive, 40))
     first = settle(executive, record(executive, item(executive, days_ago=8), formalities=formal, **WHY))
-    slip_in(CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK))
+    save_without_ledger(CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK))
     entry = PlannedDecision.objects.get()
 
     again = record(
@@ -360,7 +360,7 @@ def test_move_rejects_reversed_dates(executive):
     entry = noticed_entry(executive, 1)
     to = timezone.localdate() + timedelta(days=40)
 
-    refused(
+    assert_rejected(
         "dates_reversed",
         forward_plan_actions.move_decision,
         planned=entry,
@@ -390,7 +390,7 @@ def test_only_agreed_urgency_shortens_the_notice_of_a_private_meeting(executive)
         "by": executive.clerk,
     }
 
-    refused("private_notice_too_short", forward_plan_actions.give_notice, urgency=URGENCY.GENERAL_EXCEPTION, **notice)
+    assert_rejected("private_notice_too_short", forward_plan_actions.give_notice, urgency=URGENCY.GENERAL_EXCEPTION, **notice)
     entry = forward_plan_actions.give_notice(urgency=URGENCY.SPECIAL_URGENCY, **notice)
 
     assert entry.noticed_at

@@ -1,4 +1,4 @@
-"""Canonical JSON is what RFC 8785 says, and both of our implementations agree on it."""
+"""Canonical JSON follows RFC 8785, and the two implementations agree."""
 
 import json
 
@@ -69,19 +69,19 @@ def test_keys_are_in_the_order_of_their_utf16_units():
 @pytest.mark.parametrize(
     "value", [float("nan"), float("inf"), -float("inf"), 2**53 + 1, -(2**53) - 1, 10**400, "\ud800", {"\udfff": 1}]
 )
-def test_what_json_cannot_say_exactly_is_refused(value):
+def test_inexact_values_are_rejected(value):
     with pytest.raises(ValueError):  # noqa: PT011 (several kinds of it)
         canonical([value])
 
 
 @pytest.mark.parametrize("value", [{1: 2}, {None: 1}, b"bytes", {1, 2}, object()])
-def test_what_is_not_json_is_refused(value):
+def test_non_json_types_are_rejected(value):
     with pytest.raises(TypeError):
         canonical(value)
 
 
 @given(values)
-def test_what_was_written_reads_back_as_the_same(value):
+def test_round_trip(value):
     read = json.loads(canonical(value))
 
     assert canonical(read) == canonical(value)

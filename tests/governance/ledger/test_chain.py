@@ -1,4 +1,4 @@
-"""Every change is in the chain; what was changed past it is named."""
+"""Every change is in the chain, and verification reports tampering."""
 
 import contextlib
 import json
@@ -37,8 +37,8 @@ def in_force(send_board, wellbeing, edition):
     return edition
 
 
-def past_the_guards(table, statement, *parameters):
-    """What the owner of a database can do: take the guards off a table, change it, put them back."""
+def execute_without_triggers(table, statement, *parameters):
+    """Run a statement with a table's triggers disabled, as the database owner could."""
     with transaction.atomic(), connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
@@ -54,13 +54,13 @@ def past_the_guards(table, statement, *parameters):
     triggers.install()
 
 
-def exported(tmp_path):
+def export_ledger(tmp_path):
     file = tmp_path / "ledger.ndjson"
     chain.export(file)
     return file.read_bytes()
 
 
-def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send_board, item):
+def test_entries_are_chained_from_genesis(send_board, item):
     record(send_board, item)
 
     entries = list(LedgerEntry.objects.order_by("seq"))
@@ -69,7 +69,7 @@ def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send_boar
     assert [entry.previous for entry in entries] == [GENESIS_HASH, *(entry.hash for entry in entries[:-1])]
 
 
-def test_a_hash_covers_the_eight_keys_and_the_payload_stands_beside_with_a_salt(send_board):
+def test_hash_covers_eight_fields_and_payload_is_salted(send_board):
     entry = LedgerEntry.objects.order_by("seq").last()
     payload = json.loads(entry.payload.canonical)
 
@@ -79,7 +79,7 @@ def test_a_hash_covers_the_eight_keys_and_the_payload_stands_beside_with_a_salt(
     assert entry.at.endswith("Z")
 
 
-def test_the_chain_holds_no_words_and_no_names(in_force):
+def test_chain_holds_no_free_text_or_names(in_force):
     names = set(Person.objects.values_list("name", flat=True))
 
     for entry in LedgerEntry.objects.all():
@@ -89,11 +89,11 @@ def test_the_chain_holds_no_words_and_no_names(in_force):
 
 
 class TestActor:
-    """Nobody writes the record without saying who."""
+    """Every write needs a declared actor."""
 
     def entry(self, **changed):
         last = chain.head()
-        usual = {
+        defaults = {
             "seq": last.seq + 1,
             "version": 1,
             "at": last.at,
@@ -104,7 +104,7 @@ class TestActor:
             "previous": last.hash,
             "hash": "1" * 64,
         }
-        return LedgerEntry(**usual | changed)
+        return LedgerEntry(**defaults | changed)
 
     @pytest.mark.parametrize(
         ("actor", "named"),
@@ -114,23 +114,23 @@ class TestActor:
             (System("ledger"), "system:ledger"),
         ],
     )
-    def test_commands_migrations_and_the_site_itself_are_actors_too(self, send_board, actor, named):
+    def test_non_person_actors(self, send_board, actor, named):
         with chain.write_transaction():
             chain.save_with_entry(Appointment.objects.first(), action="appointment.checked", by=actor)
 
         assert chain.head().actor == named
 
     @pytest.mark.parametrize("actor", ["", "somebody", "person:", "person:0", "person:x", "command:", "root:1"])
-    def test_what_names_nobody_is_refused(self, send_board, actor):
+    def test_invalid_actor_is_rejected(self, send_board, actor):
         with pytest.raises(ValueError, match="names nobody"), transaction.atomic():
             chain.append(actor=actor, action="test", subject="test:1", payload={})
 
     @pytest.mark.parametrize("actor", ["", "command:tests", "person:1"])
-    def test_the_database_refuses_an_entry_whose_actor_the_transaction_did_not_declare(self, send_board, actor):
+    def test_undeclared_actor_is_rejected(self, send_board, actor):
         with pytest.raises(DatabaseError, match="the actor that the transaction declared"), transaction.atomic():
             self.entry(actor=actor).save(force_insert=True)
 
-    def test_and_one_by_another_than_it_declared(self, send_board):
+    def test_mismatched_actor_is_rejected(self, send_board):
         with (
             pytest.raises(DatabaseError, match="the actor that the transaction declared"),
             transaction.atomic(),
@@ -138,7 +138,7 @@ class TestActor:
         ):
             self.entry(actor="person:1").save(force_insert=True)
 
-    def test_an_entry_leaves_nobody_declared(self, send_board):
+    def test_declaration_ends_after_append(self, send_board):
         with transaction.atomic():
             chain.append(actor="command:tests", action="test", subject="test:1", payload={})
             with pytest.raises(DatabaseError), transaction.atomic():
@@ -148,18 +148,20 @@ class TestActor:
 
 
 class TestHistories:
-    """Each readable history ends with what the ledger says, or with the row itself."""
+    """The latest history row must match the ledger."""
 
     def problems(self):
         return " ".join(integrity.verify().problems)
 
-    def test_a_history_that_ends_with_something_else_is_named(self, send_board, edition):
-        past_the_guards("governance_historicaledition", "UPDATE governance_historicaledition SET title = 'Other'")
+    def test_altered_history_is_reported(self, send_board, edition):
+        execute_without_triggers(
+            "governance_historicaledition", "UPDATE governance_historicaledition SET title = 'Other'"
+        )
 
         assert self.problems() == (f"edition:{edition.pk}: its latest history entry does not match the ledger: title.")
 
-    def test_a_history_whose_last_line_was_taken_out_is_named(self, send_board, edition, submission):
-        past_the_guards(
+    def test_truncated_history_is_reported(self, send_board, edition, submission):
+        execute_without_triggers(
             "governance_historicaledition",
             "DELETE FROM governance_historicaledition WHERE history_id ="
             " (SELECT max(history_id) FROM governance_historicaledition)",
@@ -167,13 +169,13 @@ class TestHistories:
 
         assert "its latest history entry does not match the ledger: state." in self.problems()
 
-    def test_a_lost_history_is_named(self, send_board, edition):
-        past_the_guards("governance_historicaledition", "DELETE FROM governance_historicaledition")
+    def test_missing_history_is_reported(self, send_board, edition):
+        execute_without_triggers("governance_historicaledition", "DELETE FROM governance_historicaledition")
 
         assert self.problems() == f"edition:{edition.pk} is missing its history."
 
 
-def test_a_life_of_an_edition_is_whole(in_force):
+def test_ledger_verifies_after_adoption(in_force):
     report = integrity.verify()
 
     assert report.problems == ()
@@ -181,7 +183,7 @@ def test_a_life_of_an_edition_is_whole(in_force):
     assert report.entries == LedgerEntry.objects.count()
 
 
-PAST_THE_LEDGER = [
+TAMPERING = [
     ("governance_decision", "UPDATE governance_decision SET wording = 'No.'", "decision:{pk} does not match entry"),
     ("governance_decision", "UPDATE governance_decision SET outcome = 'rejected'", ": outcome."),
     (
@@ -219,24 +221,24 @@ PAST_THE_LEDGER = [
 
 
 @pytest.mark.slow
-def test_what_was_changed_past_the_ledger_is_named(send_board, edition):
+def test_tampering_is_reported(send_board, edition):
     decision = decide(send_board, edition)
 
-    for table, change, said in PAST_THE_LEDGER:
+    for table, change, expected in TAMPERING:
         with databases.rolled_back():
-            past_the_guards(table, change)
+            execute_without_triggers(table, change)
 
-            assert said.format(pk=decision.pk) in " ".join(integrity.verify().problems), change
+            assert expected.format(pk=decision.pk) in " ".join(integrity.verify().problems), change
 
 
 @pytest.mark.parametrize("table", ["governance_decision", "governance_person", "governance_ledgerentry"])
-def test_guards_that_were_taken_away_are_named(send_board, table):
-    names = making.drop_guards(table)
+def test_dropped_triggers_are_reported(send_board, table):
+    names = making.drop_triggers(table)
 
-    (found,) = integrity.verify().problems
+    (problem,) = integrity.verify().problems
 
-    assert found.startswith(f"{table} is not protected")
-    assert all(name in found for name in names)
+    assert problem.startswith(f"{table} is not protected")
+    assert all(name in problem for name in names)
 
 
 UNREADABLE = [
@@ -252,33 +254,33 @@ UNREADABLE = [
 
 @pytest.mark.slow
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
-def test_what_cannot_be_read_any_more_is_named_and_no_crash(send_board, edition, tmp_path):
+def test_unreadable_values_are_reported(send_board, edition, tmp_path):
     decide(send_board, edition)
 
     for change in UNREADABLE:
         table = change.split()[1]
         with databases.rolled_back():
-            past_the_guards(table, "PRAGMA ignore_check_constraints = ON")
+            execute_without_triggers(table, "PRAGMA ignore_check_constraints = ON")
             try:
-                with contextlib.suppress(DatabaseError):  # a table may refuse the type by itself
-                    past_the_guards(table, change)
+                with contextlib.suppress(DatabaseError):  # the table may reject the type itself
+                    execute_without_triggers(table, change)
                     assert not integrity.verify().is_whole, change
-                    exported(tmp_path)
+                    export_ledger(tmp_path)
             finally:
-                past_the_guards(table, "PRAGMA ignore_check_constraints = OFF")
+                execute_without_triggers(table, "PRAGMA ignore_check_constraints = OFF")
 
 
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
-def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send_board, tmp_path):
-    past_the_guards("governance_ledgerentry", "UPDATE governance_ledgerentry SET at = X'FFFE' WHERE seq = 3")
+def test_binary_entry_is_reported_and_not_exported(send_board, tmp_path):
+    execute_without_triggers("governance_ledgerentry", "UPDATE governance_ledgerentry SET at = X'FFFE' WHERE seq = 3")
 
     assert any(sentence.startswith("Entry 3 (") for sentence in integrity.verify().problems)
-    with pytest.raises(CommandError, match="cannot be read any more"):
+    with pytest.raises(CommandError, match="An entry is unreadable"):
         call_command("ledger", "export", tmp_path / "ledger.jsonl")
     assert not list(tmp_path.iterdir())
 
 
-def test_a_row_that_was_never_entered_is_named(send_board, item):
+def test_row_without_entry_is_reported(send_board, item):
     record(send_board, item)
     columns = "decision_id, confirmed_at, confirmed_by_id"
     with connection.cursor() as cursor, declare_actor("command:tests"):
@@ -290,26 +292,28 @@ def test_a_row_that_was_never_entered_is_named(send_board, item):
     assert any("is not in the ledger" in problem for problem in integrity.verify().problems)
 
 
-def test_an_entry_cut_from_the_end_leaves_rows_that_are_not_in_the_ledger(send_board, item):
+def test_truncated_ledger_is_detected(send_board, item):
     record(send_board, item)
     last = LedgerEntry.objects.order_by("seq").last()
 
-    past_the_guards(
+    execute_without_triggers(
         "governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id >= %s", last.seq - 1
     )
-    past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq >= %s", last.seq - 1)
+    execute_without_triggers(
+        "governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq >= %s", last.seq - 1
+    )
 
     assert not integrity.verify().is_whole
 
 
-def test_a_missing_entry_is_named(send_board):
-    past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
-    past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = 2")
+def test_missing_entry_is_reported(send_board):
+    execute_without_triggers("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
+    execute_without_triggers("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = 2")
 
     assert "Entry 2 is missing from the ledger." in integrity.verify().problems
 
 
-def test_a_changed_pinned_file_is_named(send_board, submission):
+def test_altered_attachment_is_reported(send_board, submission):
     sha256 = storage.store(b"the plan")
     file = PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256)
     chain.save_with_entry(file, action="pin.file", by=BY)
@@ -325,7 +329,7 @@ def test_a_changed_pinned_file_is_named(send_board, submission):
 
 
 @pytest.mark.slow
-def test_a_page_that_says_something_else_is_a_difference_and_no_breakage(in_force):
+def test_altered_page_is_a_difference_not_a_failure(in_force):
     page = Page.objects.get(pk=in_force.page_id).specific
     type(page).objects.filter(pk=page.pk).update(summary="Every child is charged.")
 
@@ -336,10 +340,10 @@ def test_a_page_that_says_something_else_is_a_difference_and_no_breakage(in_forc
     assert f"Page {page.pk} differs from the adopted version" in report.differences[0]
 
 
-def test_the_export_is_what_interchange_says(send_board, item, tmp_path):
+def test_export_format(send_board, item, tmp_path):
     record(send_board, item)
 
-    *lines, last = exported(tmp_path).splitlines()
+    *lines, last = export_ledger(tmp_path).splitlines()
 
     entries = [json.loads(line) for line in lines]
     assert [canonical(entry) for entry in entries] == lines
@@ -350,16 +354,16 @@ def test_the_export_is_what_interchange_says(send_board, item, tmp_path):
     assert checkpoint["hash"] == digest({key: checkpoint[key] for key in ("checkpoint", "file_sha256")})
 
 
-def test_the_independent_verifier_finds_the_export_whole(in_force, tmp_path):
-    data = exported(tmp_path)
+def test_independent_verifier_accepts_export(in_force, tmp_path):
+    data = export_ledger(tmp_path)
 
     assert verify.check(data).findings == []
     assert verify.check(data, checkpoint=chain.head().hash).findings == []
 
 
 @pytest.mark.slow
-def test_every_byte_of_a_real_export_counts(send_board, tmp_path):
-    data = exported(tmp_path)
+def test_any_flipped_byte_is_detected(send_board, tmp_path):
+    data = export_ledger(tmp_path)
 
     @given(st.integers(0, len(data) - 1), st.integers(1, 255))
     def flip(place, bits):
@@ -372,23 +376,23 @@ def test_every_byte_of_a_real_export_counts(send_board, tmp_path):
 
 
 def test_an_entry_without_its_payload_is_exported_as_withheld(send_board, tmp_path):
-    past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
+    execute_without_triggers("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
 
-    data = exported(tmp_path)
+    data = export_ledger(tmp_path)
 
     assert json.loads(data.splitlines()[1])["withheld"] == "not held"
     assert verify.check(data).findings == []
 
 
-def change_the_terms(before):
-    past_the_guards(
+def tamper_with_terms(before):
+    execute_without_triggers(
         "governance_terms", "UPDATE governance_terms SET clause = 'paragraph 7' WHERE body_id = %s", before.body.pk
     )
 
 
 class TestCommand:
     def run(self, capsys, *arguments):
-        """The exit status and the lines of standard output."""
+        """Run the command and return its exit status and output lines."""
         try:
             call_command("ledger", *arguments)
             status = 0
@@ -398,25 +402,25 @@ class TestCommand:
             status = error.returncode
         return status, capsys.readouterr().out.splitlines()
 
-    def test_a_whole_ledger(self, send_board, capsys):
+    def test_verify_intact_ledger(self, send_board, capsys):
         assert self.run(capsys, "verify") == (
             0,
             [f"{LedgerEntry.objects.count()} entries, whole. Head {chain.head().hash}"],
         )
 
-    def test_a_nightly_check_says_nothing_when_all_is_whole(self, send_board, capsys):
+    def test_quiet_prints_only_failures(self, send_board, capsys):
         assert self.run(capsys, "verify", "--quiet") == (0, [])
 
-        change_the_terms(send_board)
+        tamper_with_terms(send_board)
         status, lines = self.run(capsys, "verify", "--quiet")
         assert (status, len(lines)) == (1, 2)
 
-    def test_the_last_check_is_kept_for_the_desk(self, send_board, capsys, settings):
+    def test_last_check_is_saved(self, send_board, capsys, settings):
         assert last_check.load() is None
 
         self.run(capsys, "verify", "--quiet")
         whole = last_check.load()
-        change_the_terms(send_board)
+        tamper_with_terms(send_board)
         self.run(capsys, "verify")
         broken = last_check.load()
 
@@ -428,14 +432,14 @@ class TestCommand:
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
     @pytest.mark.parametrize("damaged", ["", "{}", "[]", '{"at": "yesterday"}'])
-    def test_a_check_that_cannot_be_read_is_none(self, send_board, settings, damaged):
+    def test_unreadable_last_check_is_none(self, send_board, settings, damaged):
         last_check.save(integrity.verify())
         (settings.DATA_DIR / "checkpoints" / "last-check.json").write_text(damaged)
 
         assert last_check.load() is None
 
-    def test_a_broken_ledger(self, send_board, capsys):
-        change_the_terms(send_board)
+    def test_verify_broken_ledger(self, send_board, capsys):
+        tamper_with_terms(send_board)
 
         status, lines = self.run(capsys, "verify")
 
@@ -462,7 +466,7 @@ class TestCommand:
         assert [line.split()[0] for line in lines[:-1]] == [standing.table for standing in triggers.table_statuses()]
         assert all(line.endswith(" guarded") for line in lines[:-1])
 
-    def test_tables_without_a_guard(self, db, capsys):
+    def test_tables_with_missing_trigger(self, db, capsys):
         on_table = ' ON "governance_pin"' if connection.vendor == "postgresql" else ""
         name = "governance_append_only" if connection.vendor == "postgresql" else "governance_pin_no_update"
         with connection.cursor() as cursor:
@@ -474,7 +478,7 @@ class TestCommand:
         assert "governance_pin NOT GUARDED" in lines
 
 
-def test_a_pin_holds_its_fingerprint(submission):
+def test_snapshot_matches_its_fingerprint(submission):
     pin = Pin.objects.get()
 
     assert snapshots.fingerprint(pin) == pin.fingerprint

@@ -1,4 +1,4 @@
-"""A checkpoint stands for the whole ledger; with it, one downloaded decision proves itself."""
+"""Checkpoints, signatures, and inclusion proofs for downloaded decisions."""
 
 import base64
 import contextlib
@@ -23,18 +23,21 @@ from governance.exports.outline import as_text
 from governance.ledger import chain, checkpoints, merkle, signing_keys
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
 from tests.factories.governance import BY, decide, item, record, settle
-from tests.governance.ledger.test_chain import exported, past_the_guards
+from tests.governance.ledger.test_chain import execute_without_triggers, export_ledger
 
 
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
-    """The board has decided on the edition."""
+    """A recorded decision on the edition."""
     agenda_item = item(submitted_edition_data["send"], submitted_edition_data["submission"])
-    return submitted_edition_data | {"item": agenda_item, "decision": record(submitted_edition_data["send"], agenda_item)}
+    return submitted_edition_data | {
+        "item": agenda_item,
+        "decision": record(submitted_edition_data["send"], agenda_item),
+    }
 
 
 def command(capsys, *arguments):
-    """The exit status and the lines of standard output."""
+    """Run the ledger command and return its exit status and output lines."""
     status = 0
     try:
         call_command("ledger", *map(str, arguments))
@@ -45,7 +48,7 @@ def command(capsys, *arguments):
     return status, capsys.readouterr().out.splitlines()
 
 
-def downloaded(client, decision):
+def download_record(client, decision):
     return client.get(reverse("governance:decision-json", args=[decision.pk])).content
 
 
@@ -53,13 +56,13 @@ def findings(data, held=None, keys=()):
     return verify.check_record(data, held, list(keys))[0]
 
 
-def another_entry():
+def append_entry():
     with transaction.atomic():
         return chain.append(actor="command:tests", action="test", subject="test:1", payload={})
 
 
-class TestMaking:
-    def test_it_stands_for_every_entry_in_the_form_of_transparency_logs(self, decision, settings):
+class TestIssue:
+    def test_format(self, decision, settings):
         checkpoint, is_new = checkpoints.issue()
 
         hashes = [bytes.fromhex(each) for each in LedgerEntry.objects.order_by("seq").values_list("hash", flat=True)]
@@ -69,21 +72,21 @@ class TestMaking:
         assert checkpoint.file == Path(settings.DATA_DIR) / "checkpoints" / f"{len(hashes)}.txt"
         assert checkpoint.file.read_text() == checkpoint.text
 
-    def test_the_same_ledger_needs_no_other(self, decision, capsys):
+    def test_unchanged_ledger_reuses_checkpoint(self, decision, capsys):
         first, second = command(capsys, "checkpoint"), command(capsys, "checkpoint")
         count = LedgerEntry.objects.count()
 
         assert [status for status, _ in (first, second)] == [0, 0]
         assert first[1][-1] == f"The checkpoint over {count} entries written to {checkpoints.latest().file}"
-        assert second[1][-1] == f"The checkpoint over {count} entries already stands in {checkpoints.latest().file}"
+        assert second[1][-1] == f"The checkpoint over {count} entries already exists in {checkpoints.latest().file}"
         assert "\n".join(second[1][:3]) in checkpoints.latest().text
         assert len(list(checkpoints.folder().glob("*"))) == 1
 
-    def test_a_later_one_contains_the_earlier_ones(self, decision, tmp_path):
+    def test_later_checkpoint_extends_earlier(self, decision, tmp_path):
         earlier, _ = checkpoints.issue()
-        another_entry()
+        append_entry()
         later, is_new = checkpoints.issue()
-        data = exported(tmp_path)
+        data = export_ledger(tmp_path)
 
         assert is_new
         assert later.size == earlier.size + 1
@@ -95,39 +98,43 @@ class TestMaking:
         ((_, proof),) = checkpoints.consistency_proofs(later, to="clerk@icb.example")
         assert verify.check_extension(*held, proof.encode(), [])[0] == []
 
-    def test_a_ledger_that_was_rewritten_gets_none_and_the_check_says_so(self, decision, capsys):
+    def test_rewritten_ledger_is_rejected(self, decision, capsys):
         checkpoint, _ = checkpoints.issue()
         last = LedgerEntry.objects.order_by("-seq").first()
-        past_the_guards(
+        execute_without_triggers(
             "governance_ledgerentry", "UPDATE governance_ledgerentry SET hash = %s WHERE seq = %s", "f" * 64, last.seq
         )
 
         status, lines = command(capsys, "checkpoint")
 
-        said = f"The first {checkpoint.size} entries are not those that the checkpoint over them was made of."
-        assert (status, lines) == (2, [said])
-        assert said in integrity.verify().problems
+        message = f"The first {checkpoint.size} entries are not those that the checkpoint over them was made of."
+        assert (status, lines) == (2, [message])
+        assert message in integrity.verify().problems
 
-    def test_a_ledger_that_was_cut_short_gets_none_and_the_check_says_so(self, decision):
+    def test_truncated_ledger_is_rejected(self, decision):
         checkpoint, _ = checkpoints.issue()
-        past_the_guards(
+        execute_without_triggers(
             "governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = %s", checkpoint.size
         )
-        past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", checkpoint.size)
+        execute_without_triggers(
+            "governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", checkpoint.size
+        )
 
         with pytest.raises(checkpoints.InconsistentLedgerError, match="entries were cut off"):
             checkpoints.issue()
         assert any("entries were cut off" in problem for problem in integrity.verify().problems)
 
-    def test_nor_one_with_a_gap(self, decision):
-        cut, _ = another_entry().seq, another_entry()
-        past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = %s", cut)
-        past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", cut)
+    def test_ledger_with_gap_is_rejected(self, decision):
+        cut, _ = append_entry().seq, append_entry()
+        execute_without_triggers(
+            "governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = %s", cut
+        )
+        execute_without_triggers("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", cut)
 
         with pytest.raises(checkpoints.InconsistentLedgerError, match=f"Entry {cut} is missing"):
             checkpoints.issue()
 
-    def test_a_damaged_file_is_named(self, decision):
+    def test_damaged_file_is_reported(self, decision):
         checkpoint, _ = checkpoints.issue()
         checkpoint.file.write_text("something else")
 
@@ -137,44 +144,44 @@ class TestMaking:
         assert checkpoints.latest() is None
 
 
-class TestOneDecision:
-    def test_it_proves_itself_by_what_was_downloaded(self, client, decision):
+class TestDecisionProof:
+    def test_download_verifies(self, client, decision):
         checkpoint, _ = checkpoints.issue()
 
-        data = downloaded(client, decision)
+        data = download_record(client, decision)
 
-        found, verdict = verify.check_record(data, verify.Checkpoint(checkpoint.text.encode()), [])
-        assert found == []
+        problems, verdict = verify.check_record(data, verify.Checkpoint(checkpoint.text.encode()), [])
+        assert problems == []
         assert f"decision {decision.pk} says what was entered" in verdict
 
-    def test_it_proves_itself_by_the_line_in_the_minutes_whatever_came_later(self, client, decision, tmp_path, capsys):
+    def test_verifies_against_checkpoint_in_minutes(self, client, decision, tmp_path, capsys):
         line = as_text(minutes(decision.agenda_item.meeting)).partition("Audit trail checkpoint: ")[2]
-        another_entry()
+        append_entry()
         checkpoints.issue()
         record = tmp_path / "record.json"
         checks = ["--record", str(record), "--checkpoint", line]
 
-        record.write_bytes(downloaded(client, decision))
+        record.write_bytes(download_record(client, decision))
         assert verify.main(checks) == verify.EXIT_UNREADABLE
-        address = re.search(r"\?checkpoint=\d+", capsys.readouterr().out)[0]
+        query = re.search(r"\?checkpoint=\d+", capsys.readouterr().out)[0]
 
-        record.write_bytes(client.get(reverse("governance:decision-json", args=[decision.pk]) + address).content)
+        record.write_bytes(client.get(reverse("governance:decision-json", args=[decision.pk]) + query).content)
         assert verify.main(checks) == verify.EXIT_OK
         other = line.replace("ledger ", "ledger 1", 1)
         assert verify.main([*checks[:-1], other]) != verify.EXIT_OK
 
     @pytest.mark.slow
-    def test_a_checkpoint_that_does_not_cover_it_proves_nothing(self, client, decision):
+    def test_no_proof_for_checkpoint_that_does_not_cover_entry(self, client, decision):
         checkpoints.issue()
-        address = reverse("governance:decision-json", args=[decision.pk])
+        url = reverse("governance:decision-json", args=[decision.pk])
 
-        proven = {held: "proof" in client.get(address, {"checkpoint": held}).json() for held in ("0", "9" * 18)}
-        no_number = {held: "proof" in client.get(address, {"checkpoint": held}).json() for held in ("all", "-1", "²")}
+        proven = {size: "proof" in client.get(url, {"checkpoint": size}).json() for size in ("0", "9" * 18)}
+        no_number = {size: "proof" in client.get(url, {"checkpoint": size}).json() for size in ("all", "-1", "²")}
 
         assert not any(proven.values()), proven
         assert all(no_number.values()), no_number
 
-    def test_the_program_that_checks_it_is_beside_it(self, client, decision):
+    def test_page_links_to_verifier(self, client, decision):
         page = client.get(decision.get_absolute_url()).content.decode()
 
         program = reverse("governance:verifier")
@@ -182,51 +189,53 @@ class TestOneDecision:
         assert b"".join(client.get(program).streaming_content) == Path(verify.__file__).read_bytes()
 
     @pytest.mark.slow
-    def test_every_decision_of_a_whole_route_does(self, client, send_board, wellbeing, edition, decision):
+    def test_every_decision_on_route_verifies(self, client, send_board, wellbeing, edition, decision):
         settle(send_board, decision)
         decide(wellbeing, edition)
         checkpoints.issue()
 
-        proven = [findings(downloaded(client, each)) for each in Decision.objects.all()]
+        proven = [findings(download_record(client, each)) for each in Decision.objects.all()]
 
         assert proven == [[], []]
 
-    def test_it_can_be_checked_as_soon_as_it_was_entered(self, client, decision):
-        data = downloaded(client, decision)
-        told = json.loads(data)
+    def test_verifies_immediately_after_recording(self, client, decision):
+        data = download_record(client, decision)
+        download = json.loads(data)
 
         assert findings(data) == []
-        assert told["record"] == told["entry"]["hash"]
-        assert told["proof"]["index"] == told["entry"]["seq"] - 1
-        assert told["proof"]["checkpoint"] == checkpoints.latest().text
-        another_entry()
-        assert json.loads(downloaded(client, decision)) == told  # which covers it, and needs no other
+        assert download["record"] == download["entry"]["hash"]
+        assert download["proof"]["index"] == download["entry"]["seq"] - 1
+        assert download["proof"]["checkpoint"] == checkpoints.latest().text
+        append_entry()
+        assert json.loads(download_record(client, decision)) == download  # the same checkpoint still covers it
 
-    def test_a_download_that_says_otherwise_is_caught(self, client, decision):
+    def test_altered_download_is_detected(self, client, decision):
         checkpoints.issue()
-        record = json.loads(downloaded(client, decision))
+        record = json.loads(download_record(client, decision))
 
-        said = ("id", "title", "body", "meeting_date", "outcome", "wording", "basis", "quorum", "fingerprint")
-        assert [each for each in said if not findings(json.dumps(record | {each: "otherwise"}).encode())] == []
+        fields = ("id", "title", "body", "meeting_date", "outcome", "wording", "basis", "quorum", "fingerprint")
+        assert [each for each in fields if not findings(json.dumps(record | {each: "otherwise"}).encode())] == []
 
-    def test_a_body_renamed_later_had_its_name_then(self, client, decision):
+    def test_download_keeps_former_body_name(self, client, decision):
         checkpoints.issue()
         body = Body.objects.get(pk=decision.body_id)
         body.name = "SEND and AP Partnership Board"
         registers.save_record(row=body, by=BY)
 
-        data = downloaded(client, decision)
+        data = download_record(client, decision)
 
         assert json.loads(data)["body"] == "SEND Board"
         assert findings(data) == []
 
-    def test_a_row_changed_past_the_ledger_no_longer_agrees(self, client, decision):
+    def test_tampered_row_is_detected(self, client, decision):
         checkpoints.issue()
-        past_the_guards("governance_decision", "UPDATE governance_decision SET wording = 'No.'")
+        execute_without_triggers("governance_decision", "UPDATE governance_decision SET wording = 'No.'")
 
-        assert findings(downloaded(client, decision)) == ["Its text under “wording” differs from what was entered."]
+        assert findings(download_record(client, decision)) == [
+            "Its text under “wording” differs from what was entered."
+        ]
 
-    def test_what_is_withheld_is_not_in_its_entry(self, client, send_board, decision):
+    def test_withheld_payload_is_omitted(self, client, send_board, decision):
         checkpoints.issue()
         with chain.write_transaction():
             withholding = Withholding(
@@ -238,31 +247,31 @@ class TestOneDecision:
             )
             chain.save_with_entry(withholding, action="withholding.made", by=BY)
 
-        record = json.loads(downloaded(client, decision))
+        record = json.loads(download_record(client, decision))
 
         assert record["entry"]["withheld"] == "Personal data"
         assert "payload" not in record["entry"]
         with pytest.raises(verify.UnreadableError, match=r"what it says is withheld \(Personal data\)"):
             findings(json.dumps(record).encode())
 
-    def test_no_entry_is_hashed_for_a_request(self, client, decision, monkeypatch):
+    def test_request_does_not_rehash_entries(self, client, decision, monkeypatch):
         checkpoints.issue()
-        another_entry()
+        append_entry()
         checkpoints.issue()
         hashed = []
         monkeypatch.setattr(merkle, "leaf_hash", hashed.append)
 
-        assert findings(downloaded(client, decision)) == []
+        assert findings(download_record(client, decision)) == []
         assert hashed == []
 
-    def test_another_ledger_in_the_same_program_has_a_tree_of_its_own(self, decision):
+    def test_tree_cache_is_rebuilt_after_rollback(self, decision):
         checkpoints.issue()
         with contextlib.suppress(ZeroDivisionError), transaction.atomic():
-            another_entry()
+            append_entry()
             checkpoints.issue()
             raise ZeroDivisionError
         checkpoints.latest().file.unlink()
-        another_entry()
+        append_entry()
 
         checkpoint, _ = checkpoints.issue()
 
@@ -270,14 +279,12 @@ class TestOneDecision:
         assert checkpoint.root == verify.merkle_root(hashes)
 
 
-def test_what_was_taken_in_private_or_withheld_leaves_its_payload_behind_and_the_export_is_whole(
-    send_board, item, decision, tmp_path
-):
+def test_export_omits_private_payloads_and_verifies(send_board, item, decision, tmp_path):
     closed = AgendaItem.objects.get(pk=item.pk)
     closed.access = Access.EXEMPT
     with chain.write_transaction():
         chain.save_with_entry(closed, action="item.closed", by=BY)
-    data = exported(tmp_path)
+    data = export_ledger(tmp_path)
 
     withheld = {
         entry["subject"]
@@ -293,7 +300,7 @@ def test_what_was_taken_in_private_or_withheld_leaves_its_payload_behind_and_the
 
 
 class TestKey:
-    def test_it_is_made_once_and_only_the_site_reads_it(self, decision, capsys, settings):
+    def test_key_is_created_once_with_private_permissions(self, decision, capsys, settings):
         first, second = command(capsys, "key"), command(capsys, "key")
 
         file = Path(settings.DATA_DIR) / "checkpoint_key"
@@ -303,7 +310,7 @@ class TestKey:
         assert file.read_text().strip() not in "".join(first[1])
         assert verify.Key(first[1][-1]).name == "127.0.0.1:8000/ledger"
 
-    def test_it_signs_every_checkpoint_from_then_on(self, client, decision):
+    def test_key_signs_checkpoints(self, client, decision):
         unsigned, _ = checkpoints.issue()
         key = verify.Key(signing_keys.get_or_create_key().public)
         signed, is_new = checkpoints.issue()
@@ -313,10 +320,10 @@ class TestKey:
         assert signed.signed_by == ["127.0.0.1:8000/ledger"]
         assert signed.text.startswith(unsigned.text)
         assert key.signed(verify.Checkpoint(signed.text.encode())) is True
-        assert findings(downloaded(client, decision), keys=[key]) == []
+        assert findings(download_record(client, decision), keys=[key]) == []
         assert checkpoints.issue() == (signed, False)
 
-    def test_it_may_come_from_the_settings(self, decision, settings):
+    def test_key_from_settings(self, decision, settings):
         """The published example of golang.org/x/mod/sumdb/note."""
         settings.CHECKPOINT_KEY = "PRIVATE+KEY+PeterNeumann+c74f20a3+AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz"
 
@@ -329,7 +336,7 @@ class TestKey:
         )
         assert checkpoints.issue()[0].signed_by == ["PeterNeumann"]
 
-    def test_what_is_no_key_is_refused_without_repeating_it(self, decision, settings, capsys):
+    def test_invalid_key_is_rejected_without_echoing_it(self, decision, settings, capsys):
         settings.CHECKPOINT_KEY = "PRIVATE+KEY+council+00000000+c2VjcmV0"
 
         status, lines = command(capsys, "checkpoint")
@@ -337,7 +344,7 @@ class TestKey:
         assert status == 2
         assert "c2VjcmV0" not in lines[0]
 
-    def test_nor_is_a_partners(self, decision, settings):
+    def test_invalid_partner_key_is_rejected(self, decision, settings):
         settings.CHECKPOINT_PARTNER_KEYS = ["nobody"]
 
         with pytest.raises(ImproperlyConfigured, match="CHECKPOINT_PARTNER_KEYS"):
@@ -347,7 +354,7 @@ class TestKey:
 class TestPartner:
     @pytest.fixture
     def icb(self, settings):
-        """A partner's key, which the site knows."""
+        """A partner key that is configured on the site."""
         private = Ed25519PrivateKey.from_private_bytes(b"\x07" * 32)
         number = signing_keys._key_id("icb.example/witness", private.public_key().public_bytes_raw())
         key = signing_keys.SigningKey("icb.example/witness", private)
@@ -355,7 +362,7 @@ class TestPartner:
         settings.CHECKPOINT_PARTNER_KEYS = [key.public]
         return key
 
-    def test_a_signature_sent_back_is_kept(self, decision, icb, tmp_path, capsys):
+    def test_partner_signature_is_stored(self, decision, icb, tmp_path, capsys):
         signing_keys.get_or_create_key()
         checkpoint, _ = checkpoints.issue()
         file = tmp_path / "signed.txt"
@@ -369,7 +376,7 @@ class TestPartner:
         assert checkpoints.latest().signed_by == ["127.0.0.1:8000/ledger", "icb.example/witness"]
         assert checkpoints.latest().text == file.read_text()
 
-    def test_a_strangers_is_not(self, decision, icb, tmp_path, capsys):
+    def test_unknown_signature_is_rejected(self, decision, icb, tmp_path, capsys):
         checkpoint, _ = checkpoints.issue()
         stranger = signing_keys.SigningKey("stranger.example", Ed25519PrivateKey.generate())
         file = tmp_path / "signed.txt"
@@ -378,7 +385,7 @@ class TestPartner:
         assert command(capsys, "cosign", file)[0] == 2
         assert checkpoints.latest() == checkpoint
 
-    def test_nor_one_under_a_checkpoint_that_was_not_made_here(self, decision, icb, tmp_path, capsys):
+    def test_foreign_checkpoint_is_rejected(self, decision, icb, tmp_path, capsys):
         checkpoint, _ = checkpoints.issue()
         body = verify.Checkpoint(checkpoint.text.encode()).body.replace("127.0.0.1", "127.0.0.2")
         file = tmp_path / "signed.txt"
@@ -387,13 +394,13 @@ class TestPartner:
         assert command(capsys, "cosign", file)[0] == 2
         assert command(capsys, "cosign", tmp_path / "missing")[0] == 2
 
-    def test_it_gets_the_checkpoint_by_mail_and_a_proof_that_it_contains_the_last_it_got(self, decision, capsys):
+    def test_email_includes_checkpoint_and_consistency_proof(self, decision, capsys):
         command(capsys, "checkpoint", "--mail-to", "clerk@icb.example")
         earlier = checkpoints.latest()
         mail.outbox.clear()
-        another_entry()
-        command(capsys, "checkpoint")  # of a night between
-        another_entry()
+        append_entry()
+        command(capsys, "checkpoint")  # issued but not emailed
+        append_entry()
 
         status, lines = command(
             capsys, "checkpoint", "--mail-to", "clerk@icb.example", "--mail-to", "forum@parents.example"

@@ -1,4 +1,4 @@
-"""What guards the record where changes are really committed."""
+"""Ledger protections that need real commits to test."""
 
 import contextlib
 import sqlite3
@@ -12,7 +12,7 @@ from governance.models import Decision, LedgerEntry
 from tests.factories import governance as making
 
 
-def test_an_entry_is_written_in_the_transaction_of_its_change(committed):
+def test_append_requires_transaction(committed):
     with pytest.raises(transaction.TransactionManagementError):
         chain.append(actor="command:tests", action="test", subject="test:1", payload={})
 
@@ -24,20 +24,20 @@ def test_an_entry_is_written_in_the_transaction_of_its_change(committed):
 
 
 @pytest.mark.only_on("sqlite", reason="PostgreSQL asks a setting of the transaction")
-def test_another_program_that_writes_to_the_file_cannot_say_who_acts(committed):
+def test_external_sqlite_connection_cannot_write(committed):
     making.board()
     columns = "seq, version, at, actor, action, subject, payload_digest, previous, hash"
-    link = sqlite3.connect(connection.settings_dict["NAME"])
+    raw = sqlite3.connect(connection.settings_dict["NAME"])
 
-    with contextlib.closing(link), pytest.raises(sqlite3.OperationalError, match="governance_actor"):
-        link.execute(
+    with contextlib.closing(raw), pytest.raises(sqlite3.OperationalError, match="governance_actor"):
+        raw.execute(
             f"INSERT INTO governance_ledgerentry ({columns})"
             " VALUES (9999, 1, '', 'command:tests', 'test', 'test:1', '', 'x', 'y')"
         )
 
 
-def test_a_migration_that_rebuilds_a_table_leaves_it_guarded(committed):
-    """SQLite drops a rebuilt table's triggers without a word; PostgreSQL keeps them."""
+def test_migrate_restores_triggers_on_rebuilt_table(committed):
+    """SQLite silently drops a rebuilt table's triggers. PostgreSQL keeps them."""
     field = Decision._meta.get_field("title")
     with connection.schema_editor() as editor:
         longer = type(field)(max_length=300)

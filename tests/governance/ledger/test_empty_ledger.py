@@ -1,17 +1,17 @@
-"""The ledger of a site on which nobody has entered anything yet."""
+"""The ledger of a new site."""
 
 from governance import verify
 from governance.audit import integrity
 from governance.ledger import checkpoints
 from governance.ledger.serializers import GENESIS_HASH
 from governance.models import LedgerPayload
-from tests.governance.ledger.test_chain import exported
+from tests.governance.ledger.test_chain import export_ledger
 
 
-def test_nothing_is_in_an_empty_ledger(db, tmp_path):
+def test_empty_ledger_verifies(db, tmp_path):
     assert not LedgerPayload.objects.exists()
     assert integrity.verify().head == GENESIS_HASH
-    assert verify.check(exported(tmp_path)).findings == []
+    assert verify.check(export_ledger(tmp_path)).findings == []
 
 
 def test_an_empty_ledger_has_a_checkpoint_too(db):

@@ -1,4 +1,4 @@
-"""The tree over the ledger is that of RFC 6962, at every size; the verifier's own agrees with it."""
+"""The Merkle tree follows RFC 6962 at every size, and the verifier's implementation agrees."""
 
 import hashlib
 
@@ -9,8 +9,7 @@ from hypothesis import strategies as st
 from governance import verify
 from governance.ledger import merkle
 
-# The leaves and roots that implementations of RFC 6962 test each other with (certificate-transparency's
-# merkle_tree_test).
+# Test vectors from certificate-transparency's merkle_tree_test.
 LEAVES = [bytes.fromhex(each) for each in ("", "00", "10", "2021", "3031", "40414243", "5051525354555657",
                                            "606162636465666768696a6b6c6d6e6f")]  # fmt: skip
 ROOTS = [
@@ -34,7 +33,7 @@ def tree_of(leaves):
 
 
 def split(leaves):
-    """The largest power of two smaller than their number."""
+    """Return the largest power of two smaller than the number of leaves."""
     power = 1
     while power * 2 < len(leaves):
         power *= 2
@@ -42,7 +41,7 @@ def split(leaves):
 
 
 def naive_root(leaves):
-    """MTH, by the letter of section 2.1."""
+    """MTH, as defined in section 2.1."""
     if not leaves:
         return hashlib.sha256(b"").digest()
     if len(leaves) == 1:
@@ -52,7 +51,7 @@ def naive_root(leaves):
 
 
 def naive_path(index, leaves):
-    """PATH, by the letter of section 2.1.1."""
+    """PATH, as defined in section 2.1.1."""
     if len(leaves) == 1:
         return []
     k = split(leaves)
@@ -62,7 +61,7 @@ def naive_path(index, leaves):
 
 
 def naive_consistency(old, leaves, *, whole=True):
-    """SUBPROOF, by the letter of section 2.1.2."""
+    """SUBPROOF, as defined in section 2.1.2."""
     if old == len(leaves):
         return [] if whole else [naive_root(leaves)]
     k = split(leaves)
@@ -85,7 +84,7 @@ def test_the_published_roots(size):
 
 
 @given(st.data())
-def test_roots_at_every_size_are_those_of_the_definition(data):
+def test_roots_match_definition(data):
     leaves = leaves_of(data.draw(sizes))
     size = data.draw(st.integers(0, len(leaves)))
 
@@ -93,7 +92,7 @@ def test_roots_at_every_size_are_those_of_the_definition(data):
 
 
 @given(st.data())
-def test_audit_paths_are_those_of_the_definition_and_lead_to_the_root(data):
+def test_audit_paths_match_definition(data):
     leaves = leaves_of(data.draw(sizes))
     size = data.draw(st.integers(1, len(leaves)))
     index = data.draw(st.integers(0, size - 1))
@@ -106,7 +105,7 @@ def test_audit_paths_are_those_of_the_definition_and_lead_to_the_root(data):
 
 
 @given(st.data())
-def test_a_path_proves_no_other_leaf_no_other_place_and_no_other_size(data):
+def test_path_fails_for_other_leaf_index_or_length(data):
     leaves = leaves_of(data.draw(st.integers(2, 300)))
     index, other = data.draw(st.lists(st.integers(0, len(leaves) - 1), min_size=2, max_size=2, unique=True))
     tree = tree_of(leaves)
@@ -119,7 +118,7 @@ def test_a_path_proves_no_other_leaf_no_other_place_and_no_other_size(data):
 
 
 @given(st.data())
-def test_consistency_proofs_are_those_of_the_definition_and_join_both_roots(data):
+def test_consistency_proofs_match_definition(data):
     leaves = leaves_of(data.draw(sizes))
     old = data.draw(st.integers(1, len(leaves)))
     tree = tree_of(leaves)
@@ -131,7 +130,7 @@ def test_consistency_proofs_are_those_of_the_definition_and_join_both_roots(data
 
 
 @given(st.data())
-def test_no_proof_joins_a_root_of_other_leaves(data):
+def test_consistency_proof_fails_for_rewritten_tree(data):
     leaves = leaves_of(data.draw(st.integers(2, 300)))
     old = data.draw(st.integers(1, len(leaves) - 1))
     changed = data.draw(st.integers(0, old - 1))
@@ -143,6 +142,6 @@ def test_no_proof_joins_a_root_of_other_leaves(data):
 
 
 @pytest.mark.parametrize(("index", "size"), [(0, 0), (3, 3), (-1, 3), (0, 4)])
-def test_there_is_no_path_outside_the_tree(index, size):
+def test_out_of_range_index_raises(index, size):
     with pytest.raises(IndexError):
         tree_of(leaves_of(3)).inclusion(index, size)

@@ -1,4 +1,4 @@
-"""What is append-only stays: in Python, by SQL, through a migration, on SQLite and on PostgreSQL."""
+"""Append-only data is protected in Python and in SQL, on SQLite and PostgreSQL."""
 
 import pytest
 from django.core.checks import run_checks
@@ -25,7 +25,7 @@ def module_data(submitted_edition_data):
 
 @pytest.fixture
 def filled(send_board, wellbeing, edition):
-    """A row in every append-only table that a plain life of an edition fills."""
+    """Adopt an edition, to put rows in the append-only tables."""
     decide(send_board, edition)
     decide(wellbeing, edition)
 
@@ -48,7 +48,7 @@ def columns_of(table):
         return [column.name for column in connection.introspection.get_table_description(cursor, table)]
 
 
-def test_every_update_and_delete_is_refused_also_one_that_changes_nothing(filled):
+def test_update_and_delete_are_rejected(filled):
     tables = list(filled_tables())
 
     assert {"governance_decision", "governance_pin", "governance_ledgerentry", "governance_historicaledition"} < set(
@@ -63,7 +63,7 @@ def test_every_update_and_delete_is_refused_also_one_that_changes_nothing(filled
 
 
 @pytest.mark.only_on("postgresql", reason="SQLite has no TRUNCATE")
-def test_truncate_is_refused(filled):
+def test_truncate_is_rejected(filled):
     sql("SET CONSTRAINTS ALL IMMEDIATE")
     for table in filled_tables():
         with pytest.raises(DatabaseError, match="append-only"):
@@ -71,7 +71,7 @@ def test_truncate_is_refused(filled):
 
 
 @pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
-def test_a_row_cannot_be_replaced_by_inserting_over_it(filled):
+def test_insert_or_replace_is_rejected(filled):
     for table in filled_tables():
         listed = ", ".join(f'"{column}"' for column in columns_of(table))
         with pytest.raises(DatabaseError, match="append-only"), actors.declare_actor("person:1"):
@@ -80,7 +80,7 @@ def test_a_row_cannot_be_replaced_by_inserting_over_it(filled):
 
 @pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
 @pytest.mark.parametrize("key", ["hash", "previous"])
-def test_nor_under_another_number(submission, key):
+def test_replace_by_unique_key_is_rejected(submission, key):
     columns = [column for column in columns_of("governance_ledgerentry") if column != "seq"]
     listed = ", ".join(f'"{column}"' for column in columns)
     changed = ", ".join(f'"{column}"' if column in {key} else f"'x' || \"{column}\"" for column in columns)
@@ -92,7 +92,7 @@ def test_nor_under_another_number(submission, key):
 
 
 @pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
-def test_nor_by_the_number_that_sqlite_gives_it(submission):
+def test_replace_by_rowid_is_rejected(submission):
     columns = [column for column in columns_of("governance_ledgerentry") if column not in {"seq", "hash", "previous"}]
     listed = ", ".join(columns)
 
@@ -103,24 +103,24 @@ def test_nor_by_the_number_that_sqlite_gives_it(submission):
         )
 
 
-def test_a_decision_recorded_anew_is_let_through(send_board, item):
+def test_decision_can_be_re_recorded(send_board, item):
     first = record(send_board, item)
 
     assert record(send_board, item, replaces=first).replaces == first
 
 
-def test_a_second_first_decision_on_an_item_is_refused_by_the_database(send_board, item):
+def test_duplicate_decision_on_item_is_rejected(send_board, item):
     first = record(send_board, item)
 
     with pytest.raises(IntegrityError), transaction.atomic():
-        making.slip_in(
+        making.save_without_ledger(
             Decision(body=first.body, agenda_item=item, title="Again", wording="Again", recorded_at=first.recorded_at)
         )
 
 
 class TestPinnedRevisions:
     @pytest.mark.parametrize("column", triggers.PINNED_COLUMNS)
-    def test_what_makes_the_text_does_not_change(self, submission, column):
+    def test_content_columns_cannot_change(self, submission, column):
         values = {
             "id": "id + 1000",
             "content": '\'{"title": "Another"}\'',
@@ -146,36 +146,38 @@ class TestPinnedRevisions:
         with pytest.raises(DatabaseError, match="pinned revision"):
             sql(f"INSERT OR REPLACE INTO wagtailcore_revision ({listed}) SELECT {listed} FROM wagtailcore_revision")
 
-    def test_publishing_may_still_note_its_schedule(self, submission):
+    def test_go_live_time_can_change(self, submission):
         Revision.objects.filter(pk=submission.pin.revision_id).update(approved_go_live_at=None)
         submission.pin.revision.save()
 
-    def test_other_revisions_are_free(self, send_board):
+    def test_other_revisions_can_change(self, send_board):
         revision = making.draft(send_board, slug="2030").page.latest_revision
 
         Revision.objects.filter(pk=revision.pk).update(object_str="Another")
         revision.delete()
 
 
-class TestStanding:
-    def test_every_guard_stands_after_migrate(self, db):
+class TestInstallation:
+    def test_triggers_are_installed_by_migrate(self, db):
         assert all(standing.stands for standing in triggers.table_statuses())
         assert triggers.are_revisions_protected()
         assert run_checks(databases=["default"], tags=["database"]) == []
 
-    def test_a_guard_taken_away_is_noticed_and_put_back(self, db):
+    def test_dropped_trigger_is_detected_and_restored(self, db):
         on_table = ' ON "governance_decision"' if connection.vendor == "postgresql" else ""
         name = "governance_append_only" if connection.vendor == "postgresql" else "governance_decision_no_delete"
         sql(f'DROP TRIGGER "{name}"{on_table}')
 
-        assert [standing.table for standing in triggers.table_statuses() if not standing.stands] == ["governance_decision"]
+        assert [standing.table for standing in triggers.table_statuses() if not standing.stands] == [
+            "governance_decision"
+        ]
         assert [warning.id for warning in run_checks(databases=["default"], tags=["database"])] == ["governance.W001"]
 
         triggers.install()
 
         assert triggers.unprotected_tables() == []
 
-    def test_a_guard_of_the_right_name_that_guards_nothing_is_noticed(self, db):
+    def test_altered_trigger_is_detected(self, db):
         if connection.vendor == "postgresql":
             sql(
                 "CREATE OR REPLACE FUNCTION governance_append_only() RETURNS trigger LANGUAGE plpgsql AS"
@@ -188,15 +190,15 @@ class TestStanding:
         assert "governance_pin" in triggers.unprotected_tables()
 
     @pytest.mark.only_on("postgresql", reason="only PostgreSQL disables triggers")
-    def test_a_disabled_guard_is_noticed(self, db):
+    def test_disabled_trigger_is_detected(self, db):
         sql("SET CONSTRAINTS ALL IMMEDIATE")
         sql("ALTER TABLE governance_pin DISABLE TRIGGER governance_append_only")
 
         assert triggers.unprotected_tables() == ["governance_pin"]
 
 
-class TestDeclared:
-    """Nobody writes a row of the record without saying who acts, and nothing of it goes."""
+class TestDeclaredActor:
+    """Writes need a declared actor, and deletes are rejected."""
 
     @pytest.mark.slow
     @pytest.mark.parametrize(
@@ -217,15 +219,15 @@ class TestDeclared:
             " SELECT person_id, body_id, 'clerk', valid_from FROM governance_appointment WHERE post = 'chair'",
         ],
     )
-    def test_nothing_of_it_changes_without_a_declared_actor(self, send_board, item, statement):
+    def test_write_without_actor_is_rejected(self, send_board, item, statement):
         making.member(send_board.body, Seat.NHS, "Asha Nurse")
 
         with pytest.raises(DatabaseError, match="is part of the record"):
             sql(statement)
 
     @pytest.mark.slow
-    def test_nothing_of_it_is_deleted_whoever_acts(self, send_board):
-        marked_text.everything(send_board)
+    def test_delete_is_rejected_even_with_actor(self, send_board):
+        marked_text.create_marked_rows(send_board)
         filled = [model for model in ledger_registry.mutable_models() if model._base_manager.exists()]
 
         assert len(filled) > 15
@@ -235,8 +237,8 @@ class TestDeclared:
                 sql(f'DELETE FROM "{model._meta.db_table}"')
 
     @pytest.mark.slow
-    def test_nobody_adds_to_what_is_written_once(self, send_board):
-        decision = marked_text.everything(send_board)[0]
+    def test_append_only_insert_without_actor_is_rejected(self, send_board):
+        decision = marked_text.create_marked_rows(send_board)[0]
 
         for model in (each for each in ledger_registry.write_once_models() if each._base_manager.exists()):
             columns = [name for name in columns_of(model._meta.db_table) if name != model._meta.pk.column]
@@ -245,7 +247,7 @@ class TestDeclared:
                 sql(f'INSERT INTO "{model._meta.db_table}" ({listed}) SELECT {listed} FROM "{model._meta.db_table}"')
         assert Decision.objects.get() == decision
 
-    def test_a_person_is_saved_by_no_program_that_does_not_say_who_acts(self, send_board):
+    def test_person_save_without_actor_is_rejected(self, send_board):
         send_board.clerk.user = send_board.chair.user
 
         with pytest.raises(IntegrityError), transaction.atomic():
@@ -270,7 +272,7 @@ class TestInPython:
             lambda edition: LedgerEntry.objects.update(actor="person:1"),
         ],
     )
-    def test_what_would_leave_no_trace_is_refused_with_what_to_do_instead(self, submission, write):
+    def test_writes_that_bypass_ledger_are_rejected(self, submission, write):
         with pytest.raises(UngovernedWriteError, match="Call the function of the module"):
             write(Edition.objects.get())
 
@@ -293,7 +295,7 @@ class TestInPython:
             lambda lines: lines.update(salt="0" * 32),
         ],
     )
-    def test_the_history_of_a_person_neither_goes_nor_changes_but_by_an_erasure(self, send_board, write):
+    def test_person_history_is_append_only(self, send_board, write):
         lines = Person.history.filter(id=send_board.clerk.pk).order_by("history_id")
         before = list(lines.values())
 
@@ -303,7 +305,7 @@ class TestInPython:
         assert list(lines.values()) == before
         assert integrity.verify().is_whole
 
-    def test_an_account_can_be_deleted_and_the_history_still_says_whose_number_it_was(self, send_board, item):
+    def test_history_keeps_id_of_deleted_user(self, send_board, item):
         record(send_board, item)
         user = send_board.clerk.user
         number = user.pk
@@ -312,17 +314,19 @@ class TestInPython:
 
         assert Meeting.history.filter(history_user_id=number).exists()
 
-    def test_what_the_database_guards_is_what_the_table_of_classes_says(self, db):
+    def test_protected_tables_match_registry(self, db):
         assert {standing.table for standing in triggers.table_statuses()} == {
             model._meta.db_table for model in (*ledger_registry.append_only_models(), *ledger_registry.mutable_models())
         }
 
 
-def test_an_imported_decision_needs_no_agenda_item_and_no_other_does(send_board, edition):
+def test_only_imported_decision_may_lack_agenda_item(send_board, edition):
     bare = historic.import_edition(
         document=edition.document, slug="2019", title="2019", state=EditionState.IN_FORCE, source="A paper", by=BY
     )
     historic.record_imported_decision(edition=bare, body=send_board.body, outcome="approved", source="A paper", by=BY)
 
     with pytest.raises(IntegrityError), transaction.atomic():
-        making.slip_in(Decision(body=send_board.body, title="x", wording="x", recorded_at=bare.passages.get().started_at))
+        making.save_without_ledger(
+            Decision(body=send_board.body, title="x", wording="x", recorded_at=bare.passages.get().started_at)
+        )

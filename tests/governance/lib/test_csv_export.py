@@ -1,4 +1,4 @@
-"""Registers for a spreadsheet."""
+"""CSV exports."""
 
 import csv
 from io import StringIO
@@ -17,7 +17,7 @@ def rows_of(text):
 
 
 @pytest.mark.django_db
-def test_the_register_of_decisions_is_a_table_too(client, send_board, item):
+def test_decisions_csv(client, send_board, item):
     decision = making.record(send_board, item)
 
     rows = rows_of(client.get("/decisions.csv").content.decode())
@@ -29,7 +29,7 @@ def test_the_register_of_decisions_is_a_table_too(client, send_board, item):
 
 
 @pytest.mark.django_db
-def test_the_table_is_filtered_as_the_page_is(client, send_board, item):
+def test_decisions_csv_is_filtered(client, send_board, item):
     making.record(send_board, item)
 
     assert rows_of(client.get("/decisions.csv?body=send-board").content.decode())

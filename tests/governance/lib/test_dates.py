@@ -1,4 +1,4 @@
-"""The days on which a council works. The bank holidays are those GOV.UK lists for England and Wales."""
+"""Working days, checked against the GOV.UK bank holidays for England and Wales."""
 
 from datetime import date, timedelta
 
@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from governance.lib.dates import ENGLAND, EVERY_DAY, WorkingDays, is_bank_holiday
 
-# As GOV.UK lists them, month and day.
-AS_LISTED = {
+# Month and day, from GOV.UK.
+BANK_HOLIDAYS = {
     2019: "01-01 04-19 04-22 05-06 05-27 08-26 12-25 12-26",
     2020: "01-01 04-10 04-13 05-08 05-25 08-31 12-25 12-28",
     2021: "01-01 04-02 04-05 05-03 05-31 08-30 12-27 12-28",
@@ -25,21 +25,21 @@ counts = st.integers(1, 40)
 calendars = st.sampled_from([ENGLAND, EVERY_DAY, WorkingDays(frozenset({date(2026, 12, 29), date(2026, 12, 30)}))])
 
 
-def _of_year(year):
+def _days_in_year(year):
     first = date(year, 1, 1)
     return [first + timedelta(days=number) for number in range((date(year + 1, 1, 1) - first).days)]
 
 
-@pytest.mark.parametrize("year", AS_LISTED)
+@pytest.mark.parametrize("year", BANK_HOLIDAYS)
 def test_the_bank_holidays_are_those_listed_for_england(year):
-    found = [f"{day:%m-%d}" for day in _of_year(year) if is_bank_holiday(day) and day.weekday() < 5]
+    found = [f"{day:%m-%d}" for day in _days_in_year(year) if is_bank_holiday(day) and day.weekday() < 5]
 
-    assert " ".join(found) == AS_LISTED[year]
+    assert " ".join(found) == BANK_HOLIDAYS[year]
 
 
 @pytest.mark.parametrize("year", range(2028, 2036))
-def test_every_later_year_has_its_eight_on_weekdays(year):
-    assert sum(is_bank_holiday(day) for day in _of_year(year) if day.weekday() < 5) == 8
+def test_future_years_have_eight_weekday_holidays(year):
+    assert sum(is_bank_holiday(day) for day in _days_in_year(year) if day.weekday() < 5) == 8
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_every_later_year_has_its_eight_on_weekdays(year):
         (date(2026, 11, 24), True),
         (date(2026, 11, 28), False),  # Saturday
         (date(2026, 11, 29), False),  # Sunday
-        (date(2026, 12, 24), True),  # Christmas Eve is none
+        (date(2026, 12, 24), True),  # Christmas Eve is not a bank holiday
         (date(2026, 12, 28), False),  # instead of Boxing Day, a Saturday
         (date(2026, 12, 29), True),
         (date(2022, 5, 30), True),  # the spring holiday was moved to June for the Jubilee
@@ -60,11 +60,11 @@ def test_every_later_year_has_its_eight_on_weekdays(year):
         (date(2026, 1, 2), True),  # 2 January is Scotland's
     ],
 )
-def test_a_council_works_from_monday_to_friday_but_on_bank_holidays(day, works):
+def test_working_days_exclude_weekends_and_bank_holidays(day, works):
     assert ENGLAND.includes(day) is works
 
 
-def test_a_council_may_be_closed_on_days_of_its_own():
+def test_council_closure_days_are_excluded():
     between_the_years = WorkingDays(frozenset(date(2026, 12, day) for day in (29, 30, 31)))
 
     assert ENGLAND.after(date(2026, 12, 24), 1) == date(2026, 12, 29)
@@ -84,7 +84,7 @@ def test_days_are_counted_from_one(count):
 
 
 @given(calendars, days, counts)
-def test_there_and_back_are_as_many_days(calendar, day, count):
+def test_after_before_and_between_agree(calendar, day, count):
     reached = calendar.after(day, count)
 
     assert calendar.includes(reached)

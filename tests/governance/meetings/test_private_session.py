@@ -41,7 +41,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import record_decision
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 pytestmark = pytest.mark.django_db
 
@@ -129,14 +129,14 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     assert SECRET not in (tmp_path / "chain").read_text()
     assert minutes_actions.describe_stale_draft(minutes).endswith("which were written before item 2 was taken in private")
     next_one = making.item(committee).meeting
-    refused(
+    assert_rejected(
         "minutes_predate_private_session",
         minutes_actions.confirm_minutes,
         minutes=minutes,
         at_meeting=next_one,
         by=committee.clerk,
     )
-    refused(
+    assert_rejected(
         "minutes_disclose_exempt_item",
         minutes_actions.write_minutes,
         meeting=secret.meeting,
@@ -221,9 +221,9 @@ def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(
     again = making.item(committee)
     asked = {"by": committee.clerk, "concerns": corrected, "public_wording": "A slip was put right.", **correcting}
 
-    assert error_codes(making.why_not_recorded(agenda_item=again, **asked)) == ["exempt_decision_in_public_item"]
+    assert error_codes(making.recording_errors(agenda_item=again, **asked)) == ["exempt_decision_in_public_item"]
     close(committee, again)
-    assert making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
+    assert making.recording_errors(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
 
 
 @pytest.mark.slow
@@ -238,7 +238,7 @@ def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_min
     corrected = making.settle(committee, making.record(committee, making.item(committee), outcome, **correcting))
     condition = corrected.conditions.get()
 
-    met = making.settle(committee, making.record_met(committee, condition))
+    met = making.settle(committee, making.record_discharge(committee, condition))
 
     assert SECRET in met.title
     assert SECRET not in public(client, secret)
@@ -246,7 +246,7 @@ def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_min
     assert SECRET not in WorkItem.objects.get(decision=met).title
     assert {f"decision:{met.pk}", f"condition:{condition.pk}"} <= visibility.grounds().keys()
     taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": met, "by": committee.clerk}
-    refused = making.why_not_recorded(agenda_item=making.item(committee), **taking_back)
+    refused = making.recording_errors(agenda_item=making.item(committee), **taking_back)
     assert "exempt_decision_in_public_item" in error_codes(refused)
 
 
@@ -332,7 +332,7 @@ def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private
     making.submit(edition, making.route(committee), committee)
     costs = implications.add_implication_type(body=committee.body, name="Finance", by=committee.clerk)
     put_off = making.decide(committee, edition, Outcome.DEFERRED)
-    close(committee, making.item(committee, making.waiting(edition), held=False))
+    close(committee, making.item(committee, making.pending_submission(edition), held=False))
     signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
     means = implications.record_implication(edition=edition, kind=costs, text=SECRET, by=committee.lead, **signed)
 
@@ -351,13 +351,13 @@ def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private
 def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_private(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
-    first = making.item(committee, making.waiting(edition))
-    assert CloseItemForm(about=first).says == ""
+    first = making.item(committee, making.pending_submission(edition))
+    assert CloseItemForm(about=first).intro == ""
     making.settle(committee, making.record(committee, first, Outcome.DEFERRED))
 
-    again = making.item(committee, making.waiting(edition), held=False)
+    again = making.item(committee, making.pending_submission(edition), held=False)
 
-    assert "earlier public decisions on this document" in CloseItemForm(about=again).says
+    assert "earlier public decisions on this document" in CloseItemForm(about=again).intro
 
 
 @pytest.mark.slow
@@ -365,7 +365,7 @@ def test_what_was_put_off_in_public_is_not_closed_once_its_text_was_decided_on_i
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
     put_off = making.decide(committee, edition, Outcome.DEFERRED)
-    again = close(committee, making.item(committee, making.waiting(edition)))
+    again = close(committee, making.item(committee, making.pending_submission(edition)))
     making.record(committee, again)
 
     with pytest.raises(ActionError, match="the monitoring officer"):
@@ -379,7 +379,7 @@ def test_nothing_is_decided_in_public_on_a_private_text(committee):
     submission.access = Access.EXEMPT
     chain.save_with_entry(submission, action="submission.closed", by=making.BY)
 
-    found = making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
+    found = making.recording_errors(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
 
     assert "exempt_text_in_public_item" in error_codes(found)
 
@@ -501,7 +501,7 @@ def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=last, by=committee.clerk)
 
     taken = last.agenda.get(title=SECRET)
-    assert "the approved minutes of the meeting" in CloseItemForm(about=taken).says
+    assert "the approved minutes of the meeting" in CloseItemForm(about=taken).intro
     close(committee, taken)
 
     assert "Two came, and went home." in client.get(f"/meetings/{first.pk}/minutes/").content.decode()
@@ -515,7 +515,7 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
     close(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
     scan = file_actions.store_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 
-    refused(
+    assert_rejected(
         "minutes_predate_private_session",
         minutes_actions.file_official_record,
         meeting=item.meeting,
@@ -562,7 +562,7 @@ def in_private(board, then):
 def test_what_one_body_took_in_private_stays_private_before_the_next(client, committee, wellbeing):
     decision = in_private(committee, wellbeing)
 
-    following = making.waiting(decision.submission.passage.edition)
+    following = making.pending_submission(decision.submission.passage.edition)
     listed = making.item(wellbeing, following, held=False)
 
     assert (following.body, following.access) == (wellbeing.body, Access.EXEMPT)

@@ -44,7 +44,7 @@ def module_data(submitted_edition_data):
 def meeting_of(send, **later):
     from_now = timedelta(**later)
     in_the_past = from_now < timedelta()
-    starts_at = making.begun() if in_the_past else timezone.now() + from_now
+    starts_at = making.recent_start_time() if in_the_past else timezone.now() + from_now
     return schedule.schedule_meeting(body=send.body, starts_at=starts_at, in_the_past=in_the_past, by=send.clerk)
 
 

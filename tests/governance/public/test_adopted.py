@@ -189,7 +189,7 @@ def test_decision_without_ledger_entry_is_hidden(client, cast, adopted):
         recorded_at=timezone.now(),
         source="Nowhere",
     )
-    making.slip_in(forged)
+    making.save_without_ledger(forged)
 
     assert [text_at(client, url) for url in urls] == before
     for rest in ("/", "/text/", ".json"):

@@ -182,7 +182,7 @@ def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send_
     referral = making.decide(send_board, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, at home and at school.", author=send_board.lead)
     making.submit(edition, route, send_board)
-    again = making.record(send_board, making.item(send_board, making.waiting(edition)))
+    again = making.record(send_board, making.item(send_board, making.pending_submission(edition)))
 
     assert "See what changed" in page_of(client, again)
     changes = page_of(client, again, "changes/")

@@ -14,7 +14,7 @@ from governance.ledger import chain
 from governance.meetings.actions import agenda, private_session, schedule
 from governance.models import Access, Decision, Edition, Pin
 from governance.states import EditionState, Outcome
-from tests.factories.governance import begun, record_decision
+from tests.factories.governance import recent_start_time, record_decision
 from tests.governance.support.approval_rounds import BY, adopt, boards, decide, document, draft, submit
 from tests.governance.support.public_pages import text_at
 
@@ -134,7 +134,7 @@ def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
 def test_exempt_decision_and_text_are_hidden(client, cast):
     edition = draft(cast, TEXT)
     submission = submit(cast, edition)
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A text", "closed_reason": "It names a child."}
     private_session.make_item_private(agenda_item=item, by=cast.clerk, **ground)

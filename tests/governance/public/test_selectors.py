@@ -179,7 +179,7 @@ def test_meeting_date_uses_london_time(send_board, edition, submission, hour):
 
 def test_decision_without_ledger_entry_is_not_in_register(send_board):
     decision = record(send_board, item(send_board))
-    forged = making.slip_in(
+    forged = making.save_without_ledger(
         Decision(
             body=send_board.body,
             agenda_item=item(send_board),

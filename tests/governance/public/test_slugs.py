@@ -14,7 +14,7 @@ from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerRedactor
 from tests.factories import governance as making
 from tests.factories.governance import BY
-from tests.governance.data_protection.test_erase import erased, where, withheld
+from tests.governance.data_protection.test_erase import erase_row, rows_containing, withhold
 
 pytestmark = pytest.mark.django_db
 
@@ -52,7 +52,7 @@ def test_withholding_title_also_hides_slug(client, monitoring, edition):
     assert client.get(f"{OLD_URL}2027/").status_code == 200
     assert client.get(f"/strategies/document-{edition.document_id}/").status_code == 404
 
-    withheld(edition.document, monitoring, part="title")
+    withhold(edition.document, monitoring, part="title")
 
     said = get_public_pages(client, edition)
     assert f"/strategies/document-{edition.document_id}/2027/" in said
@@ -62,7 +62,7 @@ def test_withholding_title_also_hides_slug(client, monitoring, edition):
 
 @pytest.mark.slow
 def test_old_url_returns_410(client, monitoring, edition):
-    withheld(edition.document, monitoring)
+    withhold(edition.document, monitoring)
 
     for url in (OLD_URL, f"{OLD_URL}2027/"):
         answer = client.get(url)
@@ -75,7 +75,7 @@ def test_old_url_returns_410(client, monitoring, edition):
 
 @pytest.mark.slow
 def test_slug_alone_can_be_withheld_and_restored(client, monitoring, edition):
-    made = withheld(edition.document, monitoring, part="slug")
+    made = withhold(edition.document, monitoring, part="slug")
     assert client.get(OLD_URL).status_code == 410
     assert TITLE in client.get(f"/strategies/document-{edition.document_id}/").content.decode()
 
@@ -97,14 +97,14 @@ def test_slug_containing_withheld_name_is_hidden(client, monitoring, send_board,
 
 @pytest.mark.slow
 def test_numeric_slug_is_kept(client, monitoring, edition):
-    withheld(edition, monitoring, part="title")
+    withhold(edition, monitoring, part="title")
 
     assert client.get(f"{OLD_URL}2027/").status_code == 200
 
 
 @pytest.mark.slow
 def test_edition_url_works_for_every_reader(client, monitoring, send_board, edition):
-    withheld(edition.document, monitoring, part="title")
+    withhold(edition.document, monitoring, part="title")
 
     for reader in (send_board.clerk.user, monitoring.user, AnonymousUser()):
         with as_officer(OfficerRedactor(reader)):
@@ -124,15 +124,15 @@ def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, s
     edition.refresh_from_db()
     submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send_board.lead)
     Redirect.objects.create(old_path=f"/{NAMED}", redirect_page=page)
-    assert where("sam-jones")
-    withheld(document, monitoring)
+    assert rows_containing("sam-jones")
+    withhold(document, monitoring)
 
-    erased(document, monitoring, protection)
+    erase_row(document, monitoring, protection)
 
     document.refresh_from_db()
     assert document.slug == f"document-{document.pk}"
-    assert where("sam-jones") == []
-    assert where("Sam Jones") == []
+    assert rows_containing("sam-jones") == []
+    assert rows_containing("Sam Jones") == []
     assert client.get(OLD_URL).status_code == 404
     assert client.get(f"/strategies/document-{document.pk}/").status_code == 200
     assert integrity.verify().is_whole
@@ -158,9 +158,9 @@ def test_erasing_title_deletes_only_related_redirects(monitoring, protection, se
         Redirect.objects.create(old_path="/by-its-address", redirect_link=f"{home.full_url}{NAMED}/"),
     ]
     edition = submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send_board.lead)
-    withheld(edition, monitoring, part="title")
+    withhold(edition, monitoring, part="title")
 
-    erased(edition, monitoring, protection, part="title")
+    erase_row(edition, monitoring, protection, part="title")
 
     left = Redirect.objects.all()
     assert not left.filter(pk__in=[each.pk for each in gone]).exists()

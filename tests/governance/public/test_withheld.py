@@ -33,7 +33,7 @@ from tests import answers
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
 from tests.governance.support import marked_text
-from tests.governance.support.public_pages import addresses, read, where
+from tests.governance.support.public_pages import public_urls, crawl, urls_containing
 
 pytestmark = pytest.mark.django_db
 
@@ -70,36 +70,36 @@ def test_redaction_lists_name_only_existing_columns():
 
 @pytest.fixture
 def everything(send_board):
-    return marked_text.everything(send_board)
+    return marked_text.create_marked_rows(send_board)
 
 
 @pytest.fixture
 def to_come(send_board):
-    return marked_text.to_come(send_board)
+    return marked_text.create_upcoming_paper(send_board)
 
 
 @pytest.mark.slow
 def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come):
     rows = [*everything, *to_come]
-    before = read(client)
+    before = crawl(client)
     planted_words = {
         (row._meta.model_name, column): words
         for row in rows
         for column in PUBLIC_TEXT_COLUMNS[row._meta.model_name]
         if (words := marked_text.secret(row._meta.model_name, column)) in str(getattr(row, column))
     }
-    shown = {name for name, words in planted_words.items() if where(before, words)}
+    shown = {name for name, words in planted_words.items() if urls_containing(before, words)}
     assert len(shown) > 15, shown
 
     for row in rows:
         redaction_actions.withhold(subject=row, ground=PERSONAL, by=officer)
 
-    after = read(client)
-    assert {name: where(after, words) for name, words in planted_words.items() if where(after, words)} == {}
-    assert where(after, "Sam Jones in") == []
-    assert where(after, "sam-jones-in") == []
+    after = crawl(client)
+    assert {name: urls_containing(after, words) for name, words in planted_words.items() if urls_containing(after, words)} == {}
+    assert urls_containing(after, "Sam Jones in") == []
+    assert urls_containing(after, "sam-jones-in") == []
     assert any(url.startswith("/strategies/document-") for url in after)
-    assert where(after, "Part withheld on")
+    assert urls_containing(after, "Part withheld on")
     assert integrity.verify().problems == ()
     # The fact of the decision, its body and its date stay public.
     decision = Decision.objects.get()
@@ -110,7 +110,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
 @pytest.mark.slow
 def test_public_pages_are_not_served_from_cache(client, everything, to_come):
     told = {}
-    for url in [*addresses(), "/strategies/no-such-document/"]:
+    for url in [*public_urls(), "/strategies/no-such-document/"]:
         answer = client.get(url)
         answers.response_text(answer)  # reading to the end closes the file
         told[url] = answer.headers.get("Cache-Control")

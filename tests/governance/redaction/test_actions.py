@@ -1,4 +1,4 @@
-"""The monitoring officer takes words, files and names from the public in one action; the record stays whole."""
+"""Withholding text, files and names from the public, and restoring them."""
 
 from datetime import timedelta
 
@@ -29,10 +29,10 @@ PERSONAL = Withholding.Ground.PERSONAL
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """A board has decided on somebody, and there is the monitoring officer."""
+    """A decision that names someone, and the monitoring officer."""
     send, officer = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
-    said = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
-    return {"send": send, "officer": officer, "decision": making.record(send, making.item(send), **said)}
+    text = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
+    return {"send": send, "officer": officer, "decision": making.record(send, making.item(send), **text)}
 
 
 @pytest.fixture
@@ -40,10 +40,10 @@ def officer(initial_data):
     return initial_data["officer"]
 
 
-def everything_public(client, decision):
-    """All that the public can read that could hold the words of the decision."""
+def fetch_public_pages(client, decision):
+    """Return the content of every public page that could show the decision, by URL."""
     meeting = decision.agenda_item.meeting_id
-    addresses = [
+    urls = [
         "/decisions/",
         "/decisions.json",
         f"/decisions/{decision.pk}/",
@@ -54,21 +54,21 @@ def everything_public(client, decision):
         f"/bodies/{decision.body.slug}/",
         "/strategies/send-strategy/",
     ]
-    return {address: client.get(address).content.decode() for address in addresses}
+    return {url: client.get(url).content.decode() for url in urls}
 
 
 def test_a_decision_is_withheld_everywhere_at_once(client, officer, decision):
-    assert SECRET in everything_public(client, decision)[f"/decisions/{decision.pk}/"]
+    assert SECRET in fetch_public_pages(client, decision)[f"/decisions/{decision.pk}/"]
 
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
-    shown = everything_public(client, decision)
+    shown = fetch_public_pages(client, decision)
     assert [address for address, text in shown.items() if SECRET in text] == []
     assert "Part withheld on" in shown[f"/decisions/{decision.pk}/"]
     assert "personal data" in shown[f"/decisions/{decision.pk}/"]
 
 
-def test_one_part_is_withheld_and_the_rest_stays(client, officer, decision):
+def test_withholding_one_field_leaves_the_rest(client, officer, decision):
     redaction_actions.withhold(subject=decision, part="reasons", ground=PERSONAL, by=officer)
 
     page = client.get(f"/decisions/{decision.pk}/").content.decode()
@@ -77,10 +77,10 @@ def test_one_part_is_withheld_and_the_rest_stays(client, officer, decision):
 
 
 @pytest.mark.slow
-def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(client, officer, send_board):
+def test_withheld_snapshot_is_hidden_and_chain_verifies(client, officer, send_board):
     adopted = making.adopted(send_board, slug="2027", text=SECRET)
-    address = "/strategies/send-strategy/2027/"
-    assert SECRET in client.get(address).content.decode()
+    url = "/strategies/send-strategy/2027/"
+    assert SECRET in client.get(url).content.decode()
 
     record = f"/decisions/{adopted.pins.get().decisions.get().pk}.json"
     assert SECRET in client.get(record).json()["exact_text"]["html"]
@@ -88,14 +88,14 @@ def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(cli
     redaction_actions.withhold(subject=adopted.pins.get(), ground=PERSONAL, by=officer)
 
     assert "exact_text" not in client.get(record).json()
-    assert SECRET not in client.get(address).content.decode()
-    assert "Part withheld on" in client.get(address).content.decode()
+    assert SECRET not in client.get(url).content.decode()
+    assert "Part withheld on" in client.get(url).content.decode()
     assert not integrity.verify().problems
 
 
 @pytest.mark.slow
-def test_withheld_words_are_known_again_as_html_writes_them(client, officer, send_board):
-    """Also in the record that is downloaded."""
+def test_html_escaped_repeats_are_hidden(client, officer, send_board):
+    """This includes the JSON download."""
     adopted = making.adopted(send_board, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
     adopted.excerpt = "Sam & Kim Jones of Elm Street"
     chain.save_with_entry(adopted, action="edition.described", by=BY)
@@ -108,8 +108,8 @@ def test_withheld_words_are_known_again_as_html_writes_them(client, officer, sen
     assert "exact_text" not in client.get(f"{decided}.json").json()
 
 
-def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, officer, send_board):
-    """What is pressed on the edition's own page says “All of it”."""
+def test_withholding_edition_hides_its_snapshots(client, officer, send_board):
+    """The button on the edition's page offers to withhold all of it."""
     adopted = making.adopted(send_board, slug="2027", text=SECRET)
     decided = f"/decisions/{adopted.passages.get().submissions.get().decisions.get().pk}/text/"
     assert SECRET in client.get(decided).content.decode()
@@ -128,14 +128,18 @@ def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, office
 
 
 @pytest.mark.slow
-def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client, officer, send_board, route):
-    """From the minutes of the meeting, what was asked for there, and what the body says of it later."""
+def test_withheld_edition_title_is_hidden_in_minutes_and_actions(client, officer, send_board, route):
+    """It is removed from the minutes, the actions and later meetings."""
     edition = making.draft(send_board, titled="Where Sam Jones lives")
     making.submit(edition, route, send_board)
-    item = making.item(send_board, making.waiting(edition))
+    item = making.item(send_board, making.pending_submission(edition))
     making.settle(send_board, making.record(send_board, item))
     action_items.assign_action(
-        body=send_board.body, agenda_item=item, text=f"Print “{edition.title}”.", owner_title="Clerk", by=send_board.clerk
+        body=send_board.body,
+        agenda_item=item,
+        text=f"Print “{edition.title}”.",
+        owner_title="Clerk",
+        by=send_board.clerk,
     )
     later = making.item(send_board)
     for meeting in (item.meeting, later.meeting):
@@ -152,10 +156,12 @@ def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client
 
 
 @pytest.mark.slow
-def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer, send_board):
-    """Whether the item was put off or its meeting was called off; a paper that comes along as well."""
+def test_redaction_follows_item_to_later_agendas(client, officer, send_board):
+    """This applies to deferred items, postponed meetings and their papers."""
     put_off = making.item(send_board)
-    next_one = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk)
+    next_one = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk
+    )
     redaction_actions.withhold(subject=put_off, part="title", ground=PERSONAL, by=officer)
     making.settle(send_board, making.record(send_board, put_off, Outcome.DEFERRED))
     again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=next_one, by=send_board.clerk)
@@ -173,7 +179,7 @@ def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer
     assert not integrity.verify().problems
 
     on_the_first = Withholding.objects.get(subject=f"agendaitem:{put_off.pk}")
-    assert "on all 3 at once" in LiftForm(about=on_the_first).says
+    assert "on all 3 at once" in LiftForm(about=on_the_first).intro
     redaction_actions.lift(withholding=on_the_first, why="Nobody is named.", by=officer)
 
     for meeting in (put_off.meeting, last):
@@ -183,8 +189,8 @@ def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer
 
 
 @pytest.mark.slow
-def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came(client, officer, send_board):
-    """Put off by one meeting, and by the next with its papers out: these stay where everyone reads them."""
+def test_redaction_applies_to_earlier_agendas(client, officer, send_board):
+    """The item was deferred, then moved from a cancelled meeting whose papers stay public."""
     put_off = making.item(send_board)
     soon, later = (
         schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days), by=send_board.clerk)
@@ -205,30 +211,30 @@ def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came
 
     shown = [client.get(page).content.decode() for page in pages]
     assert [words for words in (last.title, SECRET) for text in shown if words in text] == []
-    assert "on all 3 at once" in LiftForm(about=Withholding.objects.filter(part="title").first()).says
+    assert "on all 3 at once" in LiftForm(about=Withholding.objects.filter(part="title").first()).intro
 
 
-def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, officer, send_board):
+def test_withheld_file_and_its_name_are_hidden(client, officer, send_board):
     item = making.item(send_board, held=False)
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
     chain.save_with_entry(meeting, action="meeting.moved", by=BY)
-    kept = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
-    papers.attach_paper(agenda_item=item, file=kept, title="A letter", by=send_board.clerk)
+    file = file_actions.store_file(name="letter.txt", data=SECRET.encode(), by=send_board.clerk)
+    papers.attach_paper(agenda_item=item, file=file, title="A letter", by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
-    address = f"/meetings/{meeting.pk}/papers/1/letter.txt"
-    told = f"/meetings/{meeting.pk}/papers/1/", f"/meetings/{meeting.pk}/pack/"
-    assert client.get(address).status_code == 200
-    assert all("letter.txt" in client.get(each).content.decode() for each in told)
+    url = f"/meetings/{meeting.pk}/papers/1/letter.txt"
+    listing_urls = f"/meetings/{meeting.pk}/papers/1/", f"/meetings/{meeting.pk}/pack/"
+    assert client.get(url).status_code == 200
+    assert all("letter.txt" in client.get(each).content.decode() for each in listing_urls)
 
     redaction_actions.withhold(subject=Paper.objects.get(), ground=PERSONAL, by=officer)
 
-    assert client.get(address).status_code == 404
-    shown = [client.get(each).content.decode() for each in told]
+    assert client.get(url).status_code == 404
+    shown = [client.get(each).content.decode() for each in listing_urls]
     assert not [text for text in shown if "letter.txt" in text or "to follow" in text]
 
 
-def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send_board):
+def test_withheld_name_is_shown_as_seat(client, officer, send_board):
     member = making.member(send_board.body, Seat.COUNCILLOR, "Ann Lee")
     member.public_form = Membership.PublicForm.NAME
     chain.save_with_entry(member, action="membership.named", by=BY)
@@ -240,9 +246,11 @@ def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send_board):
     assert not integrity.verify().problems
 
 
-def test_a_withheld_name_is_read_with_the_article_of_its_seat(officer, send_board, item):
+def test_seat_label_has_correct_article(officer, send_board, item):
     member = making.member(send_board.body, Seat.NHS, "Ann Lee")
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="It was for Ann Lee to say.", by=send_board.clerk)
+    minutes = minutes_actions.write_minutes(
+        meeting=item.meeting, text="It was for Ann Lee to say.", by=send_board.clerk
+    )
     redaction_actions.withhold(subject=member, ground=PERSONAL, by=officer)
 
     with as_the_public():
@@ -252,10 +260,10 @@ def test_a_withheld_name_is_read_with_the_article_of_its_seat(officer, send_boar
     assert Membership.objects.get(pk=member.pk).public_name == "an NHS representative"
 
 
-def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, send_board, item):
+def test_seat_label_is_capitalised_at_line_start(officer, send_board, item):
     member = making.member(send_board.body, Seat.COUNCILLOR, "Ann Lee")
-    said = "Ann Lee spoke, and Ann Lee left.\n- Ann Lee: in the room\nApologies: Ann Lee"
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=said, by=send_board.clerk)
+    text = "Ann Lee spoke, and Ann Lee left.\n- Ann Lee: in the room\nApologies: Ann Lee"
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=text, by=send_board.clerk)
     redaction_actions.withhold(subject=member, ground=PERSONAL, by=officer)
 
     with as_the_public():
@@ -264,7 +272,7 @@ def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, sen
     assert read == "A councillor spoke, and a councillor left.\n- A councillor: in the room\nApologies: A councillor"
 
 
-def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision):
+def test_lifting_requires_reason(client, officer, decision):
     withheld = redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
     with raises_code(ActionError, "reason_required"):
         redaction_actions.lift(withholding=withheld, why=" ", by=officer)
@@ -281,7 +289,7 @@ def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision)
         ({"ground": "because"}, "Enter the ground"),
     ],
 )
-def test_a_withholding_is_refused_with_what_to_do(officer, decision, changed, because):
+def test_invalid_withholding_is_rejected(officer, decision, changed, because):
     with pytest.raises(ActionError, match=because):
         redaction_actions.withhold(**{"subject": decision, "ground": PERSONAL, "by": officer} | changed)
 
@@ -293,25 +301,27 @@ def test_only_the_monitoring_officer_withholds(send_board, decision):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=send_board.clerk)
 
 
-def test_twice_is_refused(officer, decision):
+def test_withholding_twice_is_rejected(officer, decision):
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
     with raises_code(ActionError, "already_withheld"):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
 
-def test_a_reference_that_is_not_there_is_refused(db):
+def test_unknown_reference_is_rejected(db):
     with pytest.raises(ActionError, match="There is no record “decision:99”"):
         references.row_of("decision:99")
     with pytest.raises(ActionError, match="There is no record “person:1”"):
         references.row_of("person:1")
 
 
-def test_an_action_withheld_is_gone_from_the_action_sheet(client, officer, send_board, decision):
-    action = chain.save_with_entry(MeetingAction(body=send_board.body, text=f"Ring {SECRET}"), action="action.added", by=BY)
-    address = f"/meetings/{decision.agenda_item.meeting_id}/actions/"
-    assert SECRET in client.get(address).content.decode()
+def test_withheld_action_is_hidden_from_action_sheet(client, officer, send_board, decision):
+    action = chain.save_with_entry(
+        MeetingAction(body=send_board.body, text=f"Ring {SECRET}"), action="action.added", by=BY
+    )
+    url = f"/meetings/{decision.agenda_item.meeting_id}/actions/"
+    assert SECRET in client.get(url).content.decode()
 
     redaction_actions.withhold(subject=action, ground=PERSONAL, by=officer)
 
-    assert SECRET not in client.get(address).content.decode()
+    assert SECRET not in client.get(url).content.decode()

@@ -1,4 +1,4 @@
-"""How long a decision can be called in, and scrutiny waits for its answer."""
+"""Call-in periods and the deadline for responding to scrutiny."""
 
 from datetime import UTC, date, datetime, time, timedelta
 
@@ -34,7 +34,7 @@ def at(text: str) -> datetime:
         ("2026-10-23 10:00", "2026-10-30 16:30"),
     ],
 )
-def test_it_closes_at_the_hour_on_the_fifth_working_day(published, closes):
+def test_closes_at_cut_off_on_fifth_working_day(published, closes):
     assert call_in_window(at(published), cut_off=time(16, 30)).closes == at(closes)
 
 
@@ -47,13 +47,13 @@ def test_it_closes_at_the_hour_on_the_fifth_working_day(published, closes):
         ("2026-11-23 16:30", False),
     ],
 )
-def test_a_request_at_the_hour_itself_is_too_late(received, in_time):
+def test_request_at_cut_off_is_late(received, in_time):
     window = call_in_window(at("2026-11-16 10:00"), cut_off=time(16, 30))
 
     assert window.is_open(at(received)) is in_time
 
 
-def test_without_an_hour_it_closes_with_the_day():
+def test_without_cut_off_closes_at_end_of_day():
     window = call_in_window(at("2026-11-16 23:50"))
 
     assert window.closes == at("2026-11-24 00:00")
@@ -66,7 +66,7 @@ def test_without_an_hour_it_closes_with_the_day():
         ("2026-10-19 10:00", datetime(2026, 10, 26, 16, 30, tzinfo=UTC)),
     ],
 )
-def test_the_hour_is_londons_on_both_sides_of_the_clock_change(published, closes_in_utc):
+def test_cut_off_uses_london_time(published, closes_in_utc):
     assert call_in_window(at(published), cut_off=time(16, 30)).closes == closes_in_utc
 
 
@@ -79,7 +79,7 @@ def test_days_on_which_the_council_is_closed_do_not_count():
 
 
 @given(moments, hours, st.integers(1, 15))
-def test_there_are_always_that_many_working_days_in_it(published_at, cut_off, days):
+def test_period_contains_required_working_days(published_at, cut_off, days):
     window = call_in_window(published_at, days=days, cut_off=cut_off)
     first, last = window.opens.astimezone(LONDON).date(), (window.closes - timedelta(seconds=1)).date()
 
@@ -107,12 +107,12 @@ def test_publishing_later_never_closes_it_earlier(published_at, cut_off, later):
         (date(2026, 11, 24), date(2027, 1, 23)),
     ],
 )
-def test_scrutiny_is_answered_within_two_months_that_begin_with_the_day_of_receipt(received, due):
+def test_response_is_due_two_months_from_receipt(received, due):
     assert response_due(received) == due
 
 
 @given(st.dates(date(2019, 1, 1), date(2035, 12, 31)), st.integers(1, 12))
-def test_months_end_as_the_calendar_has_them(received, months):
+def test_response_deadline_follows_calendar_months(received, months):
     due = response_due(received, months=months)
 
     assert due <= received + relativedelta(months=months) <= due + timedelta(days=1)

@@ -1,4 +1,4 @@
-"""Clear days: for the papers of a meeting and for key decisions."""
+"""Clear days for meeting papers and key decisions."""
 
 from datetime import UTC, date, datetime, time, timedelta
 
@@ -66,16 +66,16 @@ def test_papers_published_after_hours_count_from_the_next_working_day(published,
         (datetime(2026, 6, 30, 23, 30, tzinfo=UTC), date(2026, 7, 1)),  # half past midnight in London
     ],
 )
-def test_the_hour_is_londons(utc, day):
+def test_cut_off_uses_london_time(utc, day):
     assert ClearDays(cut_off=CLOSING).day_of(utc) == day
 
 
-def test_a_moment_without_a_time_zone_is_refused():
+def test_naive_datetime_is_rejected():
     with pytest.raises(ValueError, match="time zone"):
         ClearDays().day_of(datetime.fromisoformat("2026-11-16 10:00"))
 
 
-def test_the_papers_deadline_is_the_last_day_that_is_early_enough():
+def test_papers_deadline():
     assert ClearDays().latest(date(2026, 11, 24), 5) == date(2026, 11, 16)
     assert ClearDays().latest(date(2027, 1, 5), 5) == date(2026, 12, 23)
     assert ClearDays(EVERY_DAY).latest(date(2026, 11, 24), 5) == date(2026, 11, 18)
@@ -120,13 +120,13 @@ def test_a_key_decision_needs_twenty_eight_clear_days():
     ]
 
 
-def test_the_general_exception_needs_five_clear_days_and_a_word_to_the_chair_of_scrutiny():
-    told = Publicity(exception_at=at("2026-11-16 10:00"), chair_informed=True)
-    untold = Publicity(exception_at=at("2026-11-16 10:00"))
+def test_general_exception_needs_five_days_and_informed_chair():
+    informed = Publicity(exception_at=at("2026-11-16 10:00"), chair_informed=True)
+    not_informed = Publicity(exception_at=at("2026-11-16 10:00"))
 
-    assert validate_key_decision_notice(told, decided_on=date(2026, 11, 24)) == []
-    assert "4 clear days" in validate_key_decision_notice(told, decided_on=date(2026, 11, 23))[0]
-    assert "chair of scrutiny" in validate_key_decision_notice(untold, decided_on=date(2026, 11, 24))[0]
+    assert validate_key_decision_notice(informed, decided_on=date(2026, 11, 24)) == []
+    assert "4 clear days" in validate_key_decision_notice(informed, decided_on=date(2026, 11, 23))[0]
+    assert "chair of scrutiny" in validate_key_decision_notice(not_informed, decided_on=date(2026, 11, 24))[0]
 
 
 def test_an_exception_does_not_matter_when_notice_was_long_enough():
@@ -137,10 +137,10 @@ def test_an_exception_does_not_matter_when_notice_was_long_enough():
 
 @pytest.mark.parametrize(("agreed_by", "allowed"), [("Chair of scrutiny", True), ("", False), ("  ", False)])
 def test_special_urgency_needs_someones_agreement(agreed_by, allowed):
-    reasons = validate_key_decision_notice(Publicity(urgency_agreed_by=agreed_by), decided_on=date(2026, 11, 24))
+    errors = validate_key_decision_notice(Publicity(urgency_agreed_by=agreed_by), decided_on=date(2026, 11, 24))
 
-    assert (reasons == []) is allowed
+    assert (errors == []) is allowed
 
 
-def test_a_key_decision_nobody_was_told_of_is_refused():
+def test_key_decision_without_notice_is_rejected():
     assert error_codes(validate_key_decision_notice(Publicity(), decided_on=date(2026, 11, 24))) == ["no_notice"]

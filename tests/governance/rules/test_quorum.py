@@ -1,4 +1,4 @@
-"""The quorum of one item, from who was there when it was taken."""
+"""The quorum for an item, from who was present when it was taken."""
 
 from datetime import time, timedelta
 
@@ -11,9 +11,9 @@ from governance.bodies.actions import appointments
 from governance.meetings.actions import attendance
 from governance.models import Attendance, Body, LegalKind, Seat, Terms
 from governance.rules import quorum
-from governance.rules.attendance import Presence, AttendancePeriod
+from governance.rules.attendance import AttendancePeriod, Presence
 from governance.rules.quorum import calculate_quorum
-from tests.factories.governance import BY, LONG_AGO, attend, board, item, member, slip_in
+from tests.factories.governance import BY, LONG_AGO, attend, board, item, member, save_without_ledger
 
 RULE = {
     "at_least": 3,
@@ -23,11 +23,13 @@ SEATS = (Seat.COUNCILLOR, Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER)
 HALF_PAST_TWO = time(14, 30)
 
 
-def presences(*seats, **told):
-    return [Presence(person=number, seat=seat, **told) for number, seat in enumerate(seats)]
+def presences(*seats, **options):
+    return [Presence(person=number, seat=seat, **options) for number, seat in enumerate(seats)]
 
 
-def of(present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, setting=Terms.Quorum.RULE, **told):
+def quorum_for(
+    present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, setting=Terms.Quorum.RULE, **told
+):
     return calculate_quorum(
         setting=setting,
         rule=rule,
@@ -51,24 +53,24 @@ def of(present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, se
     ],
 )
 def test_a_quorum_counts_members_and_seats(seats, met, said):
-    found = of(presences(*seats))
+    result = quorum_for(presences(*seats))
 
-    assert found.met is met
-    assert said in found.sentences
-    assert (found.present, found.members, found.required) == (len(seats), 4, 3)
-
-
-def test_the_rule_is_said_in_words():
-    assert "The quorum is 3, including at least 1 councillor and 1 NHS representative." in of([]).sentences
+    assert result.met is met
+    assert said in result.sentences
+    assert (result.present, result.members, result.required) == (len(seats), 4, 3)
 
 
-def test_it_says_how_many_of_a_seat_were_missing():
+def test_rule_is_described():
+    assert "The quorum is 3, including at least 1 councillor and 1 NHS representative." in quorum_for([]).sentences
+
+
+def test_seat_shortfall_is_described():
     rule = {"at_least": 2, "among_them": [{"seat": Seat.COUNCILLOR, "at_least": 2}]}
 
-    found = of(presences(Seat.COUNCILLOR, Seat.NHS), rule=rule)
+    result = quorum_for(presences(Seat.COUNCILLOR, Seat.NHS), rule=rule)
 
-    assert found.met is False
-    assert "Only 1 councillor was present, and 2 were needed." in found.sentences
+    assert result.met is False
+    assert "Only 1 councillor was present, and 2 were needed." in result.sentences
 
 
 @pytest.mark.parametrize(
@@ -85,40 +87,42 @@ def test_it_says_how_many_of_a_seat_were_missing():
         (None, time(15), None, False),
     ],
 )
-def test_only_who_was_there_when_the_item_was_taken_counts(arrived, left, taken_at, counts):
-    found = of(presences(Seat.NHS, stretches=(AttendancePeriod(arrived, left),)), rule={"at_least": 1}, taken_at=taken_at)
+def test_only_members_present_for_item_count(arrived, left, taken_at, counts):
+    result = quorum_for(
+        presences(Seat.NHS, stretches=(AttendancePeriod(arrived, left),)), rule={"at_least": 1}, taken_at=taken_at
+    )
 
-    assert found.met is counts
+    assert result.met is counts
 
 
 def test_a_member_who_left_for_an_interest_does_not_count():
-    found = of([*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, left_for_item=True)])
+    result = quorum_for([*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, left_for_item=True)])
 
-    assert found.met is False
-    assert "One member declared an interest and left the room for this item." in found.sentences
+    assert result.met is False
+    assert "One member declared an interest and left the room for this item." in result.sentences
 
 
 @pytest.mark.parametrize(("in_the_room_only", "met"), [(True, False), (False, True)])
 def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in_the_room_only, met):
-    found = of(
+    result = quorum_for(
         [*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, (AttendancePeriod(online=True),))],
         in_the_room_only=in_the_room_only,
     )
 
-    assert found.met is met
-    said = "One member attended online. Only members in the room count for this body."
-    assert (said in found.sentences) is in_the_room_only
+    assert result.met is met
+    sentence = "One member attended online. Only members in the room count for this body."
+    assert (sentence in result.sentences) is in_the_room_only
 
 
 @pytest.mark.parametrize("in_the_room_only", [True, False])
-def test_a_member_online_and_the_substitute_in_the_room_are_one_either_way(in_the_room_only):
+def test_online_member_and_substitute_count_once(in_the_room_only):
     ill, deputy = Presence(1, Seat.NHS, (AttendancePeriod(online=True),)), Presence(2, Seat.NHS, stands_for=1)
     rule = {"at_least": 1, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}
 
-    found = of([ill, deputy], rule=rule, in_the_room_only=in_the_room_only)
+    result = quorum_for([ill, deputy], rule=rule, in_the_room_only=in_the_room_only)
 
-    assert (found.present, found.met) == (1, True)
-    assert any("as a substitute" in sentence for sentence in found.sentences) is in_the_room_only
+    assert (result.present, result.met) == (1, True)
+    assert any("as a substitute" in sentence for sentence in result.sentences) is in_the_room_only
 
 
 @pytest.mark.parametrize(
@@ -128,23 +132,25 @@ def test_a_member_online_and_the_substitute_in_the_room_are_one_either_way(in_th
         (Terms.Quorum.NOT_RECORDED, "The quorum is not recorded."),
     ],
 )
-def test_no_rule_and_no_record_of_one_are_said_and_neither_met_nor_missed(setting, said):
-    found = of(presences(*SEATS), setting=setting, rule={})
+def test_no_rule_gives_unknown_result(setting, said):
+    result = quorum_for(presences(*SEATS), setting=setting, rule={})
 
-    assert found.met is None
-    assert found.required is None
-    assert said in found.sentences
+    assert result.met is None
+    assert result.required is None
+    assert said in result.sentences
 
 
 def test_a_person_in_two_seats_counts_once_and_fills_both():
     twice = [Presence(1, Seat.COUNCILLOR), Presence(1, Seat.NHS), Presence(2, Seat.SCHOOL)]
 
-    found = of(twice, rule=RULE | {"at_least": 2})
+    result = quorum_for(twice, rule=RULE | {"at_least": 2})
 
-    assert (found.present, found.met) == (2, True)
+    assert (result.present, result.met) == (2, True)
 
 
-stretches = st.builds(AttendancePeriod, arrived=st.none() | st.times(), left=st.none() | st.times(), online=st.booleans())
+stretches = st.builds(
+    AttendancePeriod, arrived=st.none() | st.times(), left=st.none() | st.times(), online=st.booleans()
+)
 people = st.builds(
     Presence,
     person=st.integers(0, 6),
@@ -155,8 +161,8 @@ people = st.builds(
 
 @given(st.lists(people, max_size=8), people, st.none() | st.times(), st.booleans())
 def test_one_more_member_without_an_interest_never_breaks_a_quorum(present, another, taken_at, in_the_room_only):
-    before = of(present, taken_at=taken_at, in_the_room_only=in_the_room_only)
-    after = of([*present, another], taken_at=taken_at, in_the_room_only=in_the_room_only)
+    before = quorum_for(present, taken_at=taken_at, in_the_room_only=in_the_room_only)
+    after = quorum_for([*present, another], taken_at=taken_at, in_the_room_only=in_the_room_only)
 
     assert after.present >= before.present
     assert after.met or not before.met
@@ -176,12 +182,12 @@ def test_one_more_member_without_an_interest_never_breaks_a_quorum(present, anot
         ({"at_least": 3, "among_them": {"seat": Seat.NHS}}, False),
     ],
 )
-def test_only_a_rule_that_can_be_computed_is_well_formed(rule, is_well_formed):
+def test_rule_validation(rule, is_well_formed):
     assert (quorum.validate_rule(rule) == []) is is_well_formed
 
 
 @pytest.mark.django_db
-def test_it_is_read_from_attendance_interests_and_the_terms_of_the_day():
+def test_quorum_uses_attendance_interests_and_terms():
     send = board(rule=RULE, seats=SEATS)
     agenda_item = item(send)
     attend(agenda_item, send.clerk, *send.members[:3])
@@ -211,11 +217,11 @@ def test_apologies_observers_and_former_members_do_not_count():
         meeting=agenda_item.meeting, membership=send.members[0], state=Attendance.State.APOLOGIES, by=send.clerk
     )
     former.valid_to = timezone.localdate() - timedelta(days=1)
-    slip_in(former)  # ended when nothing kept a seat until its holder last came
+    save_without_ledger(former)  # validation would reject an end date before their last attendance
 
-    found = quorum.for_item(agenda_item)
+    result = quorum.for_item(agenda_item)
 
-    assert (found.present, found.members, found.met) == (0, 1, False)
+    assert (result.present, result.members, result.met) == (0, 1, False)
 
 
 @pytest.mark.django_db
@@ -232,14 +238,14 @@ def test_the_legal_kind_decides_whether_online_counts(kind, met):
 @pytest.mark.parametrize(
     ("official_record", "met"), [(Body.OfficialRecord.HERE, False), (Body.OfficialRecord.ELSEWHERE, None)]
 )
-def test_where_the_signed_minutes_are_elsewhere_no_attendance_is_unknown(official_record, met):
+def test_missing_attendance_is_unknown_if_minutes_are_elsewhere(official_record, met):
     wellbeing = board(rule={"at_least": 1}, seats=[Seat.NHS], official_record=official_record)
 
     assert quorum.for_item(item(wellbeing)).met is met
 
 
 @pytest.mark.django_db
-def test_who_left_for_an_interest_left_every_seat_they_hold():
+def test_interest_applies_to_all_of_a_persons_seats():
     send = board(rule={"at_least": 1, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}, seats=[Seat.COUNCILLOR])
     councillor = send.members[0]
     nurse = appointments.seat_member(
@@ -251,5 +257,5 @@ def test_who_left_for_an_interest_left_every_seat_they_hold():
 
     attendance.declare_interest(agenda_item=agenda_item, membership=councillor, by=send.clerk)
 
-    found = quorum.for_item(agenda_item)
-    assert (found.present, found.met) == (0, False)
+    result = quorum.for_item(agenda_item)
+    assert (result.present, result.met) == (0, False)

@@ -1,4 +1,4 @@
-"""Two other officers let one person do two duties on one item; that is said of the decision for good."""
+"""Exceptions to separation of duties: two officers approve, and the decision is flagged permanently."""
 
 from datetime import timedelta
 
@@ -22,17 +22,17 @@ from tests.factories.governance import (
     member,
     person,
     record,
+    recording_errors,
     route,
     settle,
     submit,
-    why_not_recorded,
 )
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """A board has before it a text that its clerk wrote some of."""
+    """An agenda item for a text that the clerk helped to write."""
     send = board("SEND Board")
     submission = submit(draft(send, author=send.clerk), route(send), send)
     return {"send": send, "written_by_the_clerk": item(send, submission)}
@@ -44,86 +44,86 @@ def written_by_the_clerk(initial_data):
 
 
 def officer(send, name, post):
-    found = person(name)
-    appointments.appoint(person=found, body=send.body, post=post, valid_from=LONG_AGO, by=BY)
-    return found
+    holder = person(name)
+    appointments.appoint(person=holder, body=send.body, post=post, valid_from=LONG_AGO, by=BY)
+    return holder
 
 
-def proposed(send, agenda_item, duty=Override.Duty.RECORD, **changed):
-    usual = {
+def request_override(send, agenda_item, duty=Override.Duty.RECORD, **changed):
+    defaults = {
         "agenda_item": agenda_item,
         "person": send.clerk,
         "duty": duty,
         "reason": "The council has one clerk.",
         "by": send.lead,
     }
-    return duty_overrides.propose_override(**usual | changed)
+    return duty_overrides.propose_override(**defaults | changed)
 
 
-def overridden(send, agenda_item, duty=Override.Duty.RECORD, **changed):
+def grant_override(send, agenda_item, duty=Override.Duty.RECORD, **changed):
     by = officer(send, "Scrutiny officer", "scrutiny_officer")
     return duty_overrides.agree_override(
-        agenda_item=agenda_item, proposal=proposed(send, agenda_item, duty, **changed), by=by
+        agenda_item=agenda_item, proposal=request_override(send, agenda_item, duty, **changed), by=by
     )
 
 
-def test_an_author_may_then_record(send_board, written_by_the_clerk):
-    assert error_codes(why_not_recorded(agenda_item=written_by_the_clerk, by=send_board.clerk)) == ["author_conflict"]
+def test_override_lets_author_record(send_board, written_by_the_clerk):
+    assert error_codes(recording_errors(agenda_item=written_by_the_clerk, by=send_board.clerk)) == ["author_conflict"]
 
-    overridden(send_board, written_by_the_clerk)
+    grant_override(send_board, written_by_the_clerk)
 
     assert record(send_board, written_by_the_clerk).recorded_by == send_board.clerk
 
 
-def test_the_recorder_may_then_confirm(send_board):
+def test_override_lets_recorder_confirm(send_board):
     agenda_item = item(send_board)
     appointments.appoint(person=send_board.clerk, body=send_board.body, post="vice_chair", valid_from=LONG_AGO, by=BY)
     decision = record(send_board, agenda_item)
-    refused("confirmer_is_recorder", confirm.confirm_decision, decision=decision, by=send_board.clerk)
+    assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=decision, by=send_board.clerk)
 
-    overridden(send_board, agenda_item, Override.Duty.CONFIRM)
+    grant_override(send_board, agenda_item, Override.Duty.CONFIRM)
 
     assert confirm.confirm_decision(decision=decision, by=send_board.clerk)
 
 
-def test_it_is_said_of_the_decision_for_good_and_in_a_register(send_board, written_by_the_clerk):
-    override = overridden(send_board, written_by_the_clerk)
-    found = follow_up.for_decision(record(send_board, written_by_the_clerk))
+def test_override_is_shown_on_decision_and_in_register(send_board, written_by_the_clerk):
+    override = grant_override(send_board, written_by_the_clerk)
+    result = follow_up.for_decision(record(send_board, written_by_the_clerk))
 
-    assert found.overrides == (override,)
-    said = " ".join(follow_up.describe(found))
-    assert "two officers approved" in said
-    assert "Clerk" not in said, "names are inside only"
+    assert result.overrides == (override,)
+    text = " ".join(follow_up.describe(result))
+    assert "two officers approved" in text
+    assert "Clerk" not in text, "names are inside only"
     assert list(decision_selectors.overrides(body=send_board.body)) == [override]
 
 
-def test_an_interest_nobody_overrides(send_board):
+def test_interest_cannot_be_overridden(send_board):
     agenda_item = item(send_board)
     seat = member(send_board.body, Seat.COUNCIL_OFFICER, "A seat of the clerk")
     attendance.declare_interest(agenda_item=agenda_item, membership=seat, by=send_board.clerk)
-    overridden(send_board, agenda_item, person=seat.person)
+    grant_override(send_board, agenda_item, person=seat.person)
 
-    assert "You declared an interest" in " ".join(why_not_recorded(agenda_item=agenda_item, by=seat.person))
+    assert "You declared an interest" in " ".join(recording_errors(agenda_item=agenda_item, by=seat.person))
 
 
-def test_it_is_asked_for_by_an_officer_who_is_not_the_one_and_with_a_reason(send_board, wellbeing, written_by_the_clerk):
+def test_request_validation(send_board, wellbeing, written_by_the_clerk):
     item_of = {"send": send_board, "agenda_item": written_by_the_clerk}
 
-    refused("override_for_self", proposed, **item_of, by=send_board.clerk)
-    refused("not_an_officer", proposed, **item_of, by=wellbeing.clerk)
-    refused("not_an_officer", proposed, **item_of, by=send_board.chair)
-    refused("reason_required", proposed, **item_of, reason=" ")
-    proposed(send_board, written_by_the_clerk)
-    refused("override_already_requested", proposed, **item_of)
+    assert_rejected("override_for_self", request_override, **item_of, by=send_board.clerk)
+    assert_rejected("not_an_officer", request_override, **item_of, by=wellbeing.clerk)
+    assert_rejected("not_an_officer", request_override, **item_of, by=send_board.chair)
+    assert_rejected("reason_required", request_override, **item_of, reason=" ")
+    request_override(send_board, written_by_the_clerk)
+    assert_rejected("override_already_requested", request_override, **item_of)
 
 
-def test_another_officer_agrees_who_is_not_the_one_either(send_board, wellbeing, written_by_the_clerk):
-    agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposed(send_board, written_by_the_clerk)}
+def test_approval_validation(send_board, wellbeing, written_by_the_clerk):
+    agreeing = {"agenda_item": written_by_the_clerk, "proposal": request_override(send_board, written_by_the_clerk)}
 
-    refused("approver_is_requester", duty_overrides.agree_override, **agreeing, by=send_board.lead)
-    refused("approver_is_subject", duty_overrides.agree_override, **agreeing, by=send_board.clerk)
-    refused("not_an_officer", duty_overrides.agree_override, **agreeing, by=wellbeing.clerk)
-    refused(
+    assert_rejected("approver_is_requester", duty_overrides.agree_override, **agreeing, by=send_board.lead)
+    assert_rejected("approver_is_subject", duty_overrides.agree_override, **agreeing, by=send_board.clerk)
+    assert_rejected("not_an_officer", duty_overrides.agree_override, **agreeing, by=wellbeing.clerk)
+    assert_rejected(
         "override_for_other_item",
         duty_overrides.agree_override,
         **agreeing | {"agenda_item": item(send_board)},
@@ -131,25 +131,25 @@ def test_another_officer_agrees_who_is_not_the_one_either(send_board, wellbeing,
     )
 
 
-def test_what_is_only_asked_for_changes_nothing(send_board, written_by_the_clerk):
-    proposed(send_board, written_by_the_clerk)
+def test_unapproved_request_has_no_effect(send_board, written_by_the_clerk):
+    request_override(send_board, written_by_the_clerk)
 
-    assert "author_conflict" in error_codes(why_not_recorded(agenda_item=written_by_the_clerk, by=send_board.clerk))
+    assert "author_conflict" in error_codes(recording_errors(agenda_item=written_by_the_clerk, by=send_board.clerk))
 
 
-def test_it_must_be_agreed_within_a_week(send_board, written_by_the_clerk):
-    proposal = proposed(send_board, written_by_the_clerk)
+def test_request_expires_after_a_week(send_board, written_by_the_clerk):
+    proposal = request_override(send_board, written_by_the_clerk)
     other = officer(send_board, "Scrutiny officer", "scrutiny_officer")
     agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposal, "by": other}
 
     with clock(timezone.now() + timedelta(days=7, minutes=1)):
-        refused("override_request_expired", duty_overrides.agree_override, **agreeing)
+        assert_rejected("override_request_expired", duty_overrides.agree_override, **agreeing)
         assert not duty_overrides.open_proposals(written_by_the_clerk).exists()
     assert duty_overrides.agree_override(**agreeing)
 
 
-def test_it_is_agreed_once(send_board, written_by_the_clerk):
-    proposal = proposed(send_board, written_by_the_clerk)
+def test_override_is_approved_only_once(send_board, written_by_the_clerk):
+    proposal = request_override(send_board, written_by_the_clerk)
     agreeing = {
         "agenda_item": written_by_the_clerk,
         "proposal": proposal,
@@ -157,18 +157,18 @@ def test_it_is_agreed_once(send_board, written_by_the_clerk):
     }
     duty_overrides.agree_override(**agreeing)
 
-    refused("override_already_approved", duty_overrides.agree_override, **agreeing)
-    refused("override_already_approved", proposed, send=send_board, agenda_item=written_by_the_clerk)
+    assert_rejected("override_already_approved", duty_overrides.agree_override, **agreeing)
+    assert_rejected("override_already_approved", request_override, send=send_board, agenda_item=written_by_the_clerk)
 
 
-def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send_board, written_by_the_clerk):
-    proposal = proposed(send_board, written_by_the_clerk)
+def test_override_is_not_needed_after_confirmation(send_board, written_by_the_clerk):
+    proposal = request_override(send_board, written_by_the_clerk)
     other = officer(send_board, "Other clerk", "clerk")
     decision = settle(send_board, record(send_board, written_by_the_clerk, by=other))
 
-    asked = {"send": send_board, "agenda_item": written_by_the_clerk}
-    refused("override_not_needed", proposed, **asked, duty=Override.Duty.CONFIRM)
-    refused(
+    arguments = {"send": send_board, "agenda_item": written_by_the_clerk}
+    assert_rejected("override_not_needed", request_override, **arguments, duty=Override.Duty.CONFIRM)
+    assert_rejected(
         "override_not_needed",
         duty_overrides.agree_override,
         agenda_item=written_by_the_clerk,
@@ -179,12 +179,12 @@ def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send_board,
     assert duty_overrides.proposals_awaiting(other) == []
 
 
-def test_who_asked_must_still_be_an_officer(send_board, written_by_the_clerk):
-    proposal = proposed(send_board, written_by_the_clerk)
+def test_requester_must_still_be_an_officer(send_board, written_by_the_clerk):
+    proposal = request_override(send_board, written_by_the_clerk)
     other = officer(send_board, "Scrutiny officer", "scrutiny_officer")
     appointments.end(dated=send_board.lead.appointments.get(), on=timezone.localdate() - timedelta(days=1), by=BY)
 
-    refused(
+    assert_rejected(
         "requester_no_longer_officer",
         duty_overrides.agree_override,
         agenda_item=written_by_the_clerk,
@@ -193,10 +193,10 @@ def test_who_asked_must_still_be_an_officer(send_board, written_by_the_clerk):
     )
 
 
-def test_everyone_finds_the_decisions_in_which_one_person_did_two_duties(send_board, written_by_the_clerk, client):
+def test_public_can_filter_decisions_by_override(send_board, written_by_the_clerk, client):
     record(send_board, item(send_board))
     assert "did two duties" not in client.get("/decisions/").content.decode()
-    overridden(send_board, written_by_the_clerk)
+    grant_override(send_board, written_by_the_clerk)
     flagged = record(send_board, written_by_the_clerk)
 
     page = client.get("/decisions/", {"duties": "two"}).content.decode()

@@ -1,4 +1,4 @@
-"""How a body agreed must be possible with who was there and what its terms say."""
+"""Votes must be consistent with attendance and the terms of reference."""
 
 from datetime import timedelta
 
@@ -19,7 +19,7 @@ SEATS = (Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER, Seat.VOLUNTARY)
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """A board all of whose members came to an item."""
+    """An agenda item attended by all the board's members."""
     send = board(seats=SEATS)
     agenda_item = item(send)
     attend(agenda_item, send.clerk, *send.members)
@@ -60,14 +60,14 @@ def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
         (Votes(votes_for=2, votes_against=2, casting_vote=True), None, "no_casting_vote"),
     ],
 )
-def test_votes_are_possible_and_carried_what_is_recorded(agenda_item, votes, outcome, said):
-    reasons = voting.validate_votes(item=agenda_item, votes=votes, outcome=outcome)
+def test_votes_must_match_attendance_and_outcome(agenda_item, votes, outcome, said):
+    errors = voting.validate_votes(item=agenda_item, votes=votes, outcome=outcome)
 
-    assert error_codes(reasons) == ([said] if said else [])
+    assert error_codes(errors) == ([said] if said else [])
 
 
 @pytest.mark.parametrize(("votes_for", "said"), [(2, ""), (3, "only when the vote is tied")])
-def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send_board, agenda_item, votes_for, said):
+def test_casting_vote_requires_tie(send_board, agenda_item, votes_for, said):
     agree(send_board.body, casting_vote=True)
     votes = Votes(votes_for=votes_for, votes_against=4 - votes_for, casting_vote=True)
 
@@ -75,7 +75,7 @@ def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send_board, agend
     assert bool(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED)) is bool(said)
 
 
-def test_by_law_whoever_presides_over_a_committee_has_a_casting_vote(db):
+def test_committee_chair_has_casting_vote_by_law(db):
     committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
     tie = Votes(votes_for=2, votes_against=2, casting_vote=True)
 
@@ -85,12 +85,12 @@ def test_by_law_whoever_presides_over_a_committee_has_a_casting_vote(db):
 def test_a_body_that_decides_by_consensus_counts_no_votes(send_board, agenda_item):
     agree(send_board.body, deciding=Terms.Deciding.CONSENSUS)
 
-    reasons = voting.validate_votes(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
+    errors = voting.validate_votes(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
 
-    assert error_codes(reasons) == ["consensus_only"]
+    assert error_codes(errors) == ["consensus_only"]
 
 
-def test_who_left_for_an_interest_neither_votes_nor_moves(send_board, agenda_item):
+def test_member_with_interest_cannot_vote_or_move(send_board, agenda_item):
     mover, seconder, *_ = send_board.members
     moved = Votes(votes_for=4, votes_against=0, mover=mover, seconder=seconder)
     assert voting.validate_votes(item=agenda_item, votes=moved) == []
@@ -103,7 +103,7 @@ def test_who_left_for_an_interest_neither_votes_nor_moves(send_board, agenda_ite
     assert "The seconder" not in reasons
 
 
-def test_nobody_seconds_what_they_moved(send_board, agenda_item):
+def test_seconder_must_differ_from_mover(send_board, agenda_item):
     mover = send_board.members[0]
 
     assert "seconder must be different" in " ".join(
@@ -113,7 +113,7 @@ def test_nobody_seconds_what_they_moved(send_board, agenda_item):
 
 
 @pytest.mark.django_db
-def test_where_the_signed_minutes_are_elsewhere_votes_are_taken_as_told():
+def test_attendance_is_not_checked_if_minutes_are_elsewhere():
     health = board("Health Board", seats=SEATS, official_record=Body.OfficialRecord.ELSEWHERE)
 
     assert voting.validate_votes(item=item(health), votes=Votes(votes_for=9, votes_against=1)) == []

@@ -46,10 +46,10 @@ from tests.factories.governance import (
     route,
     settle,
     submit,
-    waiting,
+    pending_submission,
     write,
 )
-from tests.governance.support.rejections import refused
+from tests.governance.support.rejections import assert_rejected
 
 # The Thursday before the early May bank holiday of 2026 (4 May); the fifth working day after it is 8 May.
 THURSDAY = datetime(2026, 4, 30, 11, 0, tzinfo=UTC)
@@ -199,10 +199,10 @@ class TestBeforeAnyCallIn:
         assert call_in_actions.validate_request(decision=approved, by=executive.clerk) == []
 
     def test_it_is_published_once_by_the_clerk(self, executive, scrutiny, published):
-        assert "30 April 2026" in refused(
+        assert "30 April 2026" in assert_rejected(
             "already_published", publish.publish_notice, decision=published, by=executive.clerk
         )
-        refused("not_clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
+        assert_rejected("not_clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
 
 
 class TestARequest:
@@ -226,7 +226,7 @@ class TestARequest:
         late = called_in(executive, published, may(8, 16, minute))
 
         assert edition_of(published).effective_on == may(9).date()
-        refused(
+        assert_rejected(
             "call-in period ended on 8 May 2026 at 16:00",
             call_in_actions.accept_call_in,
             call_in=late,
@@ -237,7 +237,7 @@ class TestARequest:
 
     def test_refused_it_lets_the_decision_go_on(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), signed=("Ada",))
-        refused(
+        assert_rejected(
             "too_few_signatories",
             call_in_actions.accept_call_in,
             call_in=call_in,
@@ -262,7 +262,7 @@ class TestARequest:
                 by=executive.clerk,
             )
 
-        refused("Remove: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert_rejected("Remove: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_who_sits_on_the_executive_signs_none_of_its_decisions_from_another_seat(self, executive, published):
         (ada,) = councillors("Ada")
@@ -278,7 +278,7 @@ class TestARequest:
                 by=executive.clerk,
             )
 
-        refused("Remove: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert_rejected("Remove: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_it_is_answered_once_it_is_found_valid(self, executive, published):
         call_in = called_in(executive, published, may(6, 10))
@@ -291,13 +291,13 @@ class TestARequest:
     def test_it_gives_grounds(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), grounds=" ")
 
-        refused("grounds_required", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert_rejected("grounds_required", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_it_comes_once(self, executive, published):
         called_in(executive, published, may(6, 10))
 
         with clock(may(6, 11)):
-            refused(
+            assert_rejected(
                 "already_called_in",
                 call_in_actions.receive_call_in,
                 decision=published,
@@ -315,7 +315,7 @@ class TestARequest:
         call_in = called_in(executive, unconfirmed, may(6, 10))
         anew = partial(record, executive, unconfirmed.agenda_item, replaces=unconfirmed, **WHY)
 
-        refused("decision_called_in", anew)
+        assert_rejected("decision_called_in", anew)
         call_in_actions.refuse_call_in(
             call_in=call_in, reason="The words were wrong; see the new entry.", by=executive.clerk
         )
@@ -331,7 +331,7 @@ class TestARequest:
         amending = {"mistaken": executive.body.terms.get(), "by": executive.clerk}
 
         for less in ({"call_in_days": 3}, {"call_in_days": None, "call_in_until": None}):
-            refused("call_in_would_be_late", appointments.amend_terms, agreed=less, **amending)
+            assert_rejected("call_in_would_be_late", appointments.amend_terms, agreed=less, **amending)
         appointments.amend_terms(agreed={"call_in_days": 10}, **amending)
 
         assert effective_dates.was_received_in_time(call_in)
@@ -341,7 +341,7 @@ class TestARequest:
     def test_before_it_is_published_none_is_in_time(self, executive, decision):
         call_in = called_in(executive, decision, may(1, 10))
 
-        refused("decision_unpublished", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert_rejected("decision_unpublished", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
 
 class TestTheAnswer:
@@ -367,7 +367,7 @@ class TestTheAnswer:
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         edition = edition_of(published)
         assert edition.state == EditionState.IN_GOVERNANCE
-        asked = waiting(edition)
+        asked = pending_submission(edition)
         assert (asked.body, asked.pin) == (executive.body, published.pin)
 
         with clock(may(20, 14)):
@@ -393,7 +393,7 @@ class TestTheAnswer:
             edition = draft(executive, slug="2027")
             put = submit(edition, route(send_board, executive, amending=RouteStage.Amending.ALONE), executive)
             decide(send_board, edition)
-            agenda_item = item(executive, waiting(edition))
+            agenda_item = item(executive, pending_submission(edition))
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
             changed = settle(executive, record(executive, agenda_item, amended=amended, **WHY))
@@ -402,13 +402,13 @@ class TestTheAnswer:
 
         answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
-        assert (waiting(edition).body, waiting(edition).pin) == (executive.body, put.pin)
+        assert (pending_submission(edition).body, pending_submission(edition).pin) == (executive.body, put.pin)
 
     @pytest.mark.slow
     def test_what_was_decided_again_is_not_called_in_again(self, executive, scrutiny, published, call_in):
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
-            again = settle(executive, record(executive, item(executive, waiting(edition_of(published))), **WHY))
+            again = settle(executive, record(executive, item(executive, pending_submission(edition_of(published))), **WHY))
             assert effective_dates.validate_can_be_called_in(again) == [
                 "This decision was reconsidered after a call-in and cannot be called in again."
             ]
@@ -422,7 +422,7 @@ class TestTheAnswer:
             submit(edition, route(executive, send_board), executive)
             first = decide(executive, edition, **WHY)
             publish.publish_notice(decision=first, by=executive.clerk)
-            agenda_item = item(send_board, waiting(edition))
+            agenda_item = item(send_board, pending_submission(edition))
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
             settle(send_board, record(send_board, agenda_item, amended=amended))
@@ -490,12 +490,12 @@ class TestTheAnswer:
             assert lease in offered.fields["concerns"].queryset
             drafted = record(executive, agenda_item, concerns=lease, **WHY)
             another = partial(record, executive, item(executive, days_ago=1), concerns=lease, **WHY)
-            refused("already_reconsidered", another)
+            assert_rejected("already_reconsidered", another)
             again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
 
             assert error_codes(effective_dates.validate_can_be_called_in(again)) == ["already_reconsidered"]
             assert follow_up.for_decision(lease).decided_again_by == again
-            refused("already_reconsidered", another)
+            assert_rejected("already_reconsidered", another)
 
     @pytest.mark.slow
     def test_what_comes_before_nobody_by_itself_is_on_the_clerks_desk_until_it_is_decided_again(
@@ -518,7 +518,7 @@ class TestTheAnswer:
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
             settle(
-                executive, record(executive, item(executive, waiting(edition_of(published))), Outcome.REJECTED, **WHY)
+                executive, record(executive, item(executive, pending_submission(edition_of(published))), Outcome.REJECTED, **WHY)
             )
 
         edition = edition_of(published)
@@ -559,7 +559,7 @@ class TestTheAnswer:
             meeting = settle(mistaken, record(mistaken, item(mistaken))).agenda_item.meeting
         with clock(may(20, 14)):
             answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved.", "by": mistaken.clerk}
-            refused("wrong_body", call_in_actions.answer_call_in, heard_at=meeting, **answering)
+            assert_rejected("wrong_body", call_in_actions.answer_call_in, heard_at=meeting, **answering)
             appointments.end(dated=mistaken.body.terms.get(), on=may(19).date(), by=mistaken.clerk)
             appointments.agree_terms(
                 body=mistaken.body,
@@ -580,15 +580,15 @@ class TestTheAnswer:
         other = heard(send_board, may(18, 14))
         answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved."}
 
-        refused(
+        assert_rejected(
             "meeting_not_held",
             call_in_actions.answer_call_in,
             heard_at=planned,
             by=scrutiny.clerk,
             **answering,
         )
-        refused("wrong_body", call_in_actions.answer_call_in, heard_at=other, by=send_board.clerk, **answering)
-        refused(
+        assert_rejected("wrong_body", call_in_actions.answer_call_in, heard_at=other, by=send_board.clerk, **answering)
+        assert_rejected(
             "not_clerk",
             call_in_actions.answer_call_in,
             heard_at=Meeting.objects.get(pk=planned.pk),
@@ -598,7 +598,7 @@ class TestTheAnswer:
 
     def test_withdrawn_before_anybody_heard_it_the_decision_stands_from_that_day(self, executive, published, call_in):
         with clock(may(12, 14)):
-            refused("reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk)
+            assert_rejected("reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk)
             call_in_actions.end_call_in(call_in=call_in, reason="Both withdrew it.", by=executive.clerk)
 
             told = follow_up.describe(follow_up.for_decision(published))
@@ -740,7 +740,7 @@ class TestWhatHappenedMeanwhile:
 
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
-        assert waiting(rescinded) == anew
+        assert pending_submission(rescinded) == anew
 
     def test_what_was_taken_back_or_given_up_does_not_come_back(self, executive, scrutiny, rescinded, call_in):
         submit_actions.withdraw_edition(edition=rescinded, reason="It is not wanted.", by=executive.lead)
@@ -757,7 +757,7 @@ class TestWhatHappenedMeanwhile:
         with clock(may(13)):
             assert adopt.effective_date(edition_of(published).passages.get()) is None
             assert effective_dates.is_suspended(correction)
-            refused(
+            assert_rejected(
                 "decision_is_correction",
                 call_in_actions.receive_call_in,
                 decision=correction,
@@ -771,7 +771,7 @@ class TestWhatHappenedMeanwhile:
 
         edition = edition_of(published)
         assert edition.state == EditionState.IN_GOVERNANCE
-        assert waiting(edition).body == executive.body
+        assert pending_submission(edition).body == executive.body
 
     @pytest.mark.parametrize("first", [Outcome.REJECTED, Outcome.NOTED, Outcome.AGREED_IN_PRINCIPLE])
     def test_what_the_minutes_first_called_less_can_be_called_in_once_they_say_that_it_was_approved(
@@ -791,7 +791,7 @@ class TestWhatHappenedMeanwhile:
         assert edition_of(correction).effective_on is None
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
-        assert waiting(edition_of(correction)).body == executive.body
+        assert pending_submission(edition_of(correction)).body == executive.body
 
     def test_a_notice_of_what_was_decided_on_an_older_text_brings_the_newer_one_into_force_no_earlier(
         self, executive, send_board

@@ -1,4 +1,4 @@
-"""The site's addresses with Wagtail's write API mounted, which the site itself does not have."""
+"""The site's URLs plus Wagtail's write API, which the site does not mount."""
 
 from django.urls import path
 from wagtail.api.v3.urls import api

@@ -1,4 +1,4 @@
-"""A strategy on its way through two boards, made only by the record's own writes."""
+"""Helpers that take a strategy through two boards using the real actions."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -18,7 +18,7 @@ from governance.ledger.actors import Command
 from governance.meetings.actions import agenda, schedule
 from governance.models import Body, Decision, Edition, LegalKind, Person, Post, Route, RouteStage, Submission
 from governance.states import Outcome, SubmissionState
-from tests.factories.governance import begun, needed, record_decision
+from tests.factories.governance import recent_start_time, record_decision, required_fields
 
 BY = Command("tests")
 LONG_AGO = date(2020, 1, 1)
@@ -26,7 +26,7 @@ LONG_AGO = date(2020, 1, 1)
 
 @dataclass
 class Boards:
-    """Two boards on one route, and the people who carry an edition along it."""
+    """Two boards on one approval route, and their officers."""
 
     board: Body
     wellbeing: Body
@@ -67,8 +67,8 @@ def _body(name: str, lead: Person, clerk: Person, chair: Person) -> Body:
     return body
 
 
-def shelf() -> StrategiesPage:
-    """The page under which governed pages stand, on a site of its own."""
+def strategies_page() -> StrategiesPage:
+    """Return the parent page of governed pages, creating it and its site if needed."""
     existing = StrategiesPage.objects.first()
     if existing:
         return existing
@@ -90,15 +90,15 @@ def body_of(words: str, attachment=None) -> list[tuple[str, object]]:
 
 
 def draft(cast: Boards, words: str = "Every child is heard.", slug: str = "2026", attachment=None) -> Edition:
-    """An edition with a page that holds `words`, saved as a draft by the lead officer."""
+    """Create an edition whose page holds `words`, saved as a draft by the lead officer."""
     page = StrategyPage(title=f"Strategy {slug}", slug=f"strategy-{slug}", live=False)
     page.body = body_of(words, attachment)
-    shelf().add_child(instance=page)
+    strategies_page().add_child(instance=page)
     page.save_revision(user=cast.lead.user)
-    found = cast.board.documents.first() or editions.create_document(
+    strategy = cast.board.documents.first() or editions.create_document(
         title="SEND Strategy", slug="send-strategy", kind="strategy", overseen_by=cast.board, by=BY
     )
-    return editions.create_edition(document=found, slug=slug, title=f"Strategy {slug}", page=page, by=cast.lead)
+    return editions.create_edition(document=strategy, slug=slug, title=f"Strategy {slug}", page=page, by=cast.lead)
 
 
 def submit(cast: Boards, edition: Edition) -> Submission:
@@ -108,9 +108,11 @@ def submit(cast: Boards, edition: Edition) -> Submission:
 
 
 def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, confirmed: bool = True) -> Decision:
-    """The board before which the edition is decides on it in a meeting an hour ago."""
+    """Hold a meeting on the edition's pending submission and record a decision."""
     submission = Submission.objects.get(passage__edition=edition, state=SubmissionState.PROPOSED)
-    meeting = schedule.schedule_meeting(body=submission.body, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    meeting = schedule.schedule_meeting(
+        body=submission.body, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk
+    )
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     decision = record_decision(
@@ -120,7 +122,7 @@ def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, 
         wording="Resolved: that the strategy be approved.",
         decided_on=timezone.localdate(meeting.starts_at),
         by=cast.clerk,
-        **needed(outcome),
+        **required_fields(outcome),
     )
     if confirmed:
         confirm.confirm_decision(decision=decision, by=cast.chair)
@@ -129,7 +131,7 @@ def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, 
 
 
 def adopt(cast: Boards, edition: Edition) -> Edition:
-    """Takes a draft through both boards."""
+    """Take a draft through both boards."""
     submit(cast, edition)
     decide(cast, edition)
     decide(cast, edition)
@@ -137,5 +139,5 @@ def adopt(cast: Boards, edition: Edition) -> Edition:
 
 
 def page_of(edition: Edition) -> StrategyPage:
-    """The edition's page as the database holds it now."""
+    """Reload the edition's page from the database."""
     return StrategyPage.objects.get(pk=edition.page_id)

@@ -1,18 +1,18 @@
-"""All that the database holds, whoever may read it."""
+"""Search the raw contents of the database."""
 
 from django.db import connection
 
 
-def dumped():
-    """Everything that the database holds, as text."""
-    found = []
+def dump_rows():
+    """Return every row of every table as text."""
+    rows = []
     with connection.cursor() as cursor:
         for table in connection.introspection.table_names(cursor):
             cursor.execute(f'SELECT * FROM "{table}"')
-            found += [f"{table}: {line}" for line in cursor.fetchall()]
-    return found
+            rows += [f"{table}: {line}" for line in cursor.fetchall()]
+    return rows
 
 
-def where(words):
-    """The lines of its tables that hold the words."""
-    return [line for line in dumped() if words in line]
+def rows_containing(words):
+    """Return the rows that contain `words`."""
+    return [line for line in dump_rows() if words in line]

@@ -1,5 +1,4 @@
-"""What every test of a road to publishing needs: a governed page in the two situations that matter, and
-all that the public sees of it."""
+"""Helpers for testing that an unapproved draft cannot be published by any route."""
 
 from dataclasses import dataclass
 
@@ -14,18 +13,18 @@ from governance.models import Decision, Edition, Pin
 from tests.governance.support.approval_rounds import Boards, boards, body_of, decide, document, draft, page_of, submit
 
 DECIDED = "Every child is heard."
-SLIPPED_IN = "Every child is charged a fee."
+UNAPPROVED = "Every child is charged a fee."
 
-Seen = dict[str, tuple[int, bytes]]
+Responses = dict[str, tuple[int, bytes]]
 
 
 @dataclass
 class Governed:
-    """A page whose latest draft no board has adopted, and what the public saw at first."""
+    """A page with an unapproved draft, and the public responses captured at the start."""
 
     cast: Boards
     edition: Edition
-    seen: Seen
+    seen: Responses
 
     @property
     def page(self) -> StrategyPage:
@@ -36,38 +35,38 @@ class Governed:
         return self.page.latest_revision
 
     def unchanged(self) -> bool:
-        """Whether the public still sees the same bytes, none of them slipped in."""
-        now = what_the_public_sees(self.edition)
-        return now == self.seen and not any(SLIPPED_IN.encode() in content for _, content in now.values())
+        """Return whether the public responses are the same and contain no unapproved text."""
+        now = public_responses(self.edition)
+        return now == self.seen and not any(UNAPPROVED.encode() in content for _, content in now.values())
 
 
-def on_its_route() -> Governed:
-    """Before the first board; nothing of its text is public."""
+def awaiting_approval() -> Governed:
+    """Return an edition awaiting its first board. None of its text is public."""
     cast = boards()
     edition = draft(cast, DECIDED, attachment=document())
     submit(cast, edition)
-    return Governed(cast, edition, what_the_public_sees(edition))
+    return Governed(cast, edition, public_responses(edition))
 
 
 def adopted_then_edited() -> Governed:
-    """In force, with a later draft that no board has seen."""
-    return adopt_and_edit(on_its_route())
+    """Return an edition in force with a later, unapproved draft."""
+    return adopt_and_edit(awaiting_approval())
 
 
 def adopt_and_edit(governed: Governed) -> Governed:
     for _ in range(2):
         decide(governed.cast, governed.edition)
     page = governed.page
-    page.title, page.body = "A quiet change", body_of(SLIPPED_IN)
+    page.title, page.body = "A quiet change", body_of(UNAPPROVED)
     page.save_revision(user=governed.cast.lead.user)
-    governed.seen = what_the_public_sees(governed.edition)
+    governed.seen = public_responses(governed.edition)
     return governed
 
 
-def what_the_public_sees(edition: Edition) -> Seen:
-    """Every address at which the edition, or its page, could be read. (The register says as data what it says here.)"""
+def public_responses(edition: Edition) -> Responses:
+    """Fetch every page that could show the edition. The register's data exports repeat these pages."""
     page = page_of(edition)
-    addresses = {
+    urls = {
         "/strategies/",
         edition.document.get_absolute_url(),
         edition.get_absolute_url(),
@@ -75,7 +74,7 @@ def what_the_public_sees(edition: Edition) -> Seen:
         "/decisions/",
         *(f"/decisions/{decision.pk}/text/" for decision in Decision.objects.all()),
     }
-    return {address: read(address) for address in sorted(addresses)}
+    return {url: read(url) for url in sorted(urls)}
 
 
 def read(address: str) -> tuple[int, bytes]:
@@ -84,7 +83,7 @@ def read(address: str) -> tuple[int, bytes]:
 
 
 def superuser() -> Client:
-    """A browser in which a superuser has signed in."""
+    """Return a client signed in as a superuser."""
     client = Client()
     client.force_login(get_user_model().objects.create_superuser("root@example.org"))
     assert client.get("/admin/").status_code == 200, "the tests of the admin would prove nothing"
@@ -92,7 +91,7 @@ def superuser() -> Client:
 
 
 def editor_form(page: StrategyPage, **more: str) -> dict[str, str]:
-    """What the page editor posts, with other words."""
+    """Return page editor POST data containing the unapproved text."""
     return {
         "title": page.title,
         "slug": page.slug,
@@ -102,20 +101,20 @@ def editor_form(page: StrategyPage, **more: str) -> dict[str, str]:
         "body-0-order": "0",
         "body-0-type": "heading",
         "body-0-id": "",
-        "body-0-value": SLIPPED_IN,
+        "body-0-value": UNAPPROVED,
         "comments-TOTAL_FORMS": "0",
         "comments-INITIAL_FORMS": "0",
         **more,
     }
 
 
-def file_address(governed: Governed) -> str:
-    """Where the file that was pinned with the text is read."""
+def attachment_url(governed: Governed) -> str:
+    """Return the URL of the snapshot's attachment."""
     file = Pin.objects.get().files.get()
     return f"{governed.edition.get_absolute_url()}files/{file.sha256}/{file.name}"
 
 
 def replace(upload: Document) -> None:
-    """What an editor does to the file of a document."""
+    """Replace a document's file, as an editor could."""
     upload.file.delete(save=False)
     upload.file.save("plan.txt", ContentFile(b"a quite different plan"))

@@ -1,4 +1,4 @@
-"""A record in which every text that anyone may read holds a secret of its own."""
+"""Test data in which every public text column holds a unique marker."""
 
 from datetime import timedelta
 
@@ -18,7 +18,7 @@ from governance.models import (
     PlannedDecision,
     Seat,
 )
-from governance.models.redaction.columns import SLUG_COLUMN, PUBLIC_TEXT_COLUMNS
+from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from tests.factories import governance as making
 from tests.factories.governance import BY
 
@@ -26,13 +26,13 @@ SECRET = "Sam Jones in"
 
 
 def secret(kind: str, column: str) -> str:
-    """What stands in a column; in an address, as an address has it."""
+    """Return the marker for a column, slugified for a slug."""
     words = f"{SECRET} {kind} {column}"
     return slugify(words) if column == SLUG_COLUMN else words
 
 
-def planted(row, *, action="planted", leave=()):
-    """The row with a secret in each of its withholdable texts, entered in the ledger."""
+def save_with_markers(row, *, action="planted", leave=()):
+    """Put a marker in each of the row's public text columns and save it with a ledger entry."""
     kind = row._meta.model_name
     for column in PUBLIC_TEXT_COLUMNS[kind]:
         if column not in leave:
@@ -40,14 +40,14 @@ def planted(row, *, action="planted", leave=()):
     return chain.save_with_entry(row, action=f"{kind}.{action}", by=BY)
 
 
-def everything(send) -> list:
-    """A record in which every text that anyone may read holds a secret of its own, with its rows."""
+def create_marked_rows(send) -> list:
+    """Create and return rows of many models, with a marker in each public text column."""
     adopted = making.draft(send, secret("pin", "html"), slug="2027")
     page = adopted.page.specific
     page.title = secret("pin", "title")
     page.save_revision(user=send.lead.user)
     making.submit(adopted, making.route(send), send)
-    submission = making.waiting(adopted)
+    submission = making.pending_submission(adopted)
     item = making.item(send, submission)
     meeting = item.meeting
     making.attend(item, send.clerk, *send.members)
@@ -63,20 +63,20 @@ def everything(send) -> list:
     rows = [decision, decision.pin, adopted.passages.get(), adopted.document, adopted]
     for row in rows[2:]:
         row.refresh_from_db()
-        planted(row)
+        save_with_markers(row)
     item.refresh_from_db()
-    rows += [planted(item)]
+    rows += [save_with_markers(item)]
     meeting.refresh_from_db()
-    rows += [planted(meeting)]
+    rows += [save_with_markers(meeting)]
     seat = making.member(send.body, Seat.COUNCILLOR, "Ann Lee-Smith")
     seat.public_form = Membership.PublicForm.NAME
     chain.save_with_entry(seat, action="membership.named", by=BY)
     rows += [
-        planted(Interest(agenda_item=item, membership=seat)),
-        planted(Condition(decision=decision, number=1)),
-        planted(MeetingAction(body=send.body, agenda_item=item)),
-        planted(Minutes(meeting=meeting, written_at=timezone.now())),
-        planted(
+        save_with_markers(Interest(agenda_item=item, membership=seat)),
+        save_with_markers(Condition(decision=decision, number=1)),
+        save_with_markers(MeetingAction(body=send.body, agenda_item=item)),
+        save_with_markers(Minutes(meeting=meeting, written_at=timezone.now())),
+        save_with_markers(
             PlannedDecision(
                 body=send.body, decide_from=timezone.localdate() + timedelta(days=40), noticed_at=timezone.now()
             )
@@ -85,8 +85,8 @@ def everything(send) -> list:
     return rows
 
 
-def to_come(send) -> list:
-    """A meeting to come, with a paper that is a file."""
+def create_upcoming_paper(send) -> list:
+    """Create an upcoming meeting, and return its published paper and the paper's file."""
     item = making.item(send, held=False)
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)

@@ -1,4 +1,4 @@
-"""The people of `approval_rounds`, signed in to the admin, and a board whose quorum is composite."""
+"""Signed-in admin clients for the people in `approval_rounds`, and a board with a composite quorum."""
 
 import re
 from typing import Any
@@ -20,14 +20,14 @@ def account(name: str):
 
 
 def signed_in(person: Person, *, role: str = "", **browser: Any) -> Client:
-    """A browser in which `person` is signed in, with the screens of their role (that of their name unless told)."""
+    """Return a client signed in as `person`, in the group `role` (by default inferred from their email address)."""
     role = role or GROUPS[person.user.email.partition("@")[0]]
     person.user.groups.add(Group.objects.get(name=role))
     return _client(person.user, **browser)
 
 
 def of_role(role: str) -> Client:
-    """A browser in which somebody of that group is signed in, who is not in the list of people."""
+    """Return a client signed in as a user in this group who has no `Person`."""
     user = get_user_model().objects.create_user(f"{role.lower().replace(' ', '-')}@example.org")
     user.groups.add(Group.objects.get(name=role))
     return _client(user)
@@ -40,7 +40,7 @@ def _client(user, **browser: Any) -> Client:
 
 
 def with_quorum(board: Body) -> list[Membership]:
-    """Three members, of whom two must come and one of them from the NHS."""
+    """Add three members and a quorum of two, including one from the NHS."""
     today_terms = board.terms.get()
     appointments.end(dated=today_terms, on=today_terms.valid_from, by=approval_rounds.BY)
     appointments.agree_terms(
@@ -65,15 +65,15 @@ def with_quorum(board: Body) -> list[Membership]:
 
 
 def entries() -> int:
-    """How long the ledger is: a refused change leaves it as it was."""
+    """Return the number of ledger entries, to check that a rejected action wrote none."""
     return LedgerEntry.objects.count()
 
 
 def text(response) -> str:
-    """What is read on the page."""
+    """Return the response's HTML with whitespace collapsed."""
     return " ".join(response.content.decode().split())
 
 
 def words(response) -> str:
-    """The words on the page alone."""
+    """Return the response's text without tags."""
     return " ".join(re.sub("<[^>]+>", " ", response.content.decode()).split())

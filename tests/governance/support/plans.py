@@ -23,7 +23,7 @@ class Plan:
 
 
 def draft_plan(cast: Boards) -> Plan:
-    approval_rounds.shelf()
+    approval_rounds.strategies_page()
     document = editions.create_document(
         title="SEND action plan", slug="action-plan", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=BY
     )

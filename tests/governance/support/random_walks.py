@@ -1,6 +1,7 @@
-"""A machine that walks at random through the record: whoever comes along tries whatever there is, in any
-order and at any hour. What is refused changes nothing; what is done stands in the ledger, and each state
-follows its table."""
+"""A Hypothesis state machine in which random people try random actions at random times.
+
+A rejected action must change nothing. A successful one must be in the ledger and follow the transition tables.
+"""
 
 import hashlib
 import json
@@ -74,17 +75,16 @@ SEATS = (Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER)
 WHY = {"reasons": "It is needed.", "alternatives": "None."}
 
 which = st.integers(0, 5)
-# Mostly whoever may; else the holder of another post, another board's, or somebody off the street.
+# Usually the authorised person; otherwise another post holder, another board's officer or a stranger.
 who = st.sampled_from(["right"] * 5 + ["lead", "clerk", "chair", "other board's", "stranger"])
-# Mostly what has just come up; else anything there is.
+# Usually pick the newest row; otherwise any row.
 lately = st.booleans() | st.just(True)
 outcomes = st.sampled_from([Outcome.APPROVED] * 4 + [Outcome.APPROVED_WITH_CONDITIONS] * 2 + list(Outcome))
 clocks = st.none() | st.sampled_from([time(9, 30), time(10), time(11, 15)])
 
 
 class RandomWalk(RuleBasedStateMachine):
-    """Runs within the transaction of a test, each walk from the same beginning: two boards with a quorum
-    rule, and two drafts of one strategy."""
+    """Each run starts from a savepoint with two boards, a quorum rule and two drafts of one strategy."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -127,9 +127,7 @@ class RandomWalk(RuleBasedStateMachine):
     def take_back(self, which: int, who: str) -> None:
         edition = self._edition(which)
         self._try(
-            lambda: submit_actions.return_to_draft(
-                edition=edition, reason="The wrong text.", by=self._who(who, "lead")
-            )
+            lambda: submit_actions.return_to_draft(edition=edition, reason="The wrong text.", by=self._who(who, "lead"))
         )
 
     # The clerk
@@ -207,7 +205,7 @@ class RandomWalk(RuleBasedStateMachine):
     @precondition(lambda self: AgendaItem.objects.exists())
     @rule(which=which, lately=lately, who=who, minutes=st.sampled_from([0, 0, 30]))
     def take(self, which: int, lately: bool, who: str, minutes: int) -> None:
-        """Says when an item was taken, also of a meeting that broke off."""
+        """Record when an item was taken, including at an adjourned meeting."""
         item = self._pick(AgendaItem, which, lately)
         at = timezone.localtime(item.meeting.starts_at + timedelta(minutes=minutes)).time()
         by = self._who(who, "clerk", self._board(item.meeting))
@@ -283,7 +281,7 @@ class RandomWalk(RuleBasedStateMachine):
     @precondition(lambda self: Decision.objects.write_lock().exists())
     @rule(which=which, who=who, outcome=outcomes, suspensive=st.booleans(), days=st.sampled_from([None, None, 3]))
     def correct(self, which: int, who: str, outcome: Outcome, suspensive: bool, days: int | None) -> None:
-        """A later meeting puts right what the minutes of an earlier one say, and its chair confirms that."""
+        """Correct an earlier decision at a later meeting, and confirm the correction."""
         holding = list(Decision.objects.write_lock().order_by("-pk"))
         first = holding[which % len(holding)]
         board, listed = self._board(first), AgendaItem.objects.count()
@@ -323,7 +321,7 @@ class RandomWalk(RuleBasedStateMachine):
         condition = self._pick(Condition, which, lately)
         self._try(self._discharge(condition, by=self._who(who, "clerk", self._board(condition.decision))))
 
-    # The chair, and the calendar
+    # The chair and scheduled tasks
 
     @precondition(lambda self: Decision.objects.exists())
     @rule(which=which, lately=lately, who=who)
@@ -337,11 +335,11 @@ class RandomWalk(RuleBasedStateMachine):
         edition = self._edition(which)
         self._try(lambda: adopt.bring_into_force(edition=edition, by=making.BY))
 
-    # The straight way on, since chance alone seldom comes to the end
+    # Guided steps, because random actions alone seldom reach adoption
 
     @rule(which=which, steps=st.integers(1, 10))
     def go_on(self, which: int, steps: int) -> None:
-        """The next steps of an edition, each by whoever is to take it."""
+        """Take the edition's next steps, each as the authorised person."""
         for _ in range(steps):
             if step := self._next(self._edition(which)):
                 self._try(step)
@@ -367,10 +365,10 @@ class RandomWalk(RuleBasedStateMachine):
     def _next_of_submission(self, submission: Submission) -> Callable[[], Any]:
         board = self._board(submission)
         if submission.state == SubmissionState.PROPOSED:
-            self.now += timedelta(minutes=1)  # a body meets once at a time
+            self.now += timedelta(minutes=1)  # a body cannot have two meetings at once
             return lambda: making.item(board, submission, held=False)
         item = submission.agenda_items.latest("pk")
-        if owed := _holds_up(submission).first():
+        if owed := _blocking_conditions(submission).first():
             if owed.discharge is None:
                 return self._discharge(owed, by=board.clerk)
             return lambda: confirm_actions.confirm_decision(decision=owed.discharge, by=board.chair)
@@ -395,7 +393,7 @@ class RandomWalk(RuleBasedStateMachine):
             by=by,
         )
 
-    # What is always true
+    # Invariants
 
     @invariant()
     def one_edition_at_most_is_in_force_and_none_is_public_without_its_boards(self) -> None:
@@ -411,8 +409,8 @@ class RandomWalk(RuleBasedStateMachine):
                     assert not Page.objects.get(pk=edition.page_id).live
 
     @invariant()
-    def what_is_on_an_agenda_can_be_decided_there_and_nothing_else(self) -> None:
-        # What was taken before a meeting broke off is written up as its decision.
+    def agenda_matches_submission_states(self) -> None:
+        # An item taken before an adjournment can still have its decision recorded.
         can_be_decided = Q(meeting__state__in=[*schedule_actions.TO_COME, MeetingState.HELD]) | Q(
             meeting__state=MeetingState.ADJOURNED, taken_at__isnull=False
         )
@@ -425,7 +423,7 @@ class RandomWalk(RuleBasedStateMachine):
                 assert not listed.exists(), submission
 
     @invariant()
-    def what_is_in_force_may_be_by_its_latest_passage(self) -> None:
+    def adopted_editions_match_latest_round(self) -> None:
         with self._clock():
             for edition in Edition.objects.filter(state__in=[EditionState.ADOPTED, EditionState.IN_FORCE]):
                 passage = edition.latest_passage
@@ -439,42 +437,42 @@ class RandomWalk(RuleBasedStateMachine):
                     assert day <= timezone.localdate()
 
     @invariant()
-    def every_text_on_its_route_waits_for_what_somebody_can_do(self) -> None:
+    def pending_editions_are_not_stuck(self) -> None:
         for edition in Edition.objects.filter(state=EditionState.IN_GOVERNANCE):
             passage = edition.latest_passage
             assert passage.ended_at is None
-            asked = passage.submissions.all()
-            drafts = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__in=asked)
+            submissions = passage.submissions.all()
+            drafts = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__in=submissions)
             waits_for = (
-                asked.filter(state__in=OPEN_STATES),
+                submissions.filter(state__in=OPEN_STATES),
                 drafts.filter(submission__state=SubmissionState.DECIDED),
-                *(_holds_up(each) for each in asked),
+                *(_blocking_conditions(each) for each in submissions),
             )
-            assert any(found.exists() for found in waits_for), edition
+            assert any(queryset.exists() for queryset in waits_for), edition
         assert not Submission.objects.filter(state__in=OPEN_STATES, passage__ended_at__isnull=False).exists()
 
-    # How each is tried
+    # Helpers
 
-    def _try(self, act: Callable[[], Any]) -> None:
-        """Does it, or is refused, and then nothing has changed."""
-        before, last = everything(), LedgerEntry.objects.count()
+    def _try(self, action: Callable[[], Any]) -> None:
+        """Run an action, and check that it either writes to the ledger or is rejected and changes nothing."""
+        before, last = database_digest(), LedgerEntry.objects.count()
         states = {name: _states(name) for name in TABLES}
         reasons: list[str] = []
-        tried = act.__qualname__.split(".")[1].lstrip("_")
+        tried = action.__qualname__.split(".")[1].lstrip("_")
         try:
             with self._clock():
-                act()
-        except ActionError as refused:
-            reasons = refused.reasons
+                action()
+        except ActionError as error:
+            reasons = error.reasons
             event(f"{tried} refused")
         else:
             event(f"{tried} done")
         if reasons:
             assert all(reason.strip() for reason in reasons)
-            assert everything() == before, reasons
+            assert database_digest() == before, reasons
         else:
             assert LedgerEntry.objects.count() > last
-            _assert_each_step_is_in_its_table(states, last)
+            _assert_valid_transitions(states, last)
 
     def _clock(self) -> AbstractContextManager[None]:
         return making.clock(self.now)
@@ -483,8 +481,8 @@ class RandomWalk(RuleBasedStateMachine):
         return Edition.objects.get(pk=self.drafts[which % 2].pk)
 
     def _pick(self, model: type[Any], which: int, lately: bool) -> Any:
-        found = list(model.objects.order_by("-pk"))
-        return found[0] if lately else found[which % len(found)]
+        rows = list(model.objects.order_by("-pk"))
+        return rows[0] if lately else rows[which % len(rows)]
 
     def _board(self, of: Meeting | Submission) -> making.Board:
         return self.send if of.body_id == self.send.body.pk else self.wellbeing
@@ -501,8 +499,7 @@ class RandomWalk(RuleBasedStateMachine):
 
 
 class ExecutiveWalk(RandomWalk):
-    """The same where an executive decides last, so that councillors may call its decision in: entered on the day on which
-    the request came, or days later."""
+    """A walk in which an executive decides last, so that call-ins arrive and are recorded that day or later."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -551,14 +548,14 @@ def _conditions(outcome: Outcome, *, suspensive: bool) -> dict[str, Any]:
     return {"conditions": [making.condition(suspensive=suspensive, discharging=Condition.Discharging.CHAIR)]}
 
 
-def _holds_up(submission: Submission) -> QuerySet[Condition]:
-    """The conditions for which the text waits before it goes on from there."""
+def _blocking_conditions(submission: Submission) -> QuerySet[Condition]:
+    """Return the open suspensive conditions on a submission."""
     decided = Decision.objects.write_lock().filter(submission=submission)
     return Condition.objects.filter(decision__in=decided, suspensive=True, state=ConditionState.OPEN)
 
 
-def everything() -> str:
-    """A digest of every table of governance, and of what Wagtail shows of it."""
+def database_digest() -> str:
+    """Return a digest of every governance table and the related Wagtail tables."""
     digest = hashlib.sha256()
     shown = (Page, Revision, WorkflowState)
     for model in (*apps.get_app_config("governance").get_models(), *shown):
@@ -572,8 +569,8 @@ def _states(name: str) -> dict[str, str]:
     return {f"{name}:{pk}": state for pk, state in model._base_manager.values_list("pk", "state")}
 
 
-def _assert_each_step_is_in_its_table(states: dict[str, dict[str, str]], last: int) -> None:
-    """Reads the steps from what the ledger has entered since: one act may take several."""
+def _assert_valid_transitions(states: dict[str, dict[str, str]], last: int) -> None:
+    """Check each state change in the new ledger entries, since one action may make several."""
     first = {
         "edition": EditionState.DRAFTING,
         "submission": SubmissionState.PROPOSED,

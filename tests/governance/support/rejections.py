@@ -1,4 +1,4 @@
-"""That something is refused, with which words, and that nothing was written."""
+"""Assert that an action is rejected and writes nothing to the ledger."""
 
 import re
 
@@ -9,8 +9,11 @@ from governance.models import LedgerEntry
 from tests.errors import raises_code
 
 
-def refused(because, act, **arguments):
-    """That `act` is refused with that error code or sentence, and that nothing was written. Return the message."""
+def assert_rejected(because, act, **arguments):
+    """Assert that `action` raises ActionError and writes no ledger entry. Return the message.
+
+    `code` is an error code or a part of the message.
+    """
     entries = LedgerEntry.objects.count()
     is_code = re.fullmatch("[a-z_]+", because)
     with (

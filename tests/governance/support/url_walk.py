@@ -1,4 +1,4 @@
-"""The ways to what a site says: every address of the admin's section on the record."""
+"""List the URLs of the governance admin."""
 
 from collections.abc import Iterable, Iterator
 from urllib.parse import quote_plus
@@ -14,12 +14,18 @@ from governance.exports import registry as export_registry
 from governance.models import AgendaItem, LedgerEntry, LedgerPayload
 
 
-def of_the_admin(item: AgendaItem, *, words: str) -> list[str]:
-    """Every address of the section, for everything that the item touches; and searches for `words`."""
-    return [*_of_the_section(item), *_printed(item), *_of_rows(), *_of_registers(words), *_of_the_draft(item, words)]
+def admin_urls_for(item: AgendaItem, *, words: str) -> list[str]:
+    """Return every admin URL related to the item, and searches for `words`."""
+    return [
+        *_section_urls(item),
+        *_export_urls(item),
+        *_record_urls(),
+        *_register_urls(words),
+        *_draft_urls(item, words),
+    ]
 
 
-def _of_the_section(item: AgendaItem) -> Iterator[str]:
+def _section_urls(item: AgendaItem) -> Iterator[str]:
     yield reverse("wagtailadmin_home")
     yield reverse("governance_admin:ledger-entries") + "?as=json"
     edition = item.submission.passage.edition
@@ -34,16 +40,16 @@ def _of_the_section(item: AgendaItem) -> Iterator[str]:
             yield from (f"{reverse(name)}?export={form}" for form in ("csv", "xlsx"))
 
 
-def _printed(item: AgendaItem) -> Iterator[str]:
+def _export_urls(item: AgendaItem) -> Iterator[str]:
     for kind in export_registry.KINDS:
         yield reverse("governance_admin:printed", args=[item.meeting_id, kind])
         for form in export_registry.FORMATS:
             yield reverse("governance_admin:printed-file", args=[item.meeting_id, kind, form])
 
 
-def _of_rows() -> Iterator[str]:
+def _record_urls() -> Iterator[str]:
     for kind, model in record_detail.KINDS.items():
-        for pk in _told_apart(model):
+        for pk in _sample_pks(model):
             yield reverse("governance_admin:record", args=[kind, pk])
     for word, model in action_registry.MODELS.items():
         for pk in model._base_manager.values_list("pk", flat=True):
@@ -52,15 +58,15 @@ def _of_rows() -> Iterator[str]:
             )
 
 
-def _told_apart(model: type[Model]) -> Iterable[int]:
-    """The rows of a model. Of the ledger, one for each thing that was done to each kind of row: they are shown alike."""
+def _sample_pks(model: type[Model]) -> Iterable[int]:
+    """Return a model's primary keys. For the ledger, one per action is enough, because they render alike."""
     if model not in (LedgerEntry, LedgerPayload):
         return model._base_manager.values_list("pk", flat=True)
     done = {entry.action: entry for entry in LedgerEntry.objects.select_related("payload")}
     return [entry.pk if model is LedgerEntry else entry.payload.pk for entry in done.values()]
 
 
-def _of_registers(words: str) -> Iterator[str]:
+def _register_urls(words: str) -> Iterator[str]:
     for register in (BodyAdmin(), PersonAdmin(), DecisionAdmin(), RouteAdmin(), RouteStageAdmin()):
         for pattern in register.get_admin_urls_for_registration():
             wanted = pattern.pattern.converters
@@ -69,7 +75,7 @@ def _of_registers(words: str) -> Iterator[str]:
         yield f"{reverse(register.url_helper.get_action_url_name('index'))}?q={quote_plus(words)}"
 
 
-def _of_the_draft(item: AgendaItem, words: str) -> Iterator[str]:
+def _draft_urls(item: AgendaItem, words: str) -> Iterator[str]:
     page = item.submission.passage.edition.page
     for name in ("edit", "view_draft", "history", "copy"):
         yield reverse(f"wagtailadmin_pages:{name}", args=[page.pk])
