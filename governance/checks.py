@@ -14,8 +14,8 @@ def check_triggers(databases: Iterable[str] | None = None, **kwargs: Any) -> lis
     """
     return [
         Warning(
-            f"The guard of {table} does not stand: the record could be changed without a trace.",
-            hint="Run manage.py migrate, which installs the guards anew.",
+            f"The triggers on {table} are missing or changed, so it could be modified without a trace.",
+            hint="Run manage.py migrate to reinstall them.",
             id="governance.W001",
         )
         for using in databases or []

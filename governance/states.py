@@ -98,16 +98,14 @@ EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
 
 # The actor or event that leads to each state.
 EDITION_OWNERS: dict[EditionState, str] = {
-    EditionState.DRAFTING: (
-        "the lead officer who takes it off its route, or the body that refers it back or rescinds its decision"
-    ),
-    EditionState.IN_GOVERNANCE: "the lead officer who submits a draft, a call-in that sends it back, or corrected minutes",
-    EditionState.ADOPTED: "the last body, once its chair confirms, or a call-in that came in time and is entered later",
-    EditionState.IN_FORCE: "its day, or a call-in of the one that took its place",
-    EditionState.SUPERSEDED: "the edition that takes its place",
-    EditionState.LAPSED: "the body that rescinds its decision and lets it end without a successor",
-    EditionState.WITHDRAWN: "the lead officer, or the body or its chair once it is on an agenda",
-    EditionState.REJECTED: "the body, once its chair confirms",
+    EditionState.DRAFTING: ("the lead officer returns it to draft, or a body refers it back or rescinds its decision"),
+    EditionState.IN_GOVERNANCE: "the lead officer submits it, a call-in refers it back, or minutes are corrected",
+    EditionState.ADOPTED: "the last body's approval is confirmed, or a timely call-in is recorded late",
+    EditionState.IN_FORCE: "its effective date arrives, or its successor is called in",
+    EditionState.SUPERSEDED: "a later edition comes into force",
+    EditionState.LAPSED: "the body rescinds its decision with no successor",
+    EditionState.WITHDRAWN: "the lead officer withdraws it, or the body or its chair does once it is on an agenda",
+    EditionState.REJECTED: "the body's rejection is confirmed",
 }
 
 SUBMISSION_TRANSITIONS: dict[SubmissionState, frozenset[SubmissionState]] = {
@@ -130,11 +128,11 @@ SUBMISSION_TRANSITIONS: dict[SubmissionState, frozenset[SubmissionState]] = {
 ON_AN_AGENDA = (SubmissionState.SCHEDULED, SubmissionState.PUBLISHED)
 
 SUBMISSION_OWNERS: dict[SubmissionState, str] = {
-    SubmissionState.PROPOSED: "whoever puts it before the body or takes it off an agenda; a meeting that did not decide",
-    SubmissionState.SCHEDULED: "the clerk who puts it on an agenda",
-    SubmissionState.PUBLISHED: "the clerk who publishes the papers",
-    SubmissionState.DECIDED: "the clerk who records the decision",
-    SubmissionState.WITHDRAWN: "the lead officer",
+    SubmissionState.PROPOSED: "it is submitted, removed from an agenda, or left undecided by a meeting",
+    SubmissionState.SCHEDULED: "the clerk adds it to an agenda",
+    SubmissionState.PUBLISHED: "the clerk publishes the papers",
+    SubmissionState.DECIDED: "the clerk records the decision",
+    SubmissionState.WITHDRAWN: "the lead officer withdraws it",
 }
 
 MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
@@ -160,14 +158,14 @@ MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
 }
 
 MEETING_OWNERS: dict[MeetingState, str] = {
-    MeetingState.SCHEDULED: "the clerk who convenes it",
-    MeetingState.PUBLISHED: "the clerk who publishes its papers",
-    MeetingState.HELD: "the clerk, once it has begun",
-    MeetingState.ADJOURNED: "the clerk, when it breaks off and goes on another day",
-    MeetingState.INQUORATE: "the clerk, when too few came for it to begin",
-    MeetingState.POSTPONED: "the clerk, who sets another day",
-    MeetingState.CANCELLED: "the clerk",
-    MeetingState.REPORTED: "whoever enters a past meeting from a paper that names it",
+    MeetingState.SCHEDULED: "the clerk schedules it",
+    MeetingState.PUBLISHED: "the clerk publishes the papers",
+    MeetingState.HELD: "the clerk marks it as held after it starts",
+    MeetingState.ADJOURNED: "the clerk adjourns it to another day",
+    MeetingState.INQUORATE: "the clerk records it as inquorate",
+    MeetingState.POSTPONED: "the clerk sets a new date",
+    MeetingState.CANCELLED: "the clerk cancels it",
+    MeetingState.REPORTED: "it is imported from a historical source",
 }
 
 
@@ -192,8 +190,8 @@ ITEM_TRANSITIONS: dict[ItemState, frozenset[ItemState]] = {
 }
 
 ITEM_OWNERS: dict[ItemState, str] = {
-    ItemState.LISTED: "the clerk who puts it on an agenda",
-    ItemState.TAKEN_OFF: "the clerk, before the papers are out",
+    ItemState.LISTED: "the clerk adds it to an agenda",
+    ItemState.TAKEN_OFF: "the clerk removes it before the papers are published",
 }
 
 
@@ -212,9 +210,9 @@ CONDITION_TRANSITIONS: dict[ConditionState, frozenset[ConditionState]] = {
 }
 
 CONDITION_OWNERS: dict[ConditionState, str] = {
-    ConditionState.OPEN: "the clerk who records the decision, or one that takes back that it was met",
-    ConditionState.MET: "its discharging authority, never its owner",
-    ConditionState.LAPSED: "the decision that rescinds the one it hangs on",
+    ConditionState.OPEN: "the clerk records the decision, or its discharge is reversed",
+    ConditionState.MET: "the discharging authority (never its owner) signs it off",
+    ConditionState.LAPSED: "its decision is rescinded",
 }
 
 
@@ -238,12 +236,12 @@ CALL_IN_TRANSITIONS: dict[CallInState, frozenset[CallInState]] = {
 }
 
 CALL_IN_OWNERS: dict[CallInState, str] = {
-    CallInState.RECEIVED: "the clerk, on the day the request comes",
-    CallInState.REFUSED: "the clerk, with the reason",
-    CallInState.ACCEPTED: "the clerk, which suspends the decision",
-    CallInState.UPHELD: "the meeting that heard it, or the clerk when nobody does",
-    CallInState.REFERRED_BACK: "the meeting that heard it",
-    CallInState.TO_COUNCIL: "the scrutiny meeting that heard it",
+    CallInState.RECEIVED: "the clerk records the request",
+    CallInState.REFUSED: "the clerk rules it invalid and gives a reason",
+    CallInState.ACCEPTED: "the clerk rules it valid, which suspends the decision",
+    CallInState.UPHELD: "the meeting upholds the decision, or the clerk closes it without a hearing",
+    CallInState.REFERRED_BACK: "the meeting refers the decision back",
+    CallInState.TO_COUNCIL: "scrutiny refers the decision to full Council",
 }
 
 
@@ -265,23 +263,23 @@ class Transition:
 TRANSITIONS = (
     Transition(
         "T1",
-        "an edition is begun",
+        "an edition is created",
         "lead officer",
         "documents.actions.editions.begin_edition",
         "documents.actions.editions.refusals_to_begin",
-        "the edition it follows, its period, its page",
+        "the previous edition, the period and the draft page",
     ),
     Transition(
         "T5",
-        "an edition sets out on its route",
+        "an edition is submitted for approval",
         "lead officer",
         "approvals.actions.submit.submit_edition",
         "approvals.actions.submit.refusals",
-        "the pin with its files and authors, a copy of the route",
+        "a snapshot with its files and authors, and a copy of the route",
     ),
     Transition(
         "T6",
-        "it is put on an agenda",
+        "an item is added to an agenda",
         "clerk",
         "meetings.actions.agenda.list_item",
         "meetings.actions.agenda.refusals_to_list",
@@ -289,11 +287,11 @@ TRANSITIONS = (
     ),
     Transition(
         "T6",
-        "it is taken off again, before the papers are out",
+        "an item is removed before the papers are published",
         "clerk",
         "meetings.actions.agenda.take_off_item",
         "meetings.actions.agenda.refusals_to_take_off",
-        "the reason; what was to be decided on waits for another agenda",
+        "the reason; any submission waits for another agenda",
     ),
     Transition(
         "T7",
@@ -301,7 +299,7 @@ TRANSITIONS = (
         "clerk",
         "meetings.actions.papers.publish_papers",
         "meetings.actions.papers.refusals_to_publish",
-        "the moment, the notice given or the reason for less",
+        "the time, the notice given and any reason for short notice",
     ),
     Transition(
         "T8",
@@ -309,35 +307,35 @@ TRANSITIONS = (
         "clerk",
         "decisions.actions.record.record_decision",
         "decisions.actions.record.refusals",
-        "words, reasons, votes, quorum of the item, the text",
+        "the wording, reasons, votes, quorum and snapshot",
     ),
     Transition(
         "T8",
-        "somebody decides for it between meetings",
+        "a decision is taken between meetings",
         "clerk",
         "decisions.actions.delegated.decide_outside_a_meeting",
         "decisions.actions.delegated.refusals",
-        "who decided, what gives the power; an item for the next meeting",
+        "the decision-maker and authority; an item for the next meeting",
     ),
     Transition(
         "T8",
-        "nobody decided what was entered between meetings",
+        "a decision between meetings is voided as entered by mistake",
         "clerk who recorded it",
         "decisions.actions.delegated.strike_out",
         "decisions.actions.delegated.refusals_to_strike_out",
-        "the reason; both entries; once confirmed, the text waits for the body",
+        "the reason and both entries; once confirmed, the submission reopens",
     ),
     Transition(
         "T8",
         "the decision is confirmed",
-        "chair, or who decided",
+        "chair or decision-maker",
         "decisions.actions.confirm.confirm_decision",
         "decisions.actions.confirm.refusals_to_confirm",
         "who confirmed, when and how",
     ),
     Transition(
         "T8",
-        "it is confirmed from the signed sheet",
+        "the decision is confirmed from the signed sheet",
         "another officer",
         "decisions.actions.confirm.confirm_against_sheet",
         "decisions.actions.confirm.refusals_to_confirm_against_sheet",
@@ -345,7 +343,7 @@ TRANSITIONS = (
     ),
     Transition(
         "T8",
-        "it is confirmed by a link",
+        "the decision is confirmed by a one-time link",
         "chair",
         "decisions.actions.confirm.confirm_by_link",
         "decisions.actions.confirm.refusals_to_confirm_by_link",
@@ -353,31 +351,31 @@ TRANSITIONS = (
     ),
     Transition(
         "T8",
-        "it is published",
+        "the decision is published",
         "clerk",
         "decisions.actions.publish.publish_notice",
         "decisions.actions.publish.refusals",
-        "the moment from which it can be called in",
+        "the start of the call-in period",
     ),
     Transition(
         "T8",
-        "the body changes the wording",
+        "the body amends the text",
         "lead officer",
         "decisions.actions.amend.amend_in_meeting",
         "decisions.actions.amend.refusals_to_amend_in_meeting",
-        "a pin that amends the one before",
+        "an amended snapshot",
     ),
     Transition(
         "T9",
-        "a change is said to be minor",
+        "an edition is resubmitted with minor changes",
         "lead officer",
         "decisions.actions.amend.resubmit_as_minor",
         "decisions.actions.amend.refusals_to_resubmit",
-        "the reason, a pin that amends the one before",
+        "the reason and an amended snapshot",
     ),
     Transition(
         "T9",
-        "the clerk agrees",
+        "the change is accepted as minor",
         "clerk of the body that referred it back",
         "decisions.actions.amend.agree_minor",
         "decisions.actions.amend.refusals_to_judge",
@@ -385,11 +383,11 @@ TRANSITIONS = (
     ),
     Transition(
         "T9",
-        "the clerk finds it material",
+        "the change is ruled material",
         "clerk of the body that referred it back",
         "decisions.actions.amend.find_material",
         "decisions.actions.amend.refusals_to_judge",
-        "the reason; a passage from the first body",
+        "the reason; a new approval round from the first body",
     ),
     Transition(
         "T11",
@@ -397,15 +395,15 @@ TRANSITIONS = (
         "its discharging authority",
         "decisions.actions.conditions.discharge_condition",
         "decisions.actions.conditions.refusals",
-        "a decision of its own, the evidence",
+        "a separate decision and the evidence",
     ),
     Transition(
         "T11",
-        "a slip is corrected",
+        "a clerical error is corrected",
         "officer or chair, under authority",
         "decisions.actions.amend.correct_text",
         "decisions.actions.amend.refusals_to_correct",
-        "a decision of its own, the text as corrected",
+        "a separate decision and the corrected text",
     ),
     Transition(
         "T12",
@@ -417,7 +415,7 @@ TRANSITIONS = (
     ),
     Transition(
         "T12",
-        "too few came",
+        "a meeting is inquorate",
         "clerk",
         "meetings.actions.schedule.find_inquorate",
         "meetings.actions.schedule.refusals_to_call_off",
@@ -425,7 +423,7 @@ TRANSITIONS = (
     ),
     Transition(
         "T12",
-        "it was said by mistake that a meeting was held",
+        "a meeting was marked as held by mistake",
         "clerk",
         "meetings.actions.schedule.take_back_held",
         "meetings.actions.schedule.refusals_to_take_back_held",
@@ -441,16 +439,16 @@ TRANSITIONS = (
     ),
     Transition(
         "T13",
-        "an edition that is on no agenda goes back to its authors",
+        "an edition that is not on an agenda is returned to draft",
         "lead officer",
         "approvals.actions.submit.take_back_edition",
         "approvals.actions.submit.refusals_to_take_back",
-        "the reason; the end of its passage",
+        "the reason; the approval round ends",
     ),
     Transition(
         "T14",
-        "the next body is asked",
-        "the decision before",
+        "an edition advances to the next stage",
+        "the previous decision",
         "approvals.actions.advance.proceed",
         "",
         "a submission of the text that was accepted",
@@ -461,15 +459,15 @@ TRANSITIONS = (
         "the last decision",
         "approvals.actions.adopt.adopt_edition",
         "approvals.actions.adopt.refusals",
-        "from when it is in force",
+        "the effective date",
     ),
     Transition(
         "T16",
-        "it comes into force; the one before is superseded",
-        "its day",
+        "an edition comes into force and supersedes the previous one",
+        "its effective date",
         "approvals.actions.adopt.bring_into_force",
         "approvals.actions.adopt.refusals_to_bring_into_force",
-        "both in one transaction; the day of its review",
+        "both changes in one transaction; the review date",
     ),
     Transition(
         "T17",
@@ -477,11 +475,11 @@ TRANSITIONS = (
         "clerk",
         "scrutiny.actions.call_in.receive_call_in",
         "scrutiny.actions.call_in.refusals",
-        "when it came, grounds, who signed",
+        "the time received, grounds and signatories",
     ),
     Transition(
         "T17",
-        "it is valid",
+        "a call-in is ruled valid",
         "clerk",
         "scrutiny.actions.call_in.accept_call_in",
         "scrutiny.actions.call_in.refusals_to_accept",
@@ -489,15 +487,15 @@ TRANSITIONS = (
     ),
     Transition(
         "T17",
-        "the edition was in force before the request was entered, and waits again",
+        "an edition already in force is suspended by a call-in",
         "the call-in",
         "approvals.actions.adopt.suspend_edition",
         "",
-        "the one before it is in force again, in one transaction",
+        "the previous edition is restored in the same transaction",
     ),
     Transition(
         "T17",
-        "it is not valid",
+        "a call-in is ruled invalid",
         "clerk",
         "scrutiny.actions.call_in.refuse_call_in",
         "scrutiny.actions.call_in.refusals_to_refuse",
@@ -505,15 +503,15 @@ TRANSITIONS = (
     ),
     Transition(
         "T18",
-        "it is answered",
+        "a call-in is heard",
         "clerk of the meeting that heard it",
         "scrutiny.actions.call_in.answer_call_in",
         "scrutiny.actions.call_in.refusals_to_answer",
-        "the answer; sent back, a passage of the same text",
+        "the outcome; if referred back, a new approval round for the same text",
     ),
     Transition(
         "T18",
-        "it ends without a hearing",
+        "a call-in ends without a hearing",
         "clerk",
         "scrutiny.actions.call_in.end_call_in",
         "scrutiny.actions.call_in.refusals_to_end",
@@ -522,18 +520,18 @@ TRANSITIONS = (
     Transition(
         "T19",
         "a review begins",
-        "its day, or the lead officer",
+        "its review date, or the lead officer",
         "documents.actions.reviews.begin_review",
         "documents.actions.reviews.refusals_to_begin",
-        "since when",
+        "the start date",
     ),
     Transition(
         "T19",
-        "a review ends, and the edition stays as it is",
+        "a review ends with no changes",
         "lead officer",
         "documents.actions.reviews.end_review",
         "documents.actions.reviews.refusals_to_end",
-        "what was found, the day of the next review",
+        "the findings and the next review date",
     ),
     Transition(
         "T21",

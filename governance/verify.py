@@ -1,22 +1,22 @@
-"""Checks what a council's ledger of decisions says, with nothing but the standard library, so that
-anyone can, on any machine: copy this one file, or run it as `python -m governance.verify`.
+"""Verify a council's decision ledger.
 
-    verify.py EXPORT [--checkpoint HEAD]    an exported ledger, from end to end
-    verify.py --record DECISION             one downloaded decision alone, by the checkpoint it carries
-              [--text PAGE]                 and writes out the text that was decided, to be read
-    verify.py --extends OLD NEW EXPORT      that a later checkpoint contains an earlier one (or the mailed proof)
+This file uses only the standard library, so anyone can copy it and run it. It also runs as `python -m governance.verify`.
 
-A checkpoint is a few lines that stand for the whole ledger on one day. Whoever rewrites a ledger from
-end to end can make all of it fit itself, but not a checkpoint that somebody else holds (in minutes, in a
-mailbox); HEAD is such a checkpoint's file, its line in the minutes, or the bare hash of the last entry. `--key`
-names who must have signed the checkpoints.
+    verify.py EXPORT [--checkpoint HEAD]    check a whole exported ledger
+    verify.py --record DECISION             check one downloaded decision against the checkpoint that it includes
+              [--text PAGE]                 and write the decided text to an HTML file
+    verify.py --extends OLD NEW EXPORT      check that a checkpoint extends an earlier one (EXPORT may be an emailed proof)
 
-Bytes are compared, not what they mean. Each line of an export must be exactly the canonical JSON (RFC
-8785) of what it says; each entry must carry the hash of itself and of the one before it; the last line
-must be the hash of all lines before it. Checkpoints are those of transparency logs: C2SP
-tlog-checkpoint and signed-note, over the Merkle tree of RFC 6962.
+A checkpoint is a short digest of the whole ledger at one time. Someone who rewrites a ledger can make it self-consistent,
+but cannot make it match a checkpoint held elsewhere, such as in minutes or an email. HEAD is that checkpoint's file, its
+line in the minutes, or the hash of the last entry. `--key` names a key that must have signed the checkpoints.
 
-Exit status: 0 whole, 1 broken, 2 it cannot be read or checked."""
+The comparison is byte for byte. Each line of an export must be canonical JSON (RFC 8785). Each entry must include its own
+hash and that of the previous entry, and the last line must include the hash of all lines before it. Checkpoints use the
+transparency log formats C2SP tlog-checkpoint and signed-note, over an RFC 6962 Merkle tree.
+
+Exit status: 0 if intact, 1 if verification failed, 2 if the input cannot be read or checked.
+"""
 
 import argparse
 import base64
@@ -46,18 +46,26 @@ class UnreadableError(Exception):
 
 
 def main(arguments: list[str] | None = None) -> int:
-    parser = argparse.ArgumentParser(prog="verify", description="Checks a ledger of decisions, or one decision of it.")
-    parser.add_argument("file", nargs="?", metavar="EXPORT", help="what `manage.py ledger export` wrote")
+    parser = argparse.ArgumentParser(
+        prog="verify", description="Verify an exported decision ledger, or a single decision."
+    )
+    parser.add_argument("file", nargs="?", metavar="EXPORT", help="a file from `manage.py ledger export`")
     parser.add_argument(
         "--checkpoint",
         metavar="HEAD",
         help="a checkpoint kept elsewhere: its file, its line in printed minutes, or a head of the chain",
     )
     parser.add_argument("--record", metavar="DECISION", help="one decision, downloaded as /decisions/<number>.json")
-    parser.add_argument("--text", metavar="PAGE", help="where to write the text that was decided, as a page to read")
-    parser.add_argument("--extends", nargs=2, metavar=("OLD", "NEW"), help="whether NEW contains OLD, by the EXPORT")
+    parser.add_argument("--text", metavar="PAGE", help="write the decided text to this HTML file")
     parser.add_argument(
-        "--key", action="append", default=[], metavar="NAME+HASH+KEY", help="who must have signed each checkpoint"
+        "--extends", nargs=2, metavar=("OLD", "NEW"), help="check that NEW extends OLD, using the EXPORT"
+    )
+    parser.add_argument(
+        "--key",
+        action="append",
+        default=[],
+        metavar="NAME+HASH+KEY",
+        help="a key that must have signed each checkpoint",
     )
     options = parser.parse_args(arguments)
     if (options.record is None) == (options.file is None) or (options.extends and options.checkpoint):
@@ -80,7 +88,7 @@ def run_checks(options: argparse.Namespace) -> tuple[list[str], str]:
         trusted = load_trusted_checkpoint(options.checkpoint)
         if isinstance(trusted, str):
             raise UnreadableError(
-                "The head of a chain shows whether an exported ledger is whole, not whether one decision is in it. Give "
+                "A head hash shows whether an exported ledger is intact, not whether one decision is in it. Give "
                 "the checkpoint: a file, or its line in the minutes."
             )
         data = read_file(options.record)
@@ -133,7 +141,7 @@ class Report:
     def verdict(self) -> str:
         count = "1 entry" if self.entries == 1 else f"{self.entries} entries"
         if self.findings:
-            return f"The ledger is BROKEN: {len(self.findings)} of its parts do not hold, of {count}."
+            return f"The ledger is BROKEN: {len(self.findings)} problems found in {count}."
         return f"The ledger is whole: {count}, head {self.head}"
 
 
@@ -149,20 +157,20 @@ def check(data: bytes, checkpoint: "Checkpoint | str | None" = None) -> Report:
     lines = data.split(b"\n")
     rest = lines.pop()
     if rest:
-        report.findings.append("The file does not end with the end of a line: something was cut off or added.")
+        report.findings.append("The file does not end with a newline: something was cut off or added.")
         lines.append(rest)
     check_entries(report, lines[:-1], LinePatterns())
     check_last_line(report, lines[-1], len(lines), data)
     if isinstance(checkpoint, Checkpoint):
         report.findings.extend(check_checkpoint_root(checkpoint, report.hashes, "The checkpoint that you hold"))
     elif checkpoint == GENESIS_HASH and report.hashes:
-        report.findings.append("The checkpoint that you hold is unknown: 64 zeros stand for no entry of any ledger.")
+        report.findings.append("The checkpoint that you hold is unknown: 64 zeros is not the hash of any entry.")
     elif checkpoint is not None and checkpoint not in [GENESIS_HASH, *report.hashes]:
         report.findings.append(f"The checkpoint that you hold is not in this ledger. {REWRITTEN}")
     return report
 
 
-REWRITTEN = "Either it is another ledger’s, or this one was written anew after the checkpoint was made."
+REWRITTEN = "Either it is another ledger’s, or this one was rewritten after the checkpoint was made."
 
 
 def check_entries(report: Report, lines: list[bytes], patterns: "LinePatterns") -> None:
@@ -215,7 +223,7 @@ def check_entry(report: Report, number: int, line: bytes) -> dict[str, Any] | No
         report.findings.append(describe_sequence_error(seq, expected, number))
     report.findings.extend(f"{name} {message}" for message in check_entry_hashes(entry))
     if report.head is not None and entry["previous"] != report.head:
-        report.findings.append(f"{name} does not follow on the entry before it: one was changed, removed or moved.")
+        report.findings.append(f"{name} does not link to the previous entry: one was changed, removed or moved.")
     report.entries = max(report.entries, seq)
     report.head = entry["hash"]
     report.hashes.append(entry["hash"])
@@ -226,7 +234,7 @@ def check_entry_hashes(entry: dict[str, Any]) -> list[str]:
     """Return the entry's hash errors, worded to follow its name."""
     errors = []
     if sha256(canonical({key: entry[key] for key in HASHED_FIELDS})) != entry["hash"]:
-        errors.append("was changed: its hash does not fit what it says.")
+        errors.append("was changed: its hash does not match its contents.")
     if "payload" in entry and sha256(canonical(entry["payload"])) != entry["payload_digest"]:
         errors.append("was changed: what it recorded is not what was entered at the time.")
     return errors
@@ -237,7 +245,7 @@ def describe_sequence_error(seq: int, expected: int, number: int) -> str:
         return f"Entry {expected} is missing: line {number} is entry {seq}."
     if seq > expected:
         return f"Entries {expected} to {seq - 1} are missing: line {number} is entry {seq}."
-    return f"Entry {seq} stands on line {number} again or in the wrong place: entry {expected} was expected."
+    return f"Entry {seq} is on line {number} again or in the wrong place: entry {expected} was expected."
 
 
 def check_last_line(report: Report, line: bytes, number: int, data: bytes) -> None:
@@ -253,15 +261,15 @@ def check_last_line(report: Report, line: bytes, number: int, data: bytes) -> No
         return
     inner = last["checkpoint"]
     if not isinstance(inner, dict) or set(inner) != {"at", "count", "head"} or not is_valid_trailer(last, inner):
-        report.findings.append(f"{name} is not a checkpoint as exports have it.")
+        report.findings.append(f"{name} is not a valid checkpoint.")
         return
     if sha256(canonical({"checkpoint": inner, "file_sha256": last["file_sha256"]})) != last["hash"]:
-        report.findings.append(f"{name} was changed: its hash does not fit what it says.")
+        report.findings.append(f"{name} was changed: its hash does not match its contents.")
     before = memoryview(data)[: data.rindex(line)]
     if sha256(before) != last["file_sha256"]:
-        report.findings.append(f"{name} does not fit the lines before it: at least one of them was changed.")
+        report.findings.append(f"{name} does not match the lines before it: at least one of them was changed.")
     if inner["count"] != report.entries:
-        report.findings.append(f"{name} speaks of {inner['count']} entries, and there are {report.entries}.")
+        report.findings.append(f"{name} covers {inner['count']} entries, and there are {report.entries}.")
     if report.head is not None and inner["head"] != report.head:
         report.findings.append(f"{name} names another entry as the last one.")
 
@@ -282,16 +290,16 @@ def validate_entry_format(entry: Any) -> str:
         return "is a checkpoint, which only the last line is: something was added after it."
     keys = {*HASHED_FIELDS, "hash"}
     if set(entry) not in ({*keys, "payload"}, {*keys, "withheld"}):
-        return "does not have the parts that an entry has."
+        return "does not have the fields of an entry."
     numbers = all(type(entry[key]) is int and entry[key] > 0 for key in ("version", "seq"))
     texts = all(type(entry[key]) is str and entry[key] for key in ("actor", "action", "subject"))
     hashes = all(is_sha256(entry[key]) for key in ("payload_digest", "previous", "hash"))
     if not (numbers and texts and hashes and type(entry["at"]) is str and INSTANT.fullmatch(entry["at"])):
-        return "has a part of the wrong kind."
+        return "has a field of the wrong type."
     if entry["version"] != 1:
         return "is of a version that this program does not know. Get the newest one."
     if "payload" in entry and not (isinstance(entry["payload"], dict) and is_salt(entry["payload"].get("salt"))):
-        return "has a part of the wrong kind."
+        return "has a field of the wrong type."
     if "withheld" in entry and not (type(entry["withheld"]) is str and entry["withheld"]):
         return "does not say on what ground its contents are withheld."
     return ""
@@ -364,33 +372,33 @@ class LinePatterns:
         self.read[action] = read = self.read.get(action, 0) + 1
         if "payload" in entry and read % self.EACH == 0 and self.made < self.MOST:
             self.made += 1
-            self.known.setdefault(action, []).append(re.compile(self.entry(entry["payload"]).encode()))
+            self.known.setdefault(action, []).append(re.compile(self.entry_pattern(entry["payload"]).encode()))
 
-    def entry(self, payload: dict[str, Any]) -> str:
-        inner = {key: self.of(each) for key, each in payload.items()} | {"salt": '"[0-9a-f]{16,}"'}
+    def entry_pattern(self, payload: dict[str, Any]) -> str:
+        inner = {key: self.value_pattern(each) for key, each in payload.items()} | {"salt": '"[0-9a-f]{16,}"'}
         return (
             rf'(\{{"action":{self.WORD},"actor":{self.WORD},"at":"{INSTANT.pattern}",)"hash":{self.DIGEST},'
-            rf'"payload":({self.members(inner)}),'
+            rf'"payload":({self.object_pattern(inner)}),'
             rf'("payload_digest":{self.DIGEST},"previous":{self.DIGEST},"seq":([1-9][0-9]{{0,14}}),'
             rf'"subject":{self.WORD},"version":1\}})'
         )
 
-    def of(self, value: Any) -> str:
+    def value_pattern(self, value: Any) -> str:
         """Return the pattern for a value. Object keys and nesting are fixed, and everything else is a wildcard."""
         if isinstance(value, dict):
-            return self.members({key: self.of(each) for key, each in value.items()})
+            return self.object_pattern({key: self.value_pattern(each) for key, each in value.items()})
         if isinstance(value, list):
             nested = any(isinstance(each, (dict, list)) for each in value)
-            return r"\[" + ",".join(map(self.of, value)) + r"\]" if nested else self.LIST
+            return r"\[" + ",".join(map(self.value_pattern, value)) + r"\]" if nested else self.LIST
         if isinstance(value, bool):
             return "(?:true|false|null)"
         if isinstance(value, int):
             return f"(?:{self.INTEGER}|null)"
         return f"(?:{self.STRING}|null)" if isinstance(value, str) else self.SIMPLE
 
-    def members(self, forms: dict[str, str]) -> str:
-        ordered = sorted(forms, key=utf16_sort_key)
-        return r"\{" + ",".join(f"{re.escape(serialize(key))}:{forms[key]}" for key in ordered) + r"\}"
+    def object_pattern(self, patterns: dict[str, str]) -> str:
+        ordered = sorted(patterns, key=utf16_sort_key)
+        return r"\{" + ",".join(f"{re.escape(serialize(key))}:{patterns[key]}" for key in ordered) + r"\}"
 
 
 def is_utf8(data: bytes) -> bool:
@@ -403,7 +411,7 @@ def is_utf8(data: bytes) -> bool:
 # Verifying a single decision
 
 
-def check_record(data: bytes, held: "Checkpoint | None", keys: "list[Key]") -> tuple[list[str], str]:
+def check_record(data: bytes, trusted: "Checkpoint | None", keys: "list[Key]") -> tuple[list[str], str]:
     """Check that a downloaded decision matches its ledger entry, and that its checkpoint includes that entry."""
     record = parse_record(data)
     entry = record.get("entry")
@@ -420,15 +428,15 @@ def check_record(data: bytes, held: "Checkpoint | None", keys: "list[Key]") -> t
         checkpoint = Checkpoint(get_proof_field(proof, "checkpoint").encode())
         findings += check_inclusion(entry, proof, checkpoint)
         findings += check_signatures(checkpoint, keys)
-        findings += compare_checkpoints(checkpoint, held) if held else []
+        findings += compare_checkpoints(checkpoint, trusted) if trusted else []
     if findings:
         return (
             findings,
-            f"This record of decision {record.get('id')} is BROKEN: {len(findings)} of its parts do not hold.",
+            f"This record of decision {record.get('id')} is BROKEN: {len(findings)} problems found.",
         )
     if checkpoint is None:
         raise UnreadableError(
-            f"{name} holds in itself, but no checkpoint covers it yet, so nothing proves that it is in the ledger."
+            f"{name} is self-consistent, but no checkpoint covers it yet, so nothing proves that it is in the ledger."
         )
     where = f"entry {entry['seq']} of {checkpoint.size} in the ledger {checkpoint.origin}"
     if "withheld" in entry:
@@ -436,8 +444,8 @@ def check_record(data: bytes, held: "Checkpoint | None", keys: "list[Key]") -> t
             f"This decision is {where}, and what it says is withheld ({entry['withheld']}), "
             "so nobody can compare the one with the other."
         )
-    trust = "" if held or keys else (
-        " Whoever made this file could have made its checkpoint too: compare that with one kept elsewhere (--checkpoint),"
+    trust = "" if trusted or keys else (
+        " The author of this file could have made its checkpoint too: compare that with one kept elsewhere (--checkpoint),"
         " or check who signed it (--key)."
     )  # fmt: skip
     return (
@@ -459,7 +467,7 @@ def parse_record(data: bytes) -> dict[str, Any]:
             data.decode("utf-8"), object_pairs_hook=reject_duplicate_keys, parse_constant=reject_constant
         )
     except (ValueError, RecursionError):
-        raise UnreadableError("This is not the record of a decision: it is no JSON.") from None
+        raise UnreadableError("This is not the record of a decision: it is not JSON.") from None
     if not isinstance(record, dict):
         raise UnreadableError("This is not the record of a decision.")
     return record
@@ -471,7 +479,7 @@ def compare_with_entry(record: dict[str, Any], entry: dict[str, Any]) -> list[st
     """
     errors = []
     if record.get("record") != entry["hash"]:
-        errors.append("It names another entry than the one it carries.")
+        errors.append("It names a different entry from the one it carries.")
     if entry["subject"] != f"decision:{record.get('id')}" or not entry["action"].startswith("decision."):
         errors.append(f"Entry {entry['seq']} is about {entry['subject']}, not about this decision.")
     if "withheld" in entry:
@@ -499,7 +507,7 @@ def check_text(record: dict[str, Any]) -> list[str]:
     except (AttributeError, KeyError, TypeError, ValueError):
         raise UnreadableError("The text of this decision cannot be read.") from None
     if fingerprint != record.get("fingerprint"):
-        return ["The text in it is not the one that was decided: its fingerprint is another."]
+        return ["The text in it is not the one that was decided: its fingerprint does not match."]
     return []
 
 
@@ -551,9 +559,9 @@ def check_inclusion(entry: dict[str, Any], proof: Any, checkpoint: "Checkpoint")
     """Check the inclusion proof from the entry to the checkpoint (RFC 9162, 2.1.3.2)."""
     index = proof.get("index")
     if type(index) is not int or index != entry["seq"] - 1:
-        return [f"The proof is for another entry than number {entry['seq']}."]
+        return [f"The proof is not for entry {entry['seq']}."]
     if not 0 <= index < checkpoint.size:
-        return [f"The checkpoint speaks of {checkpoint.size} entries, and this is entry {entry['seq']}."]
+        return [f"The checkpoint covers {checkpoint.size} entries, and this is entry {entry['seq']}."]
     hashes = proof.get("hashes")
     try:
         path = [decode_base64(text, 32) for text in hashes] if isinstance(hashes, list) else None
@@ -562,17 +570,15 @@ def check_inclusion(entry: dict[str, Any], proof: Any, checkpoint: "Checkpoint")
     if path is None:
         raise UnreadableError("The proof of this decision cannot be read.")
     if root_from_path(leaf_hash(bytes.fromhex(entry["hash"])), index, checkpoint.size, path) != checkpoint.root:
-        return [
-            "The proof does not lead from the entry to the checkpoint: the ledger that it stands for holds no such entry."
-        ]
+        return ["The proof does not lead from the entry to the checkpoint: that ledger does not include this entry."]
     return []
 
 
 def compare_checkpoints(carried: "Checkpoint", trusted: "Checkpoint") -> list[str]:
     if carried.origin == trusted.origin and carried.size != trusted.size:
         raise UnreadableError(
-            f"The checkpoint that you hold speaks of {trusted.size} entries, and this record’s of {carried.size}. "
-            f"Download the record again with ?checkpoint={trusted.size} at the end of its address."
+            f"The checkpoint that you hold covers {trusted.size} entries, and this record’s covers {carried.size}. "
+            f"Download the record again with ?checkpoint={trusted.size} at the end of its URL."
         )
     if carried.body != trusted.body:
         return [f"The checkpoint that you hold is not the one that this record carries. {REWRITTEN}"]
@@ -594,7 +600,7 @@ def check_extension(old: "Checkpoint", new: "Checkpoint", data: bytes, keys: "li
     if old.origin != new.origin:
         findings.append(f"They are of two ledgers: {old.origin} and {new.origin}.")
     if old.size > new.size:
-        findings.append(f"The older one speaks of {old.size} entries, the newer one of only {new.size}.")
+        findings.append(f"The older one covers {old.size} entries, the newer one of only {new.size}.")
     elif data.startswith(b"old "):
         findings += check_consistency_proof(old, new, data)
     else:
@@ -617,7 +623,7 @@ def check_consistency_proof(old: "Checkpoint", new: "Checkpoint", proof: bytes) 
     except (ValueError, InvalidDataError):
         raise UnreadableError("The proof between the two checkpoints cannot be read.") from None
     if size != old.size:
-        return [f"The proof begins at {size} entries, and the older checkpoint speaks of {old.size}."]
+        return [f"The proof begins at {size} entries, and the older checkpoint covers {old.size}."]
     if not is_consistent(old.size, old.root, new.size, new.root, path):
         return [f"The proof does not join the two checkpoints. {REWRITTEN}"]
     return []
@@ -626,11 +632,9 @@ def check_consistency_proof(old: "Checkpoint", new: "Checkpoint", proof: bytes) 
 def check_checkpoint_root(checkpoint: "Checkpoint", hashes: list[str], name: str) -> list[str]:
     """Check that the checkpoint's root matches the first of these entry hashes."""
     if checkpoint.size > len(hashes):
-        return [
-            f"{name} speaks of {checkpoint.size} entries, and there are {len(hashes)}: some were cut off. {REWRITTEN}"
-        ]
+        return [f"{name} covers {checkpoint.size} entries, and there are {len(hashes)}: some were cut off. {REWRITTEN}"]
     if merkle_root([bytes.fromhex(each) for each in hashes[: checkpoint.size]]) != checkpoint.root:
-        return [f"{name} is not of this ledger. {REWRITTEN}"]
+        return [f"{name} does not match this ledger. {REWRITTEN}"]
     return []
 
 
@@ -718,8 +722,8 @@ class Checkpoint:
             self.signatures = [(each[1], decode_base64(each[2])) for each in signed if each]
         except (ValueError, InvalidDataError):
             raise UnreadableError(
-                "The checkpoint cannot be read: it is a text of the ledger’s name, a number of entries and a hash, "
-                "and below an empty line the signatures; or the 64 characters of a head of the chain."
+                "The checkpoint cannot be read: it must have the ledger’s name, an entry count and a hash, "
+                "then a blank line and any signatures. A 64-character head hash is also accepted."
             ) from None
 
 
@@ -749,9 +753,11 @@ class Key:
         name.
         """
         signatures = [sig[4:] for name, sig in checkpoint.signatures if name == self.name and sig[:4] == self.number]
-        return any(self.fits(signature, checkpoint.body.encode()) for signature in signatures) if signatures else None
+        return (
+            any(self.is_valid(signature, checkpoint.body.encode()) for signature in signatures) if signatures else None
+        )
 
-    def fits(self, signature: bytes, body: bytes) -> bool:
+    def is_valid(self, signature: bytes, body: bytes) -> bool:
         if self.kind == self.COSIGNATURE:
             time, signature = int.from_bytes(signature[:8], "big"), signature[8:]
             body = b"cosignature/v1\ntime %d\n%s" % (time, body)
@@ -761,8 +767,8 @@ class Key:
 def check_signatures(checkpoint: Checkpoint, keys: list[Key]) -> list[str]:
     """Return an error for each required key that has not validly signed the checkpoint."""
     sentences = {
-        None: "The checkpoint over {} entries does not bear the signature of {}.",
-        False: "The signature of {1} on the checkpoint over {0} entries does not fit: either was changed since.",
+        None: "The checkpoint over {} entries does not have the signature of {}.",
+        False: "The signature of {1} on the checkpoint over {0} entries is invalid: one of them was changed.",
     }
     results = [(key, key.signed(checkpoint)) for key in keys]
     return [sentences[is_valid].format(checkpoint.size, key.name) for key, is_valid in results if not is_valid]
@@ -843,18 +849,16 @@ def parse_canonical(line: bytes) -> Any:
         )
         written = canonical(value)
     except (ValueError, RecursionError):  # UnicodeDecodeError and JSONDecodeError are ValueErrors
-        raise InvalidDataError("was damaged: it cannot be read any more.") from None
+        raise InvalidDataError("is damaged and cannot be parsed.") from None
     if written != line:
-        raise InvalidDataError(
-            "is not written as the ledger writes: at least one of its characters was changed or added."
-        )
+        raise InvalidDataError("is not canonical JSON: at least one of its characters was changed or added.")
     return value
 
 
 def reject_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     result = dict(pairs)
     if len(result) != len(pairs):
-        raise ValueError("the same name twice")
+        raise ValueError("duplicate key")
     return result
 
 

@@ -28,7 +28,7 @@ class AddPersonForm(BodyForm, PersonForm):
 
 
 class PastePeopleForm(BodyForm):
-    says = "If any line has a problem, nobody is added."
+    intro = "If any line has a problem, nobody is added."
 
     people = PeopleField(label="Members and officers")
 

@@ -17,8 +17,11 @@ from wagtail.admin.auth import permission_required
 from governance.exceptions import ActionError
 from governance.models import Person
 from governance.permissions import PERMISSION
+from signpost.errors import ErrorDetail
 
-READ_ONLY_MESSAGE = "You have read-only access because your account is not linked to anyone under People."
+READ_ONLY_MESSAGE = ErrorDetail(
+    "You have read-only access because your account is not linked to anyone under People.", code="read_only"
+)
 
 View = Callable[..., HttpResponseBase]
 Crumb = tuple[str, str]

@@ -60,7 +60,11 @@ class RegisterPermissions(PermissionHelper):
 
     def user_can_create(self, user: Any) -> bool:
         person = Person.objects.filter(user=user).first()
-        return self.user_can_list(user) and person is not None and not appointment_actions.validate_register_access(by=person)
+        return (
+            self.user_can_list(user)
+            and person is not None
+            and not appointment_actions.validate_register_access(by=person)
+        )
 
     def user_can_edit_obj(self, user: Any, obj: Any) -> bool:
         person = Person.objects.filter(user=user).first()
@@ -128,7 +132,11 @@ class GovernanceModelAdmin(ModelAdmin):
     def get_queryset(self, request: HttpRequest) -> Any:
         """Exclude from search results the rows that the user may not read."""
         queryset = super().get_queryset(request)
-        return queryset.exclude(redacted_rows_filter(str(self.model._meta.model_name))) if request.GET.get("q") else queryset
+        return (
+            queryset.exclude(redacted_rows_filter(str(self.model._meta.model_name)))
+            if request.GET.get("q")
+            else queryset
+        )
 
     def index_view(self, request: HttpRequest) -> HttpResponse:
         if any("\x00" in value for value in request.GET.values()):  # PostgreSQL rejects NUL
@@ -195,7 +203,7 @@ class BodyInspect(Inspect):
             has_clerk=permissions.has_clerk(body, today),
             may_keep=by is not None and not appointment_actions.validate_register_access(by=by, body=body),
             history=timeline.of_body(body),
-            acts=action_registry.get_available("body", body, by),
+            available_actions=action_registry.get_available("body", body, by),
             plans=[(each, action_registry.get_available("plan", each, by)) for each in body.planned_decisions.all()],
             **kwargs,
         )
@@ -247,10 +255,14 @@ class BodyForm(RegisterForm):
     def clean_slug(self) -> str:
         if slug := self.cleaned_data["slug"] or slugify(self.cleaned_data.get("name", "")):
             return slug
-        raise forms.ValidationError("Enter a slug. The name has no letters or numbers to generate one from.")
+        raise forms.ValidationError(
+            "Enter a slug. The name has no letters or numbers to generate one from.", code="required"
+        )
 
     def entered(self) -> Body:
-        return registers.save_record(row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False))
+        return registers.save_record(
+            row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False)
+        )
 
 
 class BodyAdmin(GovernanceModelAdmin):
@@ -357,7 +369,7 @@ class DecisionInspect(Inspect):
         return super().get_context_data(
             found=status,
             since=follow_up.describe(status),
-            acts=[
+            available_actions=[
                 (part, possible) for kind, part in parts if (possible := action_registry.get_available(kind, part, by))
             ],
             **kwargs,

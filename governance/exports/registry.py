@@ -20,13 +20,13 @@ class ExportType:
     """A type of printable document."""
 
     title: str
-    made: Callable[[Meeting], Outline]
+    build: Callable[[Meeting], Outline]
     is_public: Callable[[Meeting], bool]
 
     def outline(self, meeting: Meeting) -> Outline:
         """Build the outline with public redactions, whoever requests it."""
         with as_the_public():
-            return self.made(Meeting.objects.select_related("body").get(pk=meeting.pk))
+            return self.build(Meeting.objects.select_related("body").get(pk=meeting.pk))
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +37,7 @@ class FileFormat:
     media_type: str
     module: str
 
-    def is_possible(self) -> bool:
+    def is_available(self) -> bool:
         try:
             import_module(self.module)
         except OSError as error:
@@ -47,8 +47,8 @@ class FileFormat:
             return False
         return True
 
-    def written(self, outline: Outline, letterhead: Letterhead) -> bytes:
-        return import_module(self.module).written(outline, letterhead)
+    def render(self, outline: Outline, letterhead: Letterhead) -> bytes:
+        return import_module(self.module).render(outline, letterhead)
 
 
 def _is_published(meeting: Meeting) -> bool:

@@ -11,11 +11,11 @@ from django.core.management.base import BaseCommand, CommandError
 class DisabledCommand(BaseCommand):
     """A mixin that makes a command exit with an error. The command's arguments are still parsed."""
 
-    help = "Refused: histories are part of the record."
+    help = "Disabled, because change history is part of the audit trail."
     requires_system_checks: list[str] = []
 
     def handle(self, *args: Any, **options: Any) -> NoReturn:
         raise CommandError(
-            "Nothing was deleted. Histories show who changed what and are kept whole; names are erased from people alone.",
+            "Nothing was deleted. Change history is part of the audit trail. To remove a name, request an erasure.",
             returncode=2,
         )

@@ -35,7 +35,7 @@ def render_diagrams() -> dict[str, str]:
 
 def render_table() -> str:
     """Return the transitions as a Markdown table."""
-    head = ["| what happens | who | function | rule | what it leaves |", "|---|---|---|---|---|"]
+    head = ["| Event | Actor | Function | Validator | Recorded |", "|---|---|---|---|---|"]
     rows = [
         f"| {transition.happens} | {transition.owner} | `{transition.writes}` | {f'`{transition.asks}`' if transition.asks else '-'} "
         f"| {transition.evidence} |"

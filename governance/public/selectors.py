@@ -259,9 +259,13 @@ def get_entry_hash(decision: Decision) -> str:
 
 def get_entry(decision: Decision) -> LedgerEntry:
     """Return the ledger entry that recorded the decision. Raise LookupError if it has none."""
-    entry = LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING_ACTIONS).order_by("seq").first()
+    entry = (
+        LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING_ACTIONS)
+        .order_by("seq")
+        .first()
+    )
     if entry is None:
-        raise LookupError(f"The ledger does not know decision {decision.pk}.")
+        raise LookupError(f"Decision {decision.pk} has no ledger entry.")
     return entry
 
 

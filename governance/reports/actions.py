@@ -7,6 +7,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.meetings.actions import papers as paper_actions
 from governance.models import AgendaItem, BoardReport, Paper, Person
+from signpost.errors import ErrorDetail
 
 # The narrative that each kind of report must have, with the error for leaving it out.
 REQUIRED: dict[str, dict[str, str]] = {
@@ -28,7 +29,11 @@ def save_report(*, report: BoardReport, by: Actor) -> BoardReport:
 
 
 def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
-    missing = [error for name, error in REQUIRED[report.kind].items() if not getattr(report, name).strip()]
+    missing = [
+        ErrorDetail(error, code=f"{name}_required")
+        for name, error in REQUIRED[report.kind].items()
+        if not getattr(report, name).strip()
+    ]
     return permissions.validate_partnership_officer(by) + missing
 
 

@@ -17,14 +17,14 @@ def render(outline: Outline, letterhead: Letterhead, extension: str) -> bytes:
         return to_html.render(outline, letterhead)
     if extension not in FORMATS:
         raise FormatError("The file name must end in .pdf, .docx or .html.")
-    if not FORMATS[extension].is_possible():
+    if not FORMATS[extension].is_available():
         raise FormatError("This server cannot make PDF files because Pango is not installed. Use .docx or .html.")
     try:
-        return FORMATS[extension].written(outline, letterhead)
+        return FORMATS[extension].render(outline, letterhead)
     except InvalidTemplateError as error:
         raise FormatError(str(error)) from error
 
 
 def paper_extension() -> str:
     """Return the format for an agenda paper: PDF where the server can make one."""
-    return "pdf" if FORMATS["pdf"].is_possible() else "docx"
+    return "pdf" if FORMATS["pdf"].is_available() else "docx"

@@ -137,9 +137,9 @@ def _public_value(number: float, unit: str) -> str:
     return format_value(value, unit, symbol)
 
 
-def decisions(title: str, found: Iterable[Decision], as_at: date) -> Outline:
+def decisions(title: str, items: Iterable[Decision], as_at: date) -> Outline:
     parts: list[Part] = []
-    for decision in found:
+    for decision in items:
         is_private = exempt_information.is_private_decision(decision)
         parts += [
             Heading(exempt_information.safe_title(decision) if is_private else decision.title),

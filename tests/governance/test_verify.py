@@ -256,9 +256,9 @@ def test_lines_dropped_or_swapped_in_a_ledger_read_by_forms_are_caught(data):
 @pytest.mark.parametrize(
     ("key", "value", "sentence"),
     [
-        ("previous", "f" * 64, "does not follow on the entry before it"),
+        ("previous", "f" * 64, "does not link to the previous entry"),
         ("seq", 999, "Entries 150 to 998 are missing"),
-        ("seq", 3, "Entry 3 stands on line 150 again"),
+        ("seq", 3, "Entry 3 is on line 150 again"),
     ],
 )
 def test_an_entry_out_of_line_is_caught_even_when_the_rest_was_made_to_fit_it(key, value, sentence):
@@ -287,7 +287,7 @@ def test_bytes_that_are_no_text_are_caught_in_a_ledger_read_by_forms():
 
     found = findings(b"".join(lines))
 
-    assert found[0] == "Line 150, which should be entry 150, was damaged: it cannot be read any more."
+    assert found[0] == "Line 150, which should be entry 150, is damaged and cannot be parsed."
 
 
 def rewritten(change):
@@ -312,13 +312,13 @@ def test_a_chain_rewritten_from_end_to_end_is_caught_by_a_checkpoint_held_elsewh
     forged = rewritten(lambda entry: entry["payload"]["row"].update(wording="That it be rejected."))
 
     assert findings(forged) == []
-    assert "written anew" in findings(forged, checkpoint=held)[0]
+    assert "rewritten" in findings(forged, checkpoint=held)[0]
     assert findings(EXPORT, checkpoint=held) == []
 
 
 def test_sixty_four_zeros_held_as_a_checkpoint_stand_for_no_entry_unless_the_ledger_is_empty():
     assert findings(EXPORT, checkpoint="0" * 64) == [
-        "The checkpoint that you hold is unknown: 64 zeros stand for no entry of any ledger."
+        "The checkpoint that you hold is unknown: 64 zeros is not the hash of any entry."
     ]
     assert findings(export(0), checkpoint="0" * 64) == []
 
@@ -348,14 +348,14 @@ def test_parts_of_the_wrong_kind_are_caught_even_when_every_hash_fits(key, value
     [
         (lambda lines: lines[:1] + lines[2:], "Entry 2 is missing: line 2 is entry 3."),
         (lambda lines: lines[:1] + lines[3:], "Entries 2 to 3 are missing: line 2 is entry 4."),
-        (lambda lines: [*lines[:2], *lines[1:]], "Entry 2 stands on line 3 again or in the wrong place"),
+        (lambda lines: [*lines[:2], *lines[1:]], "Entry 2 is on line 3 again or in the wrong place"),
         (
             lambda lines: [lines[0], lines[1].replace(b"approved", b"rejected"), *lines[2:]],
             "Entry 2 (decision.confirmed of decision:2) was changed: what it recorded",
         ),
         (
             lambda lines: [lines[0], lines[1].replace(b"person:3", b"person:4"), *lines[2:]],
-            "Entry 2 (decision.confirmed of decision:2) was changed: its hash does not fit",
+            "Entry 2 (decision.confirmed of decision:2) was changed: its hash does not match",
         ),
         (lambda lines: lines[:-1], "the end of the file was cut off"),
     ],

@@ -145,7 +145,7 @@ class TestOneDecision:
             in verify.check_record(json.dumps(record).encode(), None, [])[1]
         )
         assert findings(record | {"exact_text": text | {"html": "<p>Some children are heard.</p>"}}) == [
-            "The text in it is not the one that was decided: its fingerprint is another."
+            "The text in it is not the one that was decided: its fingerprint does not match."
         ]
         for unreadable in (None, "", [], {"html": 3}, text | {"html": "\ud800"}):
             with pytest.raises(verify.UnreadableError, match="cannot be read"):
@@ -191,7 +191,7 @@ class TestOneDecision:
         found = findings(changed(wording="No.", entry=forged, record=forged["hash"]))
 
         assert found == [
-            "The proof does not lead from the entry to the checkpoint: the ledger that it stands for holds no such entry."
+            "The proof does not lead from the entry to the checkpoint: that ledger does not include this entry."
         ]
 
     def test_a_whole_forged_ledger_is_caught_by_a_checkpoint_held_elsewhere(self):
@@ -311,7 +311,7 @@ class TestTwoCheckpoints:
 
         found, verdict = self.check(checkpoint_of(LEDGER, 5), checkpoint_of(rewritten), export_of(rewritten))
 
-        assert "The older checkpoint is not of this ledger." in found[0]
+        assert "The older checkpoint does not match this ledger." in found[0]
         assert "BROKEN" in verdict
 
     @pytest.mark.parametrize(
@@ -353,7 +353,7 @@ class TestTwoCheckpoints:
         rewritten = ledger_of(row=ROW | {"wording": "No."})
 
         assert verify.check(export_of(LEDGER), held).findings == []
-        assert "written anew" in verify.check(export_of(rewritten), held).findings[0]
+        assert "rewritten" in verify.check(export_of(rewritten), held).findings[0]
         assert "some were cut off" in verify.check(export_of(LEDGER[:4]), held).findings[0]
 
 
@@ -405,8 +405,8 @@ class TestSignatures:
         record["proof"]["checkpoint"] = signed
 
         assert findings(record, keys=[key]) == []
-        assert "does not bear the signature of icb.example/witness" in findings(record, keys=[key, stranger])[0]
-        assert "does not bear the signature" in findings(RECORD, keys=[key])[0]
+        assert "does not have the signature of icb.example/witness" in findings(record, keys=[key, stranger])[0]
+        assert "does not have the signature" in findings(RECORD, keys=[key])[0]
 
     def test_a_signature_of_something_else_does_not_fit(self):
         private, number, key = key_pair("council.example/ledger")

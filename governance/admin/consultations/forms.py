@@ -39,7 +39,7 @@ class ConsultationForm(forms.Form):
 
 
 class NewConsultationForm(ConsultationForm):
-    says = (
+    intro = (
         "This saves a fixed copy of the draft as it is now. Anyone can read that copy from the opening date. "
         "Later edits to the draft do not change it."
     )
@@ -52,12 +52,12 @@ class NewConsultationForm(ConsultationForm):
 
 
 class CancelForm(forms.Form):
-    says = "The consultation and its copy of the draft will be removed from the public site. You cannot undo this."
+    intro = "The consultation and its copy of the draft will be removed from the public site. You cannot undo this."
     reason = forms.CharField(widget=textarea(3))
 
 
 class ResultsForm(forms.Form):
-    says = (
+    intro = (
         "The results page shows this summary, the number of comments, the approved comments, "
         "and each tagged theme that has a response."
     )
@@ -67,7 +67,7 @@ class ResultsForm(forms.Form):
 
 
 class ReferForm(forms.Form):
-    says = (
+    intro = (
         "Do this if someone may be in danger. The moderators get a safeguarding alert. "
         "Officers and the public cannot read the comment until a moderator releases it."
     )
@@ -114,5 +114,8 @@ class ModerationForm(forms.Form):
             for error in comments.validate_public_text(public_text=data["public_text"]):
                 self.add_error("public_text", error)
         if data.get("status") == Status.REJECTED and not data.get("rejection_reason"):
-            self.add_error("rejection_reason", "Select a reason for not publishing the comment.")
+            self.add_error(
+                "rejection_reason",
+                forms.ValidationError("Select a reason for not publishing the comment.", code="required"),
+            )
         return data

@@ -7,7 +7,7 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.fields import DayInput, textarea, set_queryset
+from governance.admin.forms.fields import DayInput, set_queryset, textarea
 from governance.coproduction import actions, selectors
 from governance.models import Edition, Engagement, FeedbackTheme, PlanAction, StakeholderGroup
 from governance.plan import selectors as plan_selectors
@@ -100,7 +100,7 @@ class ResponseForm(forms.Form):
 
     def __init__(self, *args: Any, theme: FeedbackTheme, hidden_pages: frozenset[int], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.says = f"You said: {theme.you_said}"
+        self.intro = f"You said: {theme.you_said}"
         self.initial.update({name: getattr(theme, name) for name in self.fields})
         if headings := selectors.get_section_headings(theme.edition):
             # The saved section stays on offer even if its heading has since been reworded.

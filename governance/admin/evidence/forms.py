@@ -7,10 +7,10 @@ from django.db.models import Q
 from django.utils import timezone
 
 from governance.admin.forms.base import BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import textarea, set_queryset
+from governance.admin.forms.fields import set_queryset, textarea
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
-from governance.models.redaction.reader import redaction_notice, redacted_rows_filter
+from governance.models.redaction.reader import redacted_rows_filter, redaction_notice
 from governance.states import EditionState
 
 ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
@@ -23,7 +23,7 @@ class FindingForm(BaseActionForm):
         Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
     )
 
-    def choose(self, about: Finding | None) -> None:
+    def configure(self, about: Finding | None) -> None:
         if about:
             cited = list(about.indicator_links.filter(is_removed=False).values_list("indicator", flat=True))
             self.initial.update(title=about.title, detail=about.detail, indicators=cited)
@@ -60,8 +60,8 @@ class NationalDocumentForm(PrefilledForm):
         NationalDocument.objects.none(), required=False, empty_label="Not superseded"
     )
 
-    def choose(self, about: NationalDocument) -> None:
-        super().choose(about)
+    def configure(self, about: NationalDocument) -> None:
+        super().configure(about)
         set_queryset(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
 
     def clean_published_year(self) -> int:
@@ -72,13 +72,13 @@ class NationalDocumentForm(PrefilledForm):
 
 
 class RemoveForm(BaseActionForm):
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         effect = (
             "Judgements already made against it will still be shown."
             if isinstance(about, InspectionCriterion)
             else "It will also be removed from any priority that cites it."
         )
-        self.says = f"{effect} The audit trail keeps a copy."
+        self.intro = f"{effect} The audit trail keeps a copy."
 
 
 class EvidenceField(forms.ModelMultipleChoiceField):
@@ -92,13 +92,13 @@ class EvidenceField(forms.ModelMultipleChoiceField):
 
 
 class CitationsForm(BaseActionForm):
-    says = "Evidence from a draft appears on the public page once that edition is in force."
+    intro = "Evidence from a draft appears on the public page once that edition is in force."
 
     finding = EvidenceField(Finding.objects.none(), required=False, label="JSNA findings")
     judgement = EvidenceField(Judgement.objects.none(), required=False, label="Self-evaluation judgements")
     national_document = EvidenceField(NationalDocument.objects.none(), required=False, label="National documents")
 
-    def choose(self, about: Priority) -> None:
+    def configure(self, about: Priority) -> None:
         citations = list(about.citations.filter(is_removed=False).values(*self.fields))
         self.initial = {name: [each[name] for each in citations if each[name]] for name in self.fields}
         current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(redacted_rows_filter("edition")))

@@ -49,7 +49,9 @@ class InterestForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         has_details = any(self.cleaned_data.get(name) for name in ("nature", "dispensation", "dispensation_by"))
         if has_details and not self.cleaned_data.get("membership"):
-            self.add_error("membership", "Select the member who declared the interest.")
+            self.add_error(
+                "membership", forms.ValidationError("Select the member who declared the interest.", code="required")
+            )
         return self.cleaned_data
 
     def clean_kind(self) -> Interest.Kind:
@@ -266,7 +268,7 @@ class ConditionFormSet(_ConditionForms):
         self.extra = more
 
     @property
-    def written(self) -> list[NewCondition]:
+    def completed(self) -> list[NewCondition]:
         """The conditions that were filled in. Only available after validation."""
         return [each.condition for each in self.forms if not each.is_empty] if self.is_bound else []
 
@@ -371,7 +373,7 @@ class ItemForms:
             decided_on=decided_on,
             votes=self.votes.votes,
             formalities=self.formalities.formalities if self.formalities else NO_FORMALITIES,
-            conditions=self.conditions.written,
+            conditions=self.conditions.completed,
         )
 
     def without_validation(self, *, more: bool = False) -> "ItemForms":

@@ -58,9 +58,19 @@ class AttendanceForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         arrived, left = self.cleaned_data.get("arrived_at"), self.cleaned_data.get("left_at")
         if arrived and left and self._since_start(left) <= self._since_start(arrived):
-            self.add_error("left_at", f"{self.membership.person} left before they arrived. Check the times.")
+            self.add_error(
+                "left_at",
+                forms.ValidationError(
+                    f"{self.membership.person} left before they arrived. Check the times.", code="left_before_arrival"
+                ),
+            )
         if self.cleaned_data.get("left_again_at") and not self.cleaned_data.get("back_at"):
-            self.add_error("back_at", f"{self.membership.person} left a second time. Enter the time they returned.")
+            self.add_error(
+                "back_at",
+                forms.ValidationError(
+                    f"{self.membership.person} left a second time. Enter the time they returned.", code="required"
+                ),
+            )
         return self.cleaned_data
 
     def _since_start(self, at: time) -> timedelta:
@@ -90,7 +100,7 @@ class AttendanceForm(forms.Form):
         return {self.add_initial_prefix(name): self.fields[name].prepare_value(value) for name, value in values.items()}
 
     @property
-    def said(self) -> dict[str, Any]:
+    def action_kwargs(self) -> dict[str, Any]:
         """The arguments for `record_attendance()`. Any returns after the first, which this form cannot edit, are
         preserved.
         """

@@ -14,14 +14,14 @@ class BaseActionForm(forms.Form):
     """The input for an action on the record `about`. With no fields, it is a plain confirmation."""
 
     # Introductory text shown above the form.
-    says = ""
+    intro = ""
 
     def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.about = about
-        self.choose(about)
+        self.configure(about)
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         """Set the choices and initial values that depend on `about`."""
 
 
@@ -31,9 +31,9 @@ class OptimisticLockForm(BaseActionForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["seen"] = forms.CharField(required=False, widget=forms.HiddenInput())
-        self.initial["seen"] = hashlib.sha256(self.standing().encode()).hexdigest()
+        self.initial["seen"] = hashlib.sha256(self.current_state().encode()).hexdigest()
 
-    def standing(self) -> str:
+    def current_state(self) -> str:
         """Return the current values as a string, to be hashed for the concurrent-edit check."""
         return repr(sorted(self.initial.items()))
 
@@ -43,8 +43,11 @@ class OptimisticLockForm(BaseActionForm):
             self.data = {each: now if each == name else self.data[each] for each in self.data}
             self.add_error(
                 None,
-                "Someone changed this after you opened the page. Check the current version, then save again to replace "
-                "it with yours.",
+                forms.ValidationError(
+                    "Someone changed this after you opened the page. Check the current version, then save again to replace "
+                    "it with yours.",
+                    code="concurrent_edit",
+                ),
             )
         return self.cleaned_data
 
@@ -52,7 +55,7 @@ class OptimisticLockForm(BaseActionForm):
 class PrefilledForm(OptimisticLockForm):
     """A form whose initial values are the record's attributes of the same names."""
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
 
 

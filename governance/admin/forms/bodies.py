@@ -102,7 +102,12 @@ class TermsForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         if values.get("quorum_setting") == Terms.Quorum.RULE and not values.get("at_least"):
-            self.add_error("at_least", "Enter the minimum number of members, or choose another quorum option.")
+            self.add_error(
+                "at_least",
+                forms.ValidationError(
+                    "Enter the minimum number of members, or choose another quorum option.", code="required"
+                ),
+            )
         return values
 
     @property
@@ -126,7 +131,7 @@ class TermsForm(forms.Form):
 class AmendTermsForm(TermsForm, BaseActionForm):
     """Correct terms of reference that were entered wrongly."""
 
-    says = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
+    intro = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
 
     def __init__(self, *args: Any, about: Terms, **kwargs: Any) -> None:
         super().__init__(*args, before=about, about=about, **kwargs)

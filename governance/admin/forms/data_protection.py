@@ -42,8 +42,10 @@ class EraseForm(BaseActionForm):
         widget=textarea(3), help_text="The reason is retained, so do not repeat the data to be erased."
     )
 
-    def choose(self, about: Any) -> None:
-        filled = [each for each in text_columns(type(about)) if getattr(about, each) and about._meta.get_field(each).editable]
+    def configure(self, about: Any) -> None:
+        filled = [
+            each for each in text_columns(type(about)) if getattr(about, each) and about._meta.get_field(each).editable
+        ]
         set_choices(self, "part", [("", "All text"), *((each, column_label(about, each)) for each in filled)])
         if ambiguous := erasure_scope.ambiguous_mentions(erasure_scope.target_for(about)):
             set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
@@ -54,7 +56,7 @@ class EraseForm(BaseActionForm):
 class ApproveErasureForm(BaseActionForm):
     seen = forms.BooleanField(help_text="Erasure cannot be undone. Only the hash, date and record type are retained.")
 
-    def choose(self, about: ErasureRequest) -> None:
+    def configure(self, about: ErasureRequest) -> None:
         what = f"{about.subject}, {about.part or 'all text'}"
         seen = self.fields["seen"]
         seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
@@ -68,7 +70,9 @@ class ApproveErasureForm(BaseActionForm):
         if not self.is_bound and (others := erase.affected_rows(about)):
             named = "; ".join(f"{each} ({subject_of(each)})" for each in others)
             seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
-            if needed := [each for each in others if isinstance(each, Edition) and erasure_scope.still_needed_errors(each)]:
+            if needed := [
+                each for each in others if isinstance(each, Edition) and erasure_scope.still_needed_errors(each)
+            ]:
                 seen.help_text = format_html(
                     "{} These editions are still in use and will permanently lose their title or other text: {}. To avoid "
                     "this, refuse the request and ask for a single field to be erased, such as the reasons.",
@@ -125,7 +129,7 @@ class RuleForm(BaseActionForm):
     )
     reason = forms.CharField(widget=textarea(2), label="Reason for the change")
 
-    def choose(self, about: RetentionRule) -> None:
+    def configure(self, about: RetentionRule) -> None:
         self.initial = {"months": about.months, "authority": about.authority, **self.initial}
 
 

@@ -64,16 +64,16 @@ class DateTimeLocalInput(forms.DateTimeInput):
 
 
 class WithdrawForm(ReasonForm):
-    says = "Withdrawal is permanent. The edition’s history is kept."
+    intro = "Withdrawal is permanent. The edition’s history is kept."
 
 
 class MakePublicForm(ReasonForm):
     """Lists everything that will be published, since an item recorded against the wrong edition would be included."""
 
-    def choose(self, about: AgendaItem | Decision | Edition) -> None:
+    def configure(self, about: AgendaItem | Decision | Edition) -> None:
         edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
         if edition and (titles := private_session.titles_made_public_with(edition)):
-            self.says = (
+            self.intro = (
                 f"This will publish “{edition}” and the private items and decisions about it: "
                 f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong edition, "
                 "mark it as entered in error first. It will then stay private and no longer restrict this edition."
@@ -81,7 +81,7 @@ class MakePublicForm(ReasonForm):
 
 
 class ResubmitForm(ReasonForm):
-    says = (
+    intro = (
         "The draft returns to the board that referred it back, whose clerk must agree that the change is minor. Earlier "
         "approvals remain valid. For a material change, submit it for approval so that every board considers it again."
     )
@@ -90,7 +90,7 @@ class ResubmitForm(ReasonForm):
 class ChangeRulingForm(BaseActionForm):
     """Shows the changes to the text to the clerk who rules on them."""
 
-    def choose(self, about: Passage) -> None:
+    def configure(self, about: Passage) -> None:
         submission = about.submissions.select_related("body", "pin").order_by("stage").first()
         self.difference = (
             text_diff.since_own_decision(submission.body, submission.pin) if submission and submission.pin else None
@@ -98,33 +98,33 @@ class ChangeRulingForm(BaseActionForm):
 
 
 class AgreeMinorForm(ChangeRulingForm):
-    says = "Earlier approvals remain valid."
+    intro = "Earlier approvals remain valid."
 
 
 class FindMaterialForm(ChangeRulingForm, ReasonForm):
-    says = "The draft restarts its approval route, and every board considers it again."
+    intro = "The draft restarts its approval route, and every board considers it again."
 
 
 class BaseConfirmationForm(BaseActionForm):
     """Shows a summary of everything that confirming makes final."""
 
-    says = "You are confirming that this is an accurate record. It cannot be changed afterwards."
+    intro = "You are confirming that this is an accurate record. It cannot be changed afterwards."
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         self.made_final = confirmation_summary.build_summary(about)
 
 
 class ConfirmForm(BaseConfirmationForm):
-    def choose(self, about: Decision) -> None:
-        super().choose(about)
+    def configure(self, about: Decision) -> None:
+        super().configure(about)
         if about.is_mistake:
-            self.says = "You are confirming that this decision was never taken and was entered in error."
+            self.intro = "You are confirming that this decision was never taken and was entered in error."
 
 
 class LinkForm(BaseActionForm):
     person = forms.ModelChoiceField(Person.objects.none(), label="Send to", empty_label=None)
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         chairs = Person.objects.none()
         for post in (Post.CHAIR, Post.VICE_CHAIR):
             chairs |= permissions.holders(post=post, body=about.body, on=timezone.localdate())
@@ -147,7 +147,7 @@ class CallInForm(BaseActionForm):
         Person.objects.none(), label="Signed by", widget=forms.CheckboxSelectMultiple
     )
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         seats = call_in.councillors(timezone.localdate()).values("person")
         set_queryset(self, "signatories", Person.objects.filter(pk__in=seats))
 
@@ -162,7 +162,7 @@ class CallInOutcomeForm(BaseActionForm):
     heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Select a meeting")
     answer = forms.CharField(widget=textarea(3), label="Resolution")
 
-    def choose(self, about: CallIn) -> None:
+    def configure(self, about: CallIn) -> None:
         met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
         heard = met.filter(body__terms__legal_kind=call_in.HEARING_BODY_KINDS.get(CallInState(about.state)))
         set_queryset(self, "heard_at", heard.select_related("body").distinct())
@@ -190,7 +190,7 @@ class CorrectionForm(BaseActionForm):
     decided_by = forms.ModelChoiceField(selectable_people(), label="Decided by")
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         newest = amendments.get_latest_decided_version(about)
         set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
         # Any decision-making body can delegate to an officer. A chair or member may decide only where the law
@@ -211,10 +211,10 @@ class RerecordCorrectionForm(CorrectionForm):
         label="Was the text corrected?",
     )
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         if about.concerns is None:
             return
-        super().choose(about.concerns)
+        super().configure(about.concerns)
         decided = {name: getattr(about, name) for name in self.fields if hasattr(about, name)}
         self.initial = decided | {"amended": about.pin, "authority_clause": about.authority}
 
@@ -242,7 +242,7 @@ class DischargeForm(BaseActionForm):
         when="Only needed if this was decided at a meeting whose agenda or papers were late or missing.",
     )
 
-    def choose(self, about: Condition) -> None:
+    def configure(self, about: Condition) -> None:
         """Offer the body's agenda items and, if sign-off was delegated, only the people it was delegated to."""
         body = about.decision.body
         items = AgendaItem.objects.listed().filter(meeting__body=body, submission=None, decisions=None)
@@ -269,8 +269,8 @@ class DischargeForm(BaseActionForm):
 class RerecordDischargeForm(DischargeForm):
     """Prefilled from the discharge that is being re-recorded."""
 
-    def choose(self, about: Condition) -> None:
-        super().choose(about)
+    def configure(self, about: Condition) -> None:
+        super().configure(about)
         recorded = about.discharge
         if recorded is None:
             return
@@ -301,7 +301,7 @@ class ProposalField(forms.ModelChoiceField):
 class ApproveOverrideForm(BaseActionForm):
     proposal = ProposalField(OverrideProposal.objects.none(), label="Override request", empty_label=None)
 
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         set_queryset(self, "proposal", duty_overrides.open_proposals(about))
 
 
@@ -379,7 +379,7 @@ class BetweenMeetingsForm(BaseActionForm):
             self.data, prefix="condition", more=3, initial=self.initial.get("conditions")
         )
 
-    def choose(self, about: Body) -> None:
+    def configure(self, about: Body) -> None:
         self.configure_fields(about)
 
     def configure_fields(self, about: Body, *, replaces: Decision | None = None) -> None:
@@ -418,9 +418,11 @@ class BetweenMeetingsForm(BaseActionForm):
 
     def clean(self) -> dict[str, Any]:
         if self.conditions.is_bound and not self.conditions.is_valid():
-            self.add_error(None, "Correct the errors in the conditions below.")
+            self.add_error(
+                None, forms.ValidationError("Correct the errors in the conditions below.", code="invalid_conditions")
+            )
         else:
-            self.cleaned_data["conditions"] = self.conditions.written
+            self.cleaned_data["conditions"] = self.conditions.completed
         submission = self.cleaned_data.get("submission") if "submission" in self.fields else self.about.submission
         require_reason(self, self.shortfalls.get(submission, []))
         return self.cleaned_data
@@ -429,7 +431,7 @@ class BetweenMeetingsForm(BaseActionForm):
 class RerecordDecisionForm(BetweenMeetingsForm):
     """Prefilled from the decision that is being re-recorded."""
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         self.configure_fields(about.body, replaces=about)
         # The submission cannot be changed.
         del self.fields["submission"]
@@ -445,7 +447,7 @@ class VoidDecisionForm(BaseActionForm):
         label="Reason",
         help_text="This is shown with the decision. Do not include private information.",
     )
-    says = (
+    intro = (
         "Use this if the decision was never taken. Both entries stay in the audit trail. Once this is confirmed, the matter "
         "returns to the board."
     )
@@ -462,18 +464,18 @@ class CorrectImportedDecisionForm(BaseActionForm):
     minute_number = forms.CharField(max_length=20, required=False, label="Minute number")
     source = forms.CharField(max_length=300, help_text="The title or URL of the source document.")
 
-    def choose(self, about: Decision) -> None:
+    def configure(self, about: Decision) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
 
 
 class ReviewForm(BaseActionForm):
     review_by = forms.DateField(widget=DayInput(), label="Next review date")
 
-    def choose(self, about: Edition) -> None:
+    def configure(self, about: Edition) -> None:
         self.initial.setdefault("review_by", about.review_by)
 
 
 class EndReviewForm(BaseActionForm):
-    says = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
+    intro = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
     reason = forms.CharField(widget=textarea(3), label="Review findings")
     review_by = forms.DateField(widget=DayInput(), label="Next review date")

@@ -156,7 +156,7 @@ class ImplicationForm(ImplicationTextForm, BaseActionForm):
 
     field_order = ("kind",)
 
-    def choose(self, about: Edition) -> None:
+    def configure(self, about: Edition) -> None:
         implication_lines = implications.of_edition(about)
         kind_ids = [each.kind.pk for each in implication_lines]
         set_queryset(self, "kind", ImplicationType.objects.filter(pk__in=kind_ids))

@@ -83,8 +83,8 @@ def selectable_people() -> QuerySet[Person]:
     return Person.objects.exclude(name=ERASED)
 
 
-def set_queryset(form: forms.BaseForm, name: str, found: QuerySet[Any]) -> None:
-    cast(forms.ModelChoiceField, form.fields[name]).queryset = found
+def set_queryset(form: forms.BaseForm, name: str, queryset: QuerySet[Any]) -> None:
+    cast(forms.ModelChoiceField, form.fields[name]).queryset = queryset
 
 
 def set_choices(form: forms.BaseForm, name: str, choices: Iterable[tuple[str, str]]) -> None:

@@ -34,23 +34,28 @@ class ImportForm(forms.Form):
         if file:
             values["text"] = self._read(file)
         elif not values.get("text") and not self.has_error("file"):
-            self.add_error("file", "Select a file.")
+            self.add_error("file", forms.ValidationError("Select a file.", code="required"))
         return values
 
     def _read(self, file: Any) -> str:
         try:
             return str(file.read().decode("utf-8-sig"))
         except UnicodeDecodeError:
-            self.add_error("file", "The file is not in UTF-8. Save it as UTF-8 and upload it again.")
+            self.add_error(
+                "file",
+                forms.ValidationError(
+                    "The file is not in UTF-8. Save it as UTF-8 and upload it again.", code="invalid_encoding"
+                ),
+            )
             return ""
 
-    def carried(self) -> "ImportForm":
+    def as_confirmation(self) -> "ImportForm":
         """Return an unbound copy that carries the text and has no file field."""
-        confirmation = self.anew(self.cleaned_data)
+        confirmation = self.copy_unbound(self.cleaned_data)
         del confirmation.fields["file"]
         return confirmation
 
-    def anew(self, initial: Mapping[str, Any]) -> "ImportForm":
+    def copy_unbound(self, initial: Mapping[str, Any]) -> "ImportForm":
         return ImportForm(initial=dict(initial))
 
 
@@ -64,5 +69,5 @@ class ImportMeetingForm(ImportForm):
         self.bodies = bodies
         set_queryset(self, "body", bodies)
 
-    def anew(self, initial: Mapping[str, Any]) -> ImportForm:
+    def copy_unbound(self, initial: Mapping[str, Any]) -> ImportForm:
         return ImportMeetingForm(initial=dict(initial), bodies=self.bodies)

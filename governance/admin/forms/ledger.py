@@ -27,7 +27,7 @@ class LedgerFilter(forms.Form):
                 choices.append((self.data["kind"], capfirst(str(model._meta.verbose_name))))
         set_choices(self, "kind", choices)
 
-    def wanted(self) -> dict[str, Any]:
+    def get_filters(self) -> dict[str, Any]:
         """Return the arguments for `audit.timeline.entries()`, ignoring invalid filters."""
         self.full_clean()
         values = self.cleaned_data if hasattr(self, "cleaned_data") else {}

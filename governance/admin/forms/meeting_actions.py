@@ -55,7 +55,7 @@ class MeetingDateForm(BaseActionForm):
     begins = forms.TimeField(widget=ClockInput(), label="Start time")
     place = forms.CharField(max_length=200, required=False, label="Venue", help_text="Leave blank for the same venue.")
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         self.initial.setdefault("begins", timezone.localtime(about.starts_at).time())
 
     def clean(self) -> dict[str, Any]:
@@ -70,8 +70,8 @@ class AmendMeetingForm(MeetingDateForm):
 
     place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
 
-    def choose(self, about: Meeting) -> None:
-        super().choose(about)
+    def configure(self, about: Meeting) -> None:
+        super().configure(about)
         self.initial = {**self.initial, "day": timezone.localdate(about.starts_at), "place": about.place}
 
 
@@ -82,7 +82,7 @@ class RescheduleForm(MeetingDateForm, ReasonForm):
 class RelistForm(BaseActionForm):
     onto = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         set_queryset(self, "onto", get_scheduled_meetings(about.body))
 
 
@@ -96,7 +96,7 @@ class OfficialRecordForm(BaseActionForm):
     address = forms.URLField(required=False, assume_scheme="https", label="URL of the official record")
     signed = build_file_field(required=False, label="Signed minutes", help_text="You can upload a scan.")
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         self.initial.setdefault("address", about.official_record_url)
 
 
@@ -145,13 +145,13 @@ class PrivateForm(BaseActionForm):
 
 
 class CloseItemForm(PrivateForm):
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         if about.access != Access.OPEN:
             self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
         lawful = exempt_information.available_grounds(about.meeting.body, timezone.localdate(about.meeting.starts_at))
         self.initial.setdefault("access", lawful[0])
         if public := private_session.describe_remaining_public(agenda_item=about):
-            self.says = (
+            self.intro = (
                 f"The public can still read {' and '.join(public)}. If that must be removed, ask the monitoring "
                 "officer to redact it."
             )
@@ -163,7 +163,7 @@ class SubmitPrivatelyForm(PrivateForm):
 
     field_order = ("route", "recommendation", "access", "exempt_paragraph", "public_title", "closed_reason")
 
-    def choose(self, about: Edition) -> None:
+    def configure(self, about: Edition) -> None:
         ask_about_groups_not_engaged(self, about)
         set_queryset(self, "route", Route.objects.order_by("name"))
         self.initial["route"] = approval_selectors.default_route(about)
@@ -183,7 +183,7 @@ class SummaryForm(OptimisticLockForm):
         help_text="Only for an exempt item.",
     )
 
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
 
 
@@ -203,7 +203,7 @@ class RecommendForm(BaseActionForm):
         widget=DayInput(), label="Received on", help_text="A response is due within two months of this date."
     )
 
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         answering = Terms.objects.on(timezone.localdate()).filter(legal_kind__in=recommendations.RESPONDING_KINDS)
         set_queryset(self, "to", Body.objects.filter(terms__in=answering).distinct())
 
@@ -213,7 +213,7 @@ class ProgressForm(OptimisticLockForm):
         widget=textarea(2), label="Progress", error_messages={"required": "Enter a progress update."}
     )
 
-    def standing(self) -> str:
+    def current_state(self) -> str:
         return str(self.about.progress)
 
 
@@ -221,7 +221,7 @@ class AnswerRecommendationForm(OptimisticLockForm):
     answer = forms.CharField(widget=textarea(4), label="Response")
     answered_on = forms.DateField(widget=DayInput(), label="Date of response")
 
-    def standing(self) -> str:
+    def current_state(self) -> str:
         return str(self.about.answer)
 
 
@@ -241,7 +241,7 @@ class ReferForm(BaseActionForm):
     note = forms.CharField(required=False, widget=textarea(2), label="Reason for referral")
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
 
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         set_queryset(self, "to", Body.objects.exclude(pk=about.meeting.body_id))
 
 
@@ -252,7 +252,7 @@ class ProgrammeForm(BaseActionForm):
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
     note = forms.CharField(required=False, widget=textarea(2))
 
-    def choose(self, about: AgendaItem) -> None:
+    def configure(self, about: AgendaItem) -> None:
         self.initial.setdefault("title", about.title)
         set_queryset(self, "meeting", get_scheduled_meetings(about.meeting.body))
 
@@ -268,25 +268,25 @@ class MinutesForm(OptimisticLockForm):
         "A line that begins with # is a heading; lines that begin with - are a list.",
     )
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         written = minutes_actions.latest(about)
         self.initial.setdefault("text", written.text if written else generate_draft(about))
         is_public = written is not None and not written.is_unpublished
-        self.says = (
+        self.intro = (
             "The draft minutes are published, so your changes will be public as soon as you save."
             if is_public
             else "Only officers can see the draft minutes until you publish them."
         )
         if written and (private := minutes_actions.describe_newly_private(written)):
-            self.says += f" These minutes were written before {private}. Remove any exempt information."
+            self.intro += f" These minutes were written before {private}. Remove any exempt information."
 
-    def standing(self) -> str:
+    def current_state(self) -> str:
         written = minutes_actions.latest(self.about)
         return written.text if written else ""
 
 
 class PublishMinutesForm(BaseActionForm):
-    says = "The draft minutes, and any later changes to them, will be public."
+    intro = "The draft minutes, and any later changes to them, will be public."
 
 
 class SignedForm(BaseActionForm):
@@ -298,7 +298,7 @@ class LaterMeetingForm(BaseActionForm):
 
     at_meeting = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         body = about.meeting.body if isinstance(about, Minutes) else about.body
         held = Meeting.objects.filter(body=body, state__in=HAS_MET).select_related("body").order_by("-starts_at")
         if isinstance(about, Minutes):
@@ -320,8 +320,8 @@ class CorrectMinutesForm(LaterMeetingForm):
     correction = forms.CharField(widget=textarea(2), label="Corrections")
     signed = build_file_field(required=False, label="Signed corrected minutes")
 
-    def choose(self, about: Any) -> None:
-        super().choose(about)
+    def configure(self, about: Any) -> None:
+        super().configure(about)
         self.initial.setdefault("text", about.text)
 
 
@@ -329,8 +329,8 @@ class CloseActionForm(LaterMeetingForm):
     state = forms.ChoiceField(label="Status")
     progress = forms.CharField(required=False, widget=textarea(2), label="Outcome, or reason for dropping the action")
 
-    def choose(self, about: Any) -> None:
-        super().choose(about)
+    def configure(self, about: Any) -> None:
+        super().configure(about)
         set_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_STATES])
 
     def clean_state(self) -> MeetingAction.State:
@@ -356,6 +356,6 @@ class HandOverForm(BaseActionForm):
     to = forms.ModelChoiceField(selectable_people(), label="New owner")
     reason = forms.CharField(widget=textarea(2), label="Reason", help_text="For example: they left on 3 May.")
 
-    def choose(self, about: Body) -> None:
+    def configure(self, about: Body) -> None:
         still_open = MeetingAction.objects.filter(body=about, state=MeetingAction.State.OPEN)
         set_queryset(self, "owner", Person.objects.filter(pk__in=still_open.values("owner")))

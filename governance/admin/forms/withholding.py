@@ -25,7 +25,9 @@ class ReferenceForm(forms.Form):
         try:
             row_of(reference)
         except ActionError as error:
-            raise forms.ValidationError(error.reasons) from error
+            raise forms.ValidationError(
+                [forms.ValidationError(reason, code="invalid_reference") for reason in error.reasons]
+            ) from error
         return reference
 
 
@@ -34,19 +36,19 @@ class WithholdForm(BaseActionForm):
     ground = forms.ChoiceField(choices=Withholding.Ground)
     note = forms.CharField(required=False, widget=textarea(2), help_text="Not shown to the public.")
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         set_choices(self, "part", [("", "Whole record"), *choices(about)])
         if submission := getattr(about, "submission", None):
             edition = submission.passage.edition
-            self.says = (
+            self.intro = (
                 f"This will not redact the title of the edition: “{edition.title}”. To hide the title, "
                 f"redact edition:{edition.pk} too."
             )
 
 
 class LiftForm(ReasonForm):
-    def choose(self, about: Withholding) -> None:
+    def configure(self, about: Withholding) -> None:
         if (agendas := len(redaction_actions.linked_redactions(about))) > 1:
-            self.says = (
+            self.intro = (
                 f"This was carried over to another agenda. The redaction will be lifted on all {agendas} agendas."
             )

@@ -25,7 +25,7 @@ class PlanItemForm(BaseActionForm):
     meeting = MeetingChoiceField(Meeting.objects.none(), required=False, label="Meeting")
     note = forms.CharField(required=False, widget=textarea(2))
 
-    def choose(self, about: Any) -> None:
+    def configure(self, about: Any) -> None:
         set_queryset(self, "meeting", _upcoming_meetings(about))
 
 
@@ -33,7 +33,7 @@ class ListPlannedForm(BaseActionForm):
     meeting = MeetingChoiceField(Meeting.objects.none(), empty_label=None)
     recommendation = forms.CharField(required=False, widget=textarea(2), label="Recommendation")
 
-    def choose(self, about: WorkItem) -> None:
+    def configure(self, about: WorkItem) -> None:
         set_queryset(self, "meeting", _upcoming_meetings(about.body))
 
 
@@ -48,7 +48,7 @@ class DraftAgendaForm(BaseActionForm):
         WorkItem.objects.none(), label="From the work programme", widget=forms.CheckboxSelectMultiple
     )
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         work_items = work_programme.planned_for(about)
         set_queryset(self, "work_items", work_items)
         self.initial["work_items"] = [each.pk for each in work_items if each.meeting_id == about.pk]
@@ -59,7 +59,7 @@ class RecurringItemsForm(BaseActionForm):
         AgendaItem.objects.none(), label="Items from previous meetings", widget=forms.CheckboxSelectMultiple
     )
 
-    def choose(self, about: Meeting) -> None:
+    def configure(self, about: Meeting) -> None:
         previous = work_programme.previous_items(about)
         chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in previous.items])
         set_queryset(self, "agenda_items", chosen.order_by("number", "pk"))
@@ -70,7 +70,7 @@ class MoveForm(BaseActionForm):
     decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
     decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
 
-    def choose(self, about: PlannedDecision) -> None:
+    def configure(self, about: PlannedDecision) -> None:
         self.initial.update(decide_from=about.decide_from, decide_to=about.decide_to)
 
 

@@ -117,11 +117,11 @@ class ReadingForm(ValueForm):
 
 
 class DeleteReadingForm(forms.Form):
-    says = "The reading will be removed from charts, downloads and new reports. The history will record this."
+    intro = "The reading will be removed from charts, downloads and new reports. The history will record this."
 
 
 class UploadForm(forms.Form):
-    says = "Upload a table from Explore Education Statistics as published. You will see a preview before importing."
+    intro = "Upload a table from Explore Education Statistics as published. You will see a preview before importing."
 
     file = forms.FileField(
         help_text=f"CSV or Excel, up to {limits.format_size(limits.MAX_INDICATOR_UPLOAD_BYTES)}.",

@@ -29,7 +29,7 @@ def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) 
 
 
 class StartYearForm(forms.Form):
-    says = "This creates a draft edition. The public sees the plan once the boards have approved it."
+    intro = "This creates a draft edition. The public sees the plan once the boards have approved it."
 
     document = forms.ModelChoiceField(
         Document.objects.filter(kind=Document.Kind.ACTION_PLAN),
@@ -214,6 +214,6 @@ class ListingsForm(forms.Form):
 class RemoveForm(forms.Form):
     """Ask for confirmation."""
 
-    def __init__(self, *args: Any, says: str, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, intro: str, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.says = says
+        self.intro = intro

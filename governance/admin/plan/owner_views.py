@@ -90,7 +90,7 @@ def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     return process_form(
         request,
         forms.RemoveForm(
-            post_data(request), says=f"This update will be removed from the public plan: “{progress_update.text}”"
+            post_data(request), intro=f"This update will be removed from the public plan: “{progress_update.text}”"
         ),
         partial(progress_actions.remove_update, update=progress_update, by=cast(Person, by)),
         title="Remove update",

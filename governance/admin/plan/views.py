@@ -185,10 +185,10 @@ def remove_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> Ht
     item: Any = get_object_or_404(_item_type(item_type).model, pk=pk, is_removed=False)
     parent = content.parent_of(item)
     with_children = {"priority": ", with its actions and measures", "action": ", with its milestones"}
-    says = f"“{item}” will be removed from the plan{with_children.get(item_type, '')}."
+    intro = f"“{item}” will be removed from the plan{with_children.get(item_type, '')}."
     return process_form(
         request,
-        forms.RemoveForm(post_data(request), says=says),
+        forms.RemoveForm(post_data(request), intro=intro),
         partial(content.remove_item, item=item, by=by),
         title=f"Remove {item_type}",
         crumbs=crumbs_to(parent),

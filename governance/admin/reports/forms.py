@@ -19,7 +19,7 @@ def _narrative(label: str, help_text: str) -> forms.CharField:
 
 
 class ReportForm(PrefilledForm):
-    says = (
+    intro = (
         "Write only the narrative. Dates, approvals, priorities and figures are added for you. "
         "Do not include exempt information: every governance officer can read this report."
     )
@@ -43,7 +43,7 @@ class ReportForm(PrefilledForm):
         help_text="If you choose none, the report has charts for the first two measures in the action plan.",
     )
 
-    def choose(self, about: BoardReport) -> None:
+    def configure(self, about: BoardReport) -> None:
         if about.kind == BoardReport.Kind.HIGHLIGHT:
             for name in NOTE_ONLY:
                 del self.fields[name]

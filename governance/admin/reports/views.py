@@ -85,7 +85,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
     downloads = [
         (file_format.label, reverse("governance_reports:download", args=[pk, extension] if report else [extension]))
         for extension, file_format in FORMATS.items()
-        if file_format.is_possible()
+        if file_format.is_available()
     ]
     return base.render_admin(
         request,

@@ -6,13 +6,13 @@ from typing import Any
 from django import forms
 
 from governance.admin.forms.base import BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import DayInput, textarea, set_queryset
+from governance.admin.forms.fields import DayInput, set_queryset, textarea
 from governance.models import MeetingAction, PlanAction
 from governance.scrutiny.actions import questions
 
 
 class QuestionForm(BaseActionForm):
-    says = "The question and response will be public, unless the agenda item is exempt."
+    intro = "The question and response will be public, unless the agenda item is exempt."
 
     text = forms.CharField(widget=textarea(3), label="Question")
     put_to = forms.CharField(max_length=200, help_text="A post or organisation, such as Head of SEND.")
@@ -56,7 +56,7 @@ class PlanActionForm(BaseActionForm):
         help_text="An action in a draft plan appears on the public page once the plan is approved.",
     )
 
-    def choose(self, about: MeetingAction) -> None:
+    def configure(self, about: MeetingAction) -> None:
         self.initial["plan_action"] = about.scrutiny.plan_action_id if hasattr(about, "scrutiny") else None
         choices = PlanAction.objects.filter(is_removed=False).select_related("priority__year")
         set_queryset(self, "plan_action", choices.order_by("-priority__year__start_year", "priority__number", "number"))

@@ -33,6 +33,7 @@ from governance.models import (
 from governance.rules import approval_routes, exempt_information, quorum
 from governance.rules import attendance as attendance_rules
 from governance.states import TO_COME, MeetingState
+from signpost.errors import ErrorDetail
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +64,7 @@ class ItemLine:
     panel: "ItemPanel | None" = None
 
     @property
-    def is_asked(self) -> bool:
+    def is_for_decision(self) -> bool:
         return self.item.submission_id is not None or bool(self.item.recommendation)
 
     @property
@@ -88,11 +89,11 @@ class ItemPanel:
     to_record: list[str]
     to_confirm: list[str]
     refused: list[str]
-    acts: ItemActions
+    available_actions: ItemActions
     is_sent_back: bool
 
     @property
-    def cautions(self) -> list[str]:
+    def warnings(self) -> list[str]:
         """Non-blocking warnings to show before the decision is recorded."""
         return [] if self.decision else record_actions.find_warnings(agenda_item=self.item)
 
@@ -174,7 +175,7 @@ def _get_replaceable_decision(item: AgendaItem, by: Person | None) -> Decision |
 def save_presence(item_forms: ItemForms, by: Person) -> None:
     """Save any changes to the item's time and declared interests. Raise ActionError if they are invalid."""
     if not item_forms.presence_is_valid():
-        raise ActionError(["Correct the errors marked below."])
+        raise ActionError([ErrorDetail("Correct the errors marked below.", code="invalid_presence")])
     with transaction.atomic():
         if item_forms.taken.has_changed() and item_forms.taken.cleaned_data["taken_at"]:
             attendance.record_item_time(agenda_item=item_forms.item, by=by, **item_forms.taken.cleaned_data)
@@ -194,23 +195,25 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
     return record_actions.validate_decision(agenda_item=item, by=by, replaces=replaces)
 
 
-def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
+def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
     """Record the decision and mark the meeting as held, or raise ActionError and do neither.
 
     `replaces` is the ID of the unconfirmed decision that the clerk is correcting, if any.
     """
-    item = typed.item
+    item = item_forms.item
     earlier = Decision.objects.filter(agenda_item=item, pk=int(replaces)).first() if replaces.isdecimal() else None
     raise_if_errors(validate_recording(agenda_item=item, by=by, replaces=earlier))
-    if not typed.decision_is_valid():
-        raise ActionError(["The decision is incomplete. Correct the errors marked below."])
+    if not item_forms.decision_is_valid():
+        raise ActionError(
+            [ErrorDetail("The decision is incomplete. Correct the errors marked below.", code="incomplete_decision")]
+        )
     with transaction.atomic():
         if item.meeting.state in TO_COME:
             schedule.hold_meeting(meeting=item.meeting, by=by)
         return record_actions.record_decision(
             agenda_item=item,
             submission=item.submission,
-            resolution=typed.resolution(attendance_rules.day_of(item.meeting)),
+            resolution=item_forms.resolution(attendance_rules.day_of(item.meeting)),
             by=by,
             replaces=earlier,
         )
@@ -226,17 +229,17 @@ def get_current_decisions(meeting: Meeting) -> dict[int, Decision]:
 def build_panel(
     item: AgendaItem,
     by: Person | None,
-    typed: ItemForms | None,
+    item_forms: ItemForms | None,
     refused: Sequence[str],
     *,
     decision: Decision | None,
-    acts: ItemActions,
+    available_actions: ItemActions,
 ) -> ItemPanel:
-    is_sent_back = typed is not None and typed.item.pk == item.pk
+    is_sent_back = item_forms is not None and item_forms.item.pk == item.pk
     replaceable = _get_replaceable_decision(item, by)
     return ItemPanel(
         item=item,
-        forms=typed if typed and is_sent_back else build_forms(item, by),
+        forms=item_forms if item_forms and is_sent_back else build_forms(item, by),
         quorum=quorum.for_item(item),
         decision=decision,
         replaces=replaceable,
@@ -244,6 +247,6 @@ def build_panel(
         to_record=get_blocking_errors(validate_recording, agenda_item=item, by=by, replaces=replaceable),
         to_confirm=get_blocking_errors(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
         refused=list(refused) if is_sent_back else [],
-        acts=acts,
+        available_actions=available_actions,
         is_sent_back=is_sent_back,
     )

@@ -6,8 +6,7 @@ from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance, get_current_person, read_only_view, render_admin
-from governance.admin.dashboard import blockers
-from governance.admin.dashboard import todo as desks
+from governance.admin.dashboard import blockers, todo
 from governance.admin.views import agenda_item_panel, available_actions, my_papers
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import last_check
@@ -44,7 +43,8 @@ def index(request: HttpRequest) -> HttpResponse:
         person=get_current_person(request),
         due=get_task_rows(request),
         editions=[
-            (edition, public_selectors.get_route_steps(edition), blockers.get_blockers(edition)) for edition in in_progress
+            (edition, public_selectors.get_route_steps(edition), blockers.get_blockers(edition))
+            for edition in in_progress
         ],
         check=last_check.load(),
     )
@@ -71,20 +71,20 @@ def add_tasks_panel(request: HttpRequest, panels: list[Component]) -> None:
         panels.append(my_papers.MyPapersPanel(request))
 
 
-def get_task_rows(request: HttpRequest) -> list[tuple[desks.Task, str, str]]:
+def get_task_rows(request: HttpRequest) -> list[tuple[todo.Task, str, str]]:
     """Return the user's tasks, each with its relative date and URL."""
     person, today = get_current_person(request), timezone.localdate()
     return (
         [
             (task, task.in_days(today), _shortcut(task, person) or get_task_url(task))
-            for task in desks.get_tasks(person, on=today)
+            for task in todo.get_tasks(person, on=today)
         ]
         if person
         else []
     )
 
 
-def _shortcut(task: desks.Task, person: Person) -> str:
+def _shortcut(task: todo.Task, person: Person) -> str:
     """Return the URL of the confirmation or scheduling screen if that is the task, otherwise an empty string."""
     match task.subject:
         case Decision() as decision if not confirm.validate_confirmation(decision=decision, by=person):
@@ -94,8 +94,8 @@ def _shortcut(task: desks.Task, person: Person) -> str:
     return ""
 
 
-def get_task_url(due: desks.Task) -> str:
-    match due.subject:
+def get_task_url(task: todo.Task) -> str:
+    match task.subject:
         case (AgendaItem() as item) | Decision(agenda_item=AgendaItem() as item):
             return agenda_item_panel.get_item_url(item)
         case Decision() | CallIn() | Condition() as part:

@@ -25,8 +25,8 @@ from signpost.inputs.exceptions import UnreadableInputError
 class ImportResult(NamedTuple):
     """The summary of an import, the URL of the imported records, and a line for each one."""
 
-    said: str
-    address: str
+    summary: str
+    url: str
     lines: Sequence[object]
 
 
@@ -89,7 +89,7 @@ def _import(
     if by and not errors and import_form.is_valid():
         result = _run_importer(import_form, partial(importer, by=by, dry_run=is_trial, say=warnings.append))
     if result and not is_trial:
-        messages.success(request, f"Imported. {result.said}")
+        messages.success(request, f"Imported. {result.summary}")
     status = HTTPStatus.UNPROCESSABLE_ENTITY if import_form.errors else HTTPStatus.OK
     return render_admin(
         request,
@@ -97,7 +97,7 @@ def _import(
         title,
         crumb(),
         status=status,
-        form=import_form.carried() if result and is_trial else import_form,
+        form=import_form.as_confirmation() if result and is_trial else import_form,
         about=about,
         refusals=errors if by else [READ_ONLY_MESSAGE],
         done=result,

@@ -23,7 +23,7 @@ COLUMNS = ("entry", "at", "about", "what", "why", "changed")
 def ledger(request: HttpRequest) -> HttpResponse:
     """List the entries, newest first."""
     filter_form = LedgerFilter(request.GET, kinds=timeline.kinds())
-    page = Paginator(timeline.entries(**filter_form.wanted()), PAGE_SIZE).get_page(request.GET.get("p"))
+    page = Paginator(timeline.entries(**filter_form.get_filters()), PAGE_SIZE).get_page(request.GET.get("p"))
     lines = timeline.sentences(page.object_list)
     return render_admin(
         request, "ledger/index", "Audit trail", filter=filter_form, page=page, lines=lines, check=last_check.load()
@@ -34,7 +34,7 @@ def ledger(request: HttpRequest) -> HttpResponse:
 def entries(request: HttpRequest) -> HttpResponse:
     """Download all entries that match the filter, as CSV or JSON."""
     filter_form = LedgerFilter(request.GET, kinds=timeline.kinds())
-    lines = [_row(line) for line in timeline.sentences(timeline.entries(**filter_form.wanted()))]
+    lines = [_row(line) for line in timeline.sentences(timeline.entries(**filter_form.get_filters()))]
     name = f"timeline-{timezone.localdate()}"
     if request.GET.get("as") == "json":
         rows = [dict(zip(COLUMNS, line, strict=True)) for line in lines]

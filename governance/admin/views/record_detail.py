@@ -42,7 +42,9 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         public=_public_values(row),
         withheld=Withholding.objects.filter(subject=subject_of(row)),
         files=_file_links(row) if redaction_permissions.can_open_files(row, request.user) else [],
-        acts=action_registry.get_available(action_registry.get_kind(row), row, get_current_person(request)),
+        available_actions=action_registry.get_available(
+            action_registry.get_kind(row), row, get_current_person(request)
+        ),
         history=timeline.of_record(row),
     )
 

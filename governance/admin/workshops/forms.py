@@ -5,14 +5,14 @@ from typing import Any
 from django import forms
 
 from governance.admin.forms.base import PrefilledForm
-from governance.admin.forms.fields import DayInput, textarea, set_queryset
+from governance.admin.forms.fields import DayInput, set_queryset, textarea
 from governance.approvals import selectors
 from governance.approvals.actions import workshops
 from governance.models import Body, Route, Workshop
 
 
 class PlanWorkshopForm(PrefilledForm):
-    says = "These details and the draft’s title are published on the document’s public page. The draft’s text is not."
+    intro = "These details and the draft’s title are published on the document’s public page. The draft’s text is not."
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
     held_on = forms.DateField(widget=DayInput(), label="Date of workshop")
@@ -24,11 +24,11 @@ class PlanWorkshopForm(PrefilledForm):
         help_text="When the draft should be ready for approval.",
     )
 
-    def choose(self, about: Workshop) -> None:
+    def configure(self, about: Workshop) -> None:
         set_queryset(self, "route", selectors.workshop_routes())
         if about.pk or selectors.workshop_routes().count() < 2:
             del self.fields["route"]
-        super().choose(about)
+        super().configure(about)
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
@@ -64,13 +64,13 @@ class CompleteWorkshopForm(PlanWorkshopForm):
 
 
 class CancelWorkshopForm(forms.Form):
-    says = "The workshop will be removed from the route and from public pages. It stays in the audit trail."
+    intro = "The workshop will be removed from the route and from public pages. It stays in the audit trail."
 
     reason = forms.CharField(max_length=1000, widget=textarea(3))
 
 
 class DefaultRouteForm(forms.Form):
-    says = (
+    intro = (
         "New strategies will go to a partnership workshop and then to these two boards. All papers to the boards on a "
         "strategy or plan will need a health inequalities impact. Existing routes do not change."
     )

@@ -14,29 +14,28 @@ from governance.models import COUNCIL_WIDE, Appointment, Post
 
 
 class Command(BaseCommand):
-    help = (
-        "Gives an account a post at a body, from today, and enters the person and the body if they are not there yet; or "
-        "ends the post."
-    )
+    help = "Appoint a user to a post from today, creating the person and body if needed, or end the appointment."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("email")
-        parser.add_argument("--body", help="Its name; none for the monitoring and the data protection officer.")
+        parser.add_argument(
+            "--body", help="The body's name. Omit it for the monitoring officer and data protection officer."
+        )
         parser.add_argument("--post", default=Post.CLERK, choices=Post.values)
-        parser.add_argument("--end", action="store_true", help="Today is its last day.")
+        parser.add_argument("--end", action="store_true", help="End the appointment today.")
 
     def handle(self, *args: Any, email: str, body: str | None, post: str, end: bool, **options: Any) -> None:
         selected_post = Post(post)
         if (body is None) != (selected_post in COUNCIL_WIDE):
             raise CommandError(
-                f"The {selected_post.label.lower()} acts for the whole council: leave --body out."
+                f"The {selected_post.label.lower()} is a council-wide post. Omit --body."
                 if body
-                else f"Say with --body where they are {selected_post.label.lower()}.",
+                else f"--body is required for the post of {selected_post.label.lower()}.",
                 returncode=2,
             )
         user = get_user_model().objects.filter(email__iexact=email).first()
         if user is None:
-            raise CommandError(f"Nobody signs in as {email}.", returncode=2)
+            raise CommandError(f"No account has the email address {email}.", returncode=2)
         by = ByCommand("appoint")
         if end:
             self._end(user, selected_post, body, by=by)
@@ -53,13 +52,13 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from error
         self.stdout.write(f"{person} is {selected_post.label.lower()} of {where} from today.")
 
-    def _end(self, user: Any, held: Post, body: str | None, *, by: ByCommand) -> None:
+    def _end(self, user: Any, post: Post, body: str | None, *, by: ByCommand) -> None:
         today = timezone.localdate()
         board = registers.find_body(body) if body else None
         if body and board is None:
             raise CommandError(f"There is no body called “{body}”.", returncode=2)
-        appointment = Appointment.objects.on(today).filter(body=board, person__user=user, post=held).first()
+        appointment = Appointment.objects.on(today).filter(body=board, person__user=user, post=post).first()
         if appointment is None:
-            raise CommandError(f"{user} is not {held.label.lower()} of the {body or 'council'} today.", returncode=2)
+            raise CommandError(f"{user} is not {post.label.lower()} of the {body or 'council'} today.", returncode=2)
         appointments.end(dated=appointment, on=today, by=by)
-        self.stdout.write(f"Today is the last day of: {appointment}.")
+        self.stdout.write(f"Appointment ends today: {appointment}.")

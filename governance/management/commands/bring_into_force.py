@@ -10,7 +10,7 @@ from governance.ledger.actors import Command as Actor
 
 
 class Command(BaseCommand):
-    help = "Notes which adopted editions have come into force, which they replace, and whose review begins."
+    help = "Bring adopted editions into force on their effective date, and start reviews that are due."
 
     def handle(self, *args: Any, **options: Any) -> None:
         by = Actor("bring_into_force")

@@ -13,11 +13,11 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Command(BaseCommand):
-    help = f"Takes in past decisions from a CSV table with the columns {', '.join(HEADINGS)}."
+    help = f"Import past decisions from a CSV file with the columns {', '.join(HEADINGS)}."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("file", type=Path)
-        parser.add_argument("--dry-run", action="store_true", help="say what would happen and change nothing")
+        parser.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
 
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:

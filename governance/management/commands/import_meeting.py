@@ -19,12 +19,12 @@ TIMEOUT = 30  # seconds
 
 
 class Command(BaseCommand):
-    help = "Takes in a meeting from Modern.gov: a saved answer of GetMeeting, or its address."
+    help = "Import a meeting from Modern.gov, given a saved GetMeeting response or its URL."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("place", help="a file, or https://.../mgWebService.asmx/GetMeeting?lMeetingId=345")
-        parser.add_argument("--body", required=True, help="whose meeting it is, by name")
-        parser.add_argument("--dry-run", action="store_true", help="say what would happen and change nothing")
+        parser.add_argument("--body", required=True, help="the name of the committee or board")
+        parser.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
 
     def handle(self, *args: Any, place: str, body: str, dry_run: bool, **options: Any) -> None:
         board = registers.find_body(body)

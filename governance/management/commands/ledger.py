@@ -22,27 +22,27 @@ PROGRESS_BAR = partial(tqdm, unit=" entries", disable=None, delay=1, leave=False
 
 
 class Command(BaseCommand):
-    help = "Verifies the ledger and all it recorded, exports it, makes checkpoints, or shows which tables are guarded."
+    help = "Verify or export the ledger, manage checkpoints, or check the database triggers."
     requires_system_checks: list[str] = []  # a site that is otherwise broken can still be audited
 
     def add_arguments(self, parser: CommandParser) -> None:
         actions = parser.add_subparsers(dest="action", required=True)
-        verify_parser = actions.add_parser("verify", help="The chain, each row against it, each kept file.")
-        verify_parser.add_argument(
-            "--quiet", action="store_true", help="Say nothing when all is whole: for a nightly run."
+        verify_parser = actions.add_parser(
+            "verify", help="Check the hash chain, every recorded row and every stored file."
         )
-        export = actions.add_parser("export", help="One entry a line, for python -m governance.verify.")
+        verify_parser.add_argument("--quiet", action="store_true", help="Print nothing if the check passes.")
+        export = actions.add_parser("export", help="Export as JSON Lines, for python -m governance.verify.")
         export.add_argument("file", type=Path)
-        actions.add_parser("tables", help="Each append-only table, and whether its guard stands.")
+        actions.add_parser("tables", help="List the append-only tables and whether their triggers are intact.")
         checkpoint = actions.add_parser(
-            "checkpoint", help="A few lines that stand for the whole ledger, to be kept elsewhere."
+            "checkpoint", help="Create a checkpoint: a short digest of the ledger to store elsewhere."
         )
         checkpoint.add_argument(
-            "--mail-to", action="append", default=[], metavar="ADDRESS", help="Send it to a partner."
+            "--mail-to", action="append", default=[], metavar="ADDRESS", help="Email it to a partner."
         )
-        cosign = actions.add_parser("cosign", help="Take over a partner's signature from a checkpoint sent back.")
+        cosign = actions.add_parser("cosign", help="Add partners' signatures from a returned checkpoint.")
         cosign.add_argument("file", type=Path)
-        actions.add_parser("key", help="Make the key that signs checkpoints, once; print its public part.")
+        actions.add_parser("key", help="Create the checkpoint signing key if needed, and print the public key.")
 
     def handle(self, *args: Any, action: str, **options: Any) -> None:
         try:
@@ -76,7 +76,7 @@ class Command(BaseCommand):
         except OSError as error:
             raise CommandError(f"{file} cannot be written: {error.strerror}", returncode=2) from error
         except (TypeError, ValueError) as error:
-            raise CommandError("An entry cannot be read any more; `ledger verify` says which.", returncode=2) from error
+            raise CommandError("An entry is unreadable. Run `ledger verify` to find it.", returncode=2) from error
         self.stdout.write(f"{last.seq if last else 0} entries exported to {file}")
         return 0
 
@@ -93,7 +93,7 @@ class Command(BaseCommand):
         for address in mail_to:
             self._mail(checkpoint, address)
         self.stdout.write(checkpoint.text)
-        done = "written to" if is_new else "already stands in"
+        done = "written to" if is_new else "already exists in"
         mailed = f", mailed to {len(mail_to)} partner{'' if len(mail_to) == 1 else 's'}" if mail_to else ""
         self.stdout.write(f"The checkpoint over {checkpoint.size} entries {done} {checkpoint.file}{mailed}")
         return 0
@@ -118,26 +118,26 @@ class Command(BaseCommand):
             raise CommandError(f"{file} {error}.", returncode=2) from error
         checkpoint, names = checkpoints.cosign(text)
         if not names and not checkpoint.signed_by:
-            raise CommandError("It bears no signature by a key of CHECKPOINT_PARTNER_KEYS that holds.", returncode=2)
-        added = f"taken over from {', '.join(names)}" if names else "no new one"
+            raise CommandError("The file has no valid signature from a key in CHECKPOINT_PARTNER_KEYS.", returncode=2)
+        added = f"from {', '.join(names)}" if names else "none are new"
         self.stdout.write(f"{len(names)} signatures added to the checkpoint over {checkpoint.size} entries: {added}")
         return 0
 
     def key(self, **options: Any) -> int:
         key = signing_keys.get_or_create_key()
-        self.stdout.write("Checkpoints are signed. Who checks the signature needs this public key:")
+        self.stdout.write("Checkpoints are signed. Use this public key to verify them:")
         self.stdout.write(key.public)
         return 0
 
 
 EMAIL_BODY = """\
-Please keep this message. Its few lines stand for the whole ledger of decisions as it is now: whoever changes an
-earlier entry later on cannot make the ledger fit them again.
+Please keep this message. The checkpoint below is a fingerprint of the whole decision ledger as it is now. If anyone
+changes an existing entry, the ledger will no longer match it.
 
 {0.text}
 To check a ledger with the attached file, save it and run:
 python -m governance.verify EXPORT --checkpoint {0.size}.txt
 
-Where a proof is attached, it shows without the ledger that this checkpoint contains the earlier one you hold:
+If a proof is attached, you can check without the ledger that this checkpoint extends your earlier one:
 python -m governance.verify --extends EARLIER.txt {0.size}.txt PROOF
 """

@@ -23,11 +23,11 @@ def file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
 
 def as_file(request: HttpRequest, meeting: Meeting, kind: str, form: str) -> HttpResponse:
     """Return the document as a download. Raise Http404 if this server cannot produce the format."""
-    if form not in export_registry.FORMATS or not export_registry.FORMATS[form].is_possible():
+    if form not in export_registry.FORMATS or not export_registry.FORMATS[form].is_available():
         raise Http404
     outline, file_format = export_registry.KINDS[kind].outline(meeting), export_registry.FORMATS[form]
     response = HttpResponse(
-        file_format.written(outline, letterhead.get_letterhead(request)), content_type=file_format.media_type
+        file_format.render(outline, letterhead.get_letterhead(request)), content_type=file_format.media_type
     )
     response["Content-Disposition"] = f'attachment; filename="{outline.file_name}.{form}"'
     return response

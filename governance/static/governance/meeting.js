@@ -20,7 +20,7 @@ async function ask() {
   attendance.querySelector("[data-quorum-sentence]").textContent = `If saved: ${sentences.join(" ")}`;
 }
 
-// Space on a member's attendance changes it from present to not, and back.
+// The space bar toggles whether a member is present.
 function toggle(event) {
   const choice = event.target;
   if (event.key !== " " || !choice.checked || !choice.name.endsWith("-state")) return;
@@ -32,7 +32,7 @@ function toggle(event) {
   next.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
-// The forms in which something is typed. Each is sent by itself, so what is typed in another is not saved with it.
+// Forms with unsaved input. Each is submitted separately, so submitting one loses the input in the others.
 const typed = new Set();
 
 function notSaved(event) {

@@ -178,7 +178,7 @@ def test_a_command_makes_the_first_clerk_of_a_new_site(db):
         call_command("appoint", "first@example.org", body="New Board", stdout=StringIO())
 
     assert Appointment.objects.get().person.user == user
-    with pytest.raises(CommandError, match="Nobody signs in"):
+    with pytest.raises(CommandError, match="No account has the email address"):
         call_command("appoint", "nobody@example.org", body="New Board")
 
 

@@ -184,7 +184,7 @@ def paper(draft, image):
 
 
 def test_word_output_has_the_images_and_every_block(paper):
-    word = WordFile(BytesIO(export_registry.FORMATS["docx"].written(paper, Letterhead("", ""))))
+    word = WordFile(BytesIO(export_registry.FORMATS["docx"].render(paper, Letterhead("", ""))))
 
     assert [shape._inline.docPr.get("descr") for shape in word.inline_shapes] == [ALT]
     assert [each.text for each in word.paragraphs if each.text][-7:] == [
@@ -200,10 +200,10 @@ def test_word_output_has_the_images_and_every_block(paper):
 
 @pytest.mark.slow
 def test_pdf_output_has_the_images_and_open_accordions(paper):
-    if not export_registry.FORMATS["pdf"].is_possible():
+    if not export_registry.FORMATS["pdf"].is_available():
         pytest.skip("Pango is not installed.")
 
-    (page,) = PdfReader(BytesIO(export_registry.FORMATS["pdf"].written(paper, Letterhead("", "")))).pages
+    (page,) = PdfReader(BytesIO(export_registry.FORMATS["pdf"].render(paper, Letterhead("", "")))).pages
 
     assert len(page.images) == 1
     assert "The council." in page.extract_text()

@@ -58,9 +58,9 @@ def decided(send_board, item):
 @pytest.fixture
 def pdf():
     """The PDF format. Skips the test if Pango is missing, except in CI, where it must be installed."""
-    if not export_registry.FORMATS["pdf"].is_possible():
+    if not export_registry.FORMATS["pdf"].is_available():
         stop = pytest.fail if os.environ.get("CI") else pytest.skip
-        stop("This system lacks the text layout that PDFs need.")
+        stop("Pango is not installed.")
     return export_registry.FORMATS["pdf"]
 
 
@@ -153,7 +153,7 @@ def test_each_numbered_list_restarts_in_word():
 
 
 def test_pdf_is_tagged_with_language_and_title(pdf):
-    file = PdfReader(BytesIO(pdf.written(EVERY_PART, COUNCIL)))
+    file = PdfReader(BytesIO(pdf.render(EVERY_PART, COUNCIL)))
 
     root = file.root_object
     assert root["/MarkInfo"]["/Marked"]
@@ -201,8 +201,12 @@ def test_members_appear_in_their_public_form(send_board, decided):
 
 
 def test_agenda_lists_papers_and_matters_arising(send_board, submission):
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
-    agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk
+    )
+    agenda_actions.list_item(
+        meeting=meeting, submission=submission, recommendation="To approve it.", by=send_board.clerk
+    )
     chain.save_with_entry(MeetingAction(body=send_board.body, text="Ask the schools"), action="action.added", by=BY)
 
     agenda = outline_text(export_registry.KINDS["agenda"].outline(meeting))
@@ -221,7 +225,9 @@ def test_past_agenda_lists_actions_that_were_open_at_the_time(send_board, decide
     for action in (
         MeetingAction(body=send_board.body, agenda_item=before, text="Ask the schools"),
         MeetingAction(body=send_board.body, agenda_item=before, text="Count", state=closed, closed_at_meeting=meeting),
-        MeetingAction(body=send_board.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting),
+        MeetingAction(
+            body=send_board.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting
+        ),
         MeetingAction(body=send_board.body, agenda_item=decided.agenda_item, text="Write to parents"),
     ):
         chain.save_with_entry(action, action="action.added", by=BY)
@@ -235,7 +241,9 @@ def test_pack_shows_changes_since_the_last_decision(client, send_board, route, e
     making.decide(send_board, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, and every parent.", author=send_board.lead)
     again = making.submit(edition, route, send_board)
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk
+    )
     agenda_actions.list_item(meeting=meeting, submission=again, by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
@@ -249,7 +257,9 @@ def test_pack_shows_changes_since_the_last_decision(client, send_board, route, e
 
 def test_notice_has_decisions_and_action_sheet_has_actions(send_board, decided):
     chain.save_with_entry(
-        MeetingAction(body=send_board.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
+        MeetingAction(body=send_board.body, text="Ask the schools", owner_title="Head of SEND"),
+        action="action.added",
+        by=BY,
     )
     meeting = decided.agenda_item.meeting
 
@@ -316,7 +326,9 @@ def test_the_notice_names_the_conditions_of_an_approval(send_board, item):
 def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send_board, submission):
     meeting = making.item(send_board, submission, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
-    schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk)
+    schedule.carry_forward_to_new_meeting(
+        meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk
+    )
 
     status = export_registry.KINDS["pack"].outline(meeting).standing
 
@@ -364,7 +376,7 @@ def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
     monkeypatch.setattr(export_registry, "import_module", Mock(side_effect=error))
 
     with pytest.raises(type(error)):
-        export_registry.FORMATS["docx"].is_possible()
+        export_registry.FORMATS["docx"].is_available()
 
 
 def test_private_decision_wording_is_not_printed(send_board, decided):

@@ -17,6 +17,7 @@ from governance.models import BoardReport, Document, Withholding
 from governance.redaction.actions import withhold
 from governance.reports import briefing_note, formats, highlight
 from governance.states import Outcome
+from tests.errors import raises_code
 from tests.factories.governance import BY
 from tests.governance.reports.conftest import past_edition, save
 
@@ -39,7 +40,7 @@ def test_the_note_numbers_its_sections_and_paragraphs(send_board):
 
 
 def test_a_note_needs_a_health_inequalities_impact(send_board):
-    with pytest.raises(ActionError, match="health inequalities"):
+    with raises_code(ActionError, "health_inequalities_required"):
         save(send_board, health_inequalities=" ")
 
 
@@ -100,7 +101,7 @@ def test_a_chart_has_alternative_text_in_word_and_html(chart):
 
 @pytest.mark.slow
 def test_a_chart_is_embedded_in_a_pdf(chart):
-    if not FORMATS["pdf"].is_possible():
+    if not FORMATS["pdf"].is_available():
         pytest.skip("Pango is not installed.")
     pdf = PdfReader(BytesIO(formats.render(chart, Letterhead(""), "pdf")))
 

@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.forms import decisions as act_forms
+from governance.admin.forms import decisions as decision_forms
 from governance.admin.views.actions.base import GovernanceAction
 from governance.approvals.actions import adopt
 from governance.decisions.actions import amend
@@ -17,7 +17,9 @@ from governance.models import (
 
 def _validate_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
     """The daily job brings an edition into force on its date. Only the lead officer may do so ahead of that job."""
-    lead = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    lead = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     return [*lead, *adopt.validate_bring_into_force(edition=edition)]
 
 
@@ -28,7 +30,7 @@ PASSAGE = {
         amend.agree_minor,
         "passage",
         amend.validate_change_assessment,
-        form=act_forms.AgreeMinorForm,
+        form=decision_forms.AgreeMinorForm,
     ),
     "material": GovernanceAction(
         "Treat as a material change",
@@ -36,7 +38,7 @@ PASSAGE = {
         amend.mark_as_material,
         "passage",
         amend.validate_change_assessment,
-        form=act_forms.FindMaterialForm,
+        form=decision_forms.FindMaterialForm,
     ),
 }
 
@@ -47,7 +49,7 @@ EDITION = {
         amend.resubmit_as_minor,
         "edition",
         amend.validate_resubmission,
-        form=act_forms.ResubmitForm,
+        form=decision_forms.ResubmitForm,
     ),
     "into-force": GovernanceAction(
         "Bring into force",
@@ -62,7 +64,7 @@ EDITION = {
         reviews.set_review,
         "edition",
         reviews.validate_set_review,
-        form=act_forms.ReviewForm,
+        form=decision_forms.ReviewForm,
     ),
     "begin-review": GovernanceAction(
         "Start review", "Review started: {about}.", reviews.begin_review, "edition", reviews.validate_begin_review
@@ -73,6 +75,6 @@ EDITION = {
         reviews.end_review,
         "edition",
         reviews.validate_end_review,
-        form=act_forms.EndReviewForm,
+        form=decision_forms.EndReviewForm,
     ),
 }

@@ -18,15 +18,15 @@ class GovernanceAction(AdminAction):
     """
 
     subject: str
-    asks: Callable[..., list[str]]
+    validator: Callable[..., list[str]]
     _: KW_ONLY
     form: type[BaseActionForm] = BaseActionForm
     # The text of the submit button, if it differs from the label.
     button: str = ""
     # Converts the form's cleaned data to keyword arguments for `run`.
-    reads: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda typed, by: typed
+    to_kwargs: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda data, by: data
     # Returns a warning to append to the success message. It must start with a space.
-    cautions: Callable[[dict[str, Any]], str] = lambda typed: ""
+    get_warning: Callable[[dict[str, Any]], str] = lambda data: ""
 
 
 def store_uploads(data: dict[str, Any], by: Person) -> dict[str, Any]:

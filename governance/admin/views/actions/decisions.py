@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.forms import decisions as act_forms
+from governance.admin.forms import decisions as decision_forms
 from governance.admin.forms.agenda_items import FormalitiesForm
 from governance.admin.forms.base import ReasonForm
 from governance.admin.views.actions.base import GovernanceAction, store_uploads
@@ -26,7 +26,7 @@ def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]
     privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
     about = {name: data.pop(name) for name in ("submission", "title") if name in data}
     formal = Formalities(**{name: data.pop(name) for name in FormalitiesForm.base_fields if name in data})
-    votes = Votes(**{name: data.pop(name) for name in act_forms.WRITTEN_VOTE_FIELDS if name in data})
+    votes = Votes(**{name: data.pop(name) for name in decision_forms.WRITTEN_VOTE_FIELDS if name in data})
     resolution = Resolution(formalities=formal, votes=votes, **data)
     return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
 
@@ -38,7 +38,7 @@ DECISION = {
         confirm.confirm_decision,
         "decision",
         confirm.validate_confirmation,
-        form=act_forms.ConfirmForm,
+        form=decision_forms.ConfirmForm,
     ),
     "anew": GovernanceAction(
         "Re-record decision",
@@ -46,8 +46,8 @@ DECISION = {
         delegated.rerecord_decision,
         "replaces",
         delegated.validate_rerecord,
-        form=act_forms.RerecordDecisionForm,
-        reads=_between_meetings_kwargs,
+        form=decision_forms.RerecordDecisionForm,
+        to_kwargs=_between_meetings_kwargs,
     ),
     "strike-out": GovernanceAction(
         "Void decision",
@@ -55,7 +55,7 @@ DECISION = {
         delegated.void_decision,
         "replaces",
         delegated.validate_void,
-        form=act_forms.VoidDecisionForm,
+        form=decision_forms.VoidDecisionForm,
     ),
     "put-right": GovernanceAction(
         "Correct imported decision",
@@ -63,7 +63,7 @@ DECISION = {
         historic.correct_imported_decision,
         "decision",
         historic.validate_correct_imported_decision,
-        form=act_forms.CorrectImportedDecisionForm,
+        form=decision_forms.CorrectImportedDecisionForm,
     ),
     "publish": GovernanceAction(
         "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
@@ -74,7 +74,7 @@ DECISION = {
         confirm.send_link,
         "decision",
         confirm.validate_send_link,
-        form=act_forms.LinkForm,
+        form=decision_forms.LinkForm,
     ),
     "sheet": GovernanceAction(
         "Confirm from the signed sheet",
@@ -82,8 +82,8 @@ DECISION = {
         confirm.confirm_against_sheet,
         "decision",
         confirm.validate_sheet_confirmation,
-        form=act_forms.SheetForm,
-        reads=store_uploads,
+        form=decision_forms.SheetForm,
+        to_kwargs=store_uploads,
     ),
     "call-in": GovernanceAction(
         "Record call-in",
@@ -91,7 +91,7 @@ DECISION = {
         call_in.receive_call_in,
         "decision",
         call_in.validate_request,
-        form=act_forms.CallInForm,
+        form=decision_forms.CallInForm,
     ),
     "amend": GovernanceAction(
         "Lock version amended under delegation",
@@ -106,7 +106,7 @@ DECISION = {
         amend.correct_text,
         "decision",
         amend.validate_correction,
-        form=act_forms.CorrectionForm,
+        form=decision_forms.CorrectionForm,
     ),
     "correct-anew": GovernanceAction(
         "Re-record correction",
@@ -114,7 +114,7 @@ DECISION = {
         amend.rerecord_correction,
         "replaces",
         amend.validate_rerecord_correction,
-        form=act_forms.RerecordCorrectionForm,
+        form=decision_forms.RerecordCorrectionForm,
     ),
     "open": GovernanceAction(
         "Make public",
@@ -122,7 +122,7 @@ DECISION = {
         private_session.make_decision_public,
         "decision",
         private_session.validate_make_decision_public,
-        form=act_forms.MakePublicForm,
+        form=decision_forms.MakePublicForm,
     ),
 }
 
@@ -133,8 +133,8 @@ CONDITION = {
         conditions.discharge_condition,
         "condition",
         conditions.validate_discharge,
-        form=act_forms.DischargeForm,
-        reads=_discharge_kwargs,
+        form=decision_forms.DischargeForm,
+        to_kwargs=_discharge_kwargs,
     ),
     "anew": GovernanceAction(
         "Re-record discharge",
@@ -142,8 +142,8 @@ CONDITION = {
         conditions.rerecord_discharge,
         "condition",
         conditions.validate_rerecord_discharge,
-        form=act_forms.RerecordDischargeForm,
-        reads=_discharge_kwargs,
+        form=decision_forms.RerecordDischargeForm,
+        to_kwargs=_discharge_kwargs,
     ),
 }
 
@@ -165,7 +165,7 @@ CALL_IN = {
         call_in.answer_call_in,
         "call_in",
         call_in.validate_hearing,
-        form=act_forms.CallInOutcomeForm,
+        form=decision_forms.CallInOutcomeForm,
     ),
     "end": GovernanceAction(
         "Close without a hearing",
@@ -191,7 +191,7 @@ ITEM = {
         duty_overrides.propose_override,
         "agenda_item",
         duty_overrides.validate_proposal,
-        form=act_forms.OverrideForm,
+        form=decision_forms.OverrideForm,
     ),
     "agree-override": GovernanceAction(
         "Approve separation-of-duties override",
@@ -199,7 +199,7 @@ ITEM = {
         duty_overrides.agree_override,
         "agenda_item",
         duty_overrides.validate_approval,
-        form=act_forms.ApproveOverrideForm,
+        form=decision_forms.ApproveOverrideForm,
     ),
 }
 
@@ -210,7 +210,7 @@ BODY = {
         delegated.decide_outside_a_meeting,
         "body",
         delegated.validate_delegated_decision,
-        form=act_forms.BetweenMeetingsForm,
-        reads=_between_meetings_kwargs,
+        form=decision_forms.BetweenMeetingsForm,
+        to_kwargs=_between_meetings_kwargs,
     ),
 }

@@ -23,7 +23,7 @@ BODY = {
         "body",
         forward_plan_actions.validate_plan_entry,
         form=PlanForm,
-        reads=_plan_kwargs,
+        to_kwargs=_plan_kwargs,
     ),
 }
 

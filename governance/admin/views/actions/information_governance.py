@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.forms import data_protection as erasing_forms
+from governance.admin.forms import data_protection as erasure_forms
 from governance.admin.forms import withholding as forms
 from governance.admin.forms.base import ReasonForm
 from governance.admin.views.actions.base import GovernanceAction
@@ -35,7 +35,7 @@ WITHHOLDING = {
         "withholding",
         redaction_actions.validate_lift,
         form=forms.LiftForm,
-        reads=_reason_kwargs,
+        to_kwargs=_reason_kwargs,
     ),
 }
 
@@ -47,7 +47,7 @@ ERASABLE = {
         erase.request_erasure,
         "subject",
         erase.validate_erasure_request,
-        form=erasing_forms.EraseForm,
+        form=erasure_forms.EraseForm,
     ),
     "hold": GovernanceAction(
         "Place legal hold",
@@ -55,7 +55,7 @@ ERASABLE = {
         dispose.place_hold,
         "subject",
         dispose.validate_hold,
-        form=erasing_forms.HoldForm,
+        form=erasure_forms.HoldForm,
     ),
 }
 
@@ -67,7 +67,7 @@ NOTE = {
         rectify.add_note,
         "about",
         rectify.validate_note,
-        form=erasing_forms.NoteForm,
+        form=erasure_forms.NoteForm,
     ),
 }
 
@@ -78,8 +78,8 @@ ERASURE = {
         erase.approve_erasure,
         "request",
         erase.validate_erasure_approval,
-        form=erasing_forms.ApproveErasureForm,
-        reads=lambda typed, by: {},
+        form=erasure_forms.ApproveErasureForm,
+        to_kwargs=lambda data, by: {},
     ),
     "refuse": GovernanceAction(
         "Refuse erasure",
@@ -88,7 +88,7 @@ ERASURE = {
         "request",
         erase.validate_erasure_refusal,
         form=ReasonForm,
-        reads=_reason_kwargs,
+        to_kwargs=_reason_kwargs,
     ),
 }
 
@@ -99,7 +99,7 @@ RETENTION_RULE = {
         dispose.change_rule,
         "retention_rule",
         dispose.validate_rule_change,
-        form=erasing_forms.RuleForm,
+        form=erasure_forms.RuleForm,
     ),
 }
 
@@ -110,8 +110,8 @@ HOLD = {
         dispose.extend_hold,
         "placed",
         dispose.validate_hold_change,
-        form=erasing_forms.ExtendHoldForm,
-        reads=lambda typed, by: {"why": typed["reason"], "until": typed["until"]},
+        form=erasure_forms.ExtendHoldForm,
+        to_kwargs=lambda data, by: {"why": data["reason"], "until": data["until"]},
     ),
     "lift": GovernanceAction(
         "Lift legal hold",
@@ -120,6 +120,6 @@ HOLD = {
         "placed",
         dispose.validate_hold_change,
         form=ReasonForm,
-        reads=_reason_kwargs,
+        to_kwargs=_reason_kwargs,
     ),
 }

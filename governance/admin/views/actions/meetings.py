@@ -17,10 +17,14 @@ from governance.models import AgendaItem, Person, WorkItem
 from governance.rules import agenda, exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import MeetingState
+from signpost.errors import ErrorDetail
 
 
 def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return [*agenda.validate_on_agenda(agenda_item), *work_programme.validate_work_item(body=agenda_item.meeting.body, by=by)]
+    return [
+        *agenda.validate_on_agenda(agenda_item),
+        *work_programme.validate_work_item(body=agenda_item.meeting.body, by=by),
+    ]
 
 
 def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> WorkItem:
@@ -45,7 +49,7 @@ def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     errors = (
         agenda.validate_on_agenda(agenda_item)
         if exempt_information.is_private(agenda_item)
-        else ["This item is public, so it does not need a public summary."]
+        else [ErrorDetail("This item is public, so it does not need a public summary.", code="item_is_public")]
     )
     return [*errors, *base.validate_clerk(body=agenda_item.meeting.body, by=by)]
 
@@ -74,7 +78,7 @@ MEETING = {
         "meeting",
         schedule.validate_meeting_amendment,
         form=forms.AmendMeetingForm,
-        cautions=_start_time_warning,
+        get_warning=_start_time_warning,
     ),
     "postpone": GovernanceAction(
         "Postpone meeting",
@@ -83,7 +87,7 @@ MEETING = {
         "meeting",
         schedule.validate_postponement,
         form=forms.RescheduleForm,
-        cautions=_start_time_warning,
+        get_warning=_start_time_warning,
     ),
     "cancel": GovernanceAction(
         "Cancel meeting",
@@ -116,7 +120,7 @@ MEETING = {
         "meeting",
         schedule.validate_adjournment,
         form=forms.RescheduleForm,
-        cautions=_start_time_warning,
+        get_warning=_start_time_warning,
     ),
     "relist": GovernanceAction(
         "Move items to another meeting",
@@ -133,7 +137,7 @@ MEETING = {
         "meeting",
         schedule.validate_carry_forward_to_new_meeting,
         form=forms.MeetingDateForm,
-        cautions=_start_time_warning,
+        get_warning=_start_time_warning,
     ),
     "draft-agenda": GovernanceAction(
         "Add planned items",
@@ -167,7 +171,7 @@ MEETING = {
         "meeting",
         minutes_actions.validate_official_record,
         form=forms.OfficialRecordForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
 }
 ITEM = {
@@ -178,7 +182,7 @@ ITEM = {
         "agenda_item",
         papers.validate_paper,
         form=forms.PaperForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
     "action": GovernanceAction(
         "Add action",
@@ -269,7 +273,7 @@ PAPER = {
         "paper",
         papers.validate_supply,
         form=forms.SupplyForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
     "correct": GovernanceAction(
         "Replace paper",
@@ -278,7 +282,7 @@ PAPER = {
         "paper",
         papers.validate_correction,
         form=forms.CorrectPaperForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
 }
 MINUTES = {
@@ -297,7 +301,7 @@ MINUTES = {
         "minutes",
         minutes_actions.validate_confirmation,
         form=forms.ConfirmMinutesForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
     "correct": GovernanceAction(
         "Correct minutes",
@@ -306,7 +310,7 @@ MINUTES = {
         "minutes",
         minutes_actions.validate_correction,
         form=forms.CorrectMinutesForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
     "sign": GovernanceAction(
         "Attach signed minutes",
@@ -315,7 +319,7 @@ MINUTES = {
         "minutes",
         minutes_actions.validate_signing,
         form=forms.SignedForm,
-        reads=store_uploads,
+        to_kwargs=store_uploads,
     ),
 }
 ACTION = {

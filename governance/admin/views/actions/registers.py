@@ -84,7 +84,7 @@ EDITION = {
         "edition",
         submit.validate_submission,
         form=SubmitPrivatelyForm,
-        reads=_private_submission_kwargs,
+        to_kwargs=_private_submission_kwargs,
     ),
     "open": GovernanceAction(
         "Make public",

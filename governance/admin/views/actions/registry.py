@@ -144,7 +144,7 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
     if is_post and by and action_form.is_valid() and _run(request, action, about, action_form, by):
         return redirect(get_detail_url(about))
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
-    errors = [] if is_post else get_blocking_errors(action.asks, by=by, **{action.subject: about})
+    errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})
     crumb = (str(about), get_detail_url(about))
     context = {"form": action_form, "refusals": errors, "button": action.button or action.label, "about": crumb}
     return render_admin(request, "form", action.label, crumb, status=status, **context)
@@ -153,12 +153,12 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
 def _run(request: HttpRequest, action: GovernanceAction, about: Model, action_form: Form, by: Person) -> Any:
     def run() -> Any:
         # The errors that hide the form must also block a direct POST.
-        raise_if_errors(action.asks(by=by, **{action.subject: about}))
-        kwargs = action.reads(dict(action_form.cleaned_data), by)
+        raise_if_errors(action.validator(by=by, **{action.subject: about}))
+        kwargs = action.to_kwargs(dict(action_form.cleaned_data), by)
         return action.run(by=by, **{action.subject: about}, **kwargs)
 
     message = action.success_message.format(about=str(about).rstrip("."))
-    return run_action(request, message + action.cautions(action_form.cleaned_data), run)
+    return run_action(request, message + action.get_warning(action_form.cleaned_data), run)
 
 
 def get_available(
@@ -176,7 +176,7 @@ def get_all(
     return [
         AvailableAction(
             action.label,
-            get_blocking_errors(action.asks, by=by, **{action.subject: about}),
+            get_blocking_errors(action.validator, by=by, **{action.subject: about}),
             reverse("governance_admin:act", args=[kind, about.pk, name]),
             # Several forms share the page, so their field IDs must be unique.
             action.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,

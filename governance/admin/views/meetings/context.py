@@ -83,15 +83,15 @@ NO_INPUT = UnsavedInput()
 
 
 @permissions.cache_lookups()
-def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT) -> HttpResponse:
+def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INPUT) -> HttpResponse:
     """Render the meeting page, with any unsaved input."""
     meeting, by = get_meeting(pk), get_current_person(request)
     minutes = minutes_actions.latest(meeting)
-    items = _build_item_lines(meeting, by, typed, requested_id=request.GET.get("item", ""))
+    items = _build_item_lines(meeting, by, unsaved, requested_id=request.GET.get("item", ""))
     meeting_actions = action_registry.get_all("meeting", meeting, by, names=MEETING_ACTIONS)
     actions_on_minutes = list(_minutes_actions(meeting, by))
     attendance_blockers = get_blocking_errors(attendance_actions.validate_attendance, meeting=meeting, by=by)
-    rows, recorded = typed.attendance or attendance_forms(meeting), _recorded_attendance(meeting)
+    rows, recorded = unsaved.attendance or attendance_forms(meeting), _recorded_attendance(meeting)
     is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
     has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
     step = next_step.find(meeting, by, items=items, actions=[*meeting_actions, *actions_on_minutes]) if by else None
@@ -100,7 +100,7 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         "meetings/meeting",
         str(meeting),
         crumb(),
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if typed.is_sent_back else HTTPStatus.OK,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if unsaved.is_sent_back else HTTPStatus.OK,
         meeting=meeting,
         by=by,
         is_to_come=meeting.state in schedule.TO_COME,
@@ -111,14 +111,14 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         attendance_with_item=bool(has_open_form and rows and not (recorded or attendance_blockers or is_elsewhere)),
         notice=_notice(meeting),
         to_hold=get_blocking_errors(schedule.validate_hold, meeting=meeting, by=by),
-        acts=[each for each in meeting_actions if not (step and each.url == step.url)],
+        available_actions=[each for each in meeting_actions if not (step and each.url == step.url)],
         relist=_relist_actions(meeting, by),
         official_record=action_registry.get_available("meeting", meeting, by, names=("record",), in_place=True),
         to_take=attendance_blockers,
         attendance=rows,
         chairs=permissions.holders(post=Post.CHAIR, body=meeting.body, on=timezone.localdate(meeting.starts_at)),
         has_attendance_details=any(row.has_details for row in rows),
-        attendance_errors=any(row.errors for row in typed.attendance or ()),
+        attendance_errors=any(row.errors for row in unsaved.attendance or ()),
         recorded=recorded,
         quorum=quorum.of_meeting(meeting),
         open_actions=_open_actions(meeting, by),
@@ -130,12 +130,12 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         to_list_without_reason=get_blocking_errors(
             agenda_actions.validate_new_item, meeting=meeting, by=by, urgent_reason=""
         ),
-        new_item=typed.new_item or AgendaItemForm(waiting=get_waiting_submissions(meeting), meeting=meeting),
+        new_item=unsaved.new_item or AgendaItemForm(waiting=get_waiting_submissions(meeting), meeting=meeting),
         minutes=minutes,
         minutes_behind=minutes_actions.describe_stale_draft(minutes) if minutes else "",
         minutes_lack=minutes_actions.describe_missing_resolutions(minutes) if minutes else "",
         opens_signed=minutes is not None and redaction_permissions.can_open_files(minutes, request.user),
-        minutes_acts=actions_on_minutes,
+        minutes_actions=actions_on_minutes,
         draft=parts(minutes_export.minutes(meeting, with_checkpoint=False)) if meeting.state in HAS_MET else None,
         printed=get_printable_documents(meeting),
         now_day=f"{timezone.localdate():%Y-%m-%d}",
@@ -203,7 +203,9 @@ def _build_item_lines(
 
 def _panel(item: AgendaItem, by: Person | None, unsaved: UnsavedInput, decision: Decision | None) -> ItemPanel:
     item_actions = _item_actions(item, by, decision)
-    return agenda_item_panel.build_panel(item, by, unsaved.item, unsaved.refused, decision=decision, acts=item_actions)
+    return agenda_item_panel.build_panel(
+        item, by, unsaved.item, unsaved.refused, decision=decision, available_actions=item_actions
+    )
 
 
 def _recorded_attendance(meeting: Meeting) -> list[Attendance]:

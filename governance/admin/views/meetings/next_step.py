@@ -43,12 +43,14 @@ def _after_start(
     meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
 ) -> Iterator[AvailableAction]:
     for line in items:
-        is_waiting = line.is_asked and not line.decision and not line.item.is_withdrawn
+        is_waiting = line.is_for_decision and not line.decision and not line.item.is_withdrawn
         if is_waiting and not validate_recording(agenda_item=line.item, by=by):
             url = f"#item-{line.item.pk}" if line.panel else line.address
             yield AvailableAction(f"Record decision for item {line.item.number}", [], url)
     if not schedule.validate_hold(meeting=meeting, by=by):
-        yield AvailableAction("Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held")
+        yield AvailableAction(
+            "Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held"
+        )
     for line in items:
         if line.decision is None:
             continue

@@ -57,6 +57,7 @@ from governance.public.views.exports import as_file
 from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum, terms_of_reference
+from signpost.errors import ErrorDetail
 
 
 @read_only_view
@@ -82,7 +83,9 @@ def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
         values = {name: meeting_form.cleaned_data[name] for name in ("body", "place", "in_the_past")}
         create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
         added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
-        if created := run_action(request, f"Meeting scheduled.{added}{dates.ambiguous_time_warning(meeting_form.starts_at)}", create):
+        if created := run_action(
+            request, f"Meeting scheduled.{added}{dates.ambiguous_time_warning(meeting_form.starts_at)}", create
+        ):
             return redirect("governance_admin:meeting", created.pk)
     return render_admin(
         request,
@@ -312,10 +315,15 @@ def _record_attendance(meeting: Meeting, data: QueryDict, by: Person) -> list[At
         rows = attendance_forms(meeting, data)
         if _find_conflicts(rows):
             raise ActionError(
-                ["Someone else recorded attendance while you were editing. Compare their entries with yours below."]
+                [
+                    ErrorDetail(
+                        "Someone else recorded attendance while you were editing. Compare their entries with yours below.",
+                        code="attendance_conflict",
+                    )
+                ]
             )
         return [
-            {"membership": row.membership} | row.said
+            {"membership": row.membership} | row.action_kwargs
             for row in rows
             if row.cleaned_data["state"] and (row.has_changed() or row.is_first)
         ]
