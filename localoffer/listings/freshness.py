@@ -1,4 +1,4 @@
-"""How up to date a listing is, from the council's review rules, its last confirmation and any reports of a problem.
+"""Calculate a listing's freshness from the council's review rules, its last confirmation and any reports of a problem.
 
 This only labels a listing. Hiding overdue listings is a separate rule, off by default: see `reviews.actions.hide`."""
 

@@ -133,7 +133,7 @@ class OfferReview(Tracked, ClusterableModel):
 
 
 class Consultation(Tracked):
-    """How one group was consulted and what it said. No individual is named."""
+    """The method and feedback for one consulted group. No individual is named."""
 
     review = ParentalKey(OfferReview, on_delete=models.CASCADE, related_name="consultations")
     group = models.ForeignKey(ConsultedGroup, on_delete=models.PROTECT, related_name="+", verbose_name="who")

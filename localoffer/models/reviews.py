@@ -53,7 +53,7 @@ MAX_THREE_YEARS = MaxValueValidator(3 * 365)
 
 
 class Way(models.TextChoices):
-    """How a confirmation was obtained."""
+    """The method by which a confirmation was obtained."""
 
     LINK = "link", "using the email link"
     PHONE = "phone", "by phone"
@@ -101,7 +101,7 @@ class Confirmation(models.Model):
 
 
 class ReviewRule(Tracked):
-    """How long a confirmation lasts for one listing type. Hiding overdue listings is off by default."""
+    """The review intervals for one listing type. Hiding overdue listings is off by default."""
 
     kind = models.CharField("listing type", max_length=20, choices=Kind, unique=True)
     days_to_due = models.PositiveIntegerField(

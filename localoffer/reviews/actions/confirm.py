@@ -22,7 +22,7 @@ CONFIRMED, WITHDRAWN = "Details confirmed", "Confirmation withdrawn"
 
 @dataclass(frozen=True, slots=True)
 class Confirmer:
-    """Who confirmed, in what role and how, and the officer who recorded it, if any."""
+    """The details of a confirmation: its source, role and method, and the recording officer, if any."""
 
     by: CheckedBy
     role: str
