@@ -55,9 +55,9 @@ def record_submission(network: str) -> None:
     throttling.increment(_key(network), seconds=HOUR)
 
 
-def idempotency_key(seal: str, words: str) -> str:
+def idempotency_key(seal: str, text: str) -> str:
     """Return an opaque key for this text and form token, so that a double submission creates one comment."""
-    return "c" + salted_hmac(SALT, f"{seal}\n{words}", algorithm="sha256").hexdigest()[:48]
+    return "c" + salted_hmac(SALT, f"{seal}\n{text}", algorithm="sha256").hexdigest()[:48]
 
 
 def _key(network: str) -> str:

@@ -78,7 +78,7 @@ def serialize_report(paper: Report) -> dict[str, Any]:
 
 
 def deserialize_report(values: dict[str, Any]) -> Report:
-    """Deserialise the output of `as_values()`. Raises KeyError or TypeError for anything else."""
+    """Deserialise the output of `serialize_report()`. Raises KeyError or TypeError for anything else."""
     parts = tuple(_part(dict(part)) for part in values["parts"])
     return Report(values["title"], values["subtitle"], values["summary"], parts)
 

@@ -10,6 +10,6 @@ _PATTERNS = (
 )
 
 
-def find_personal_data(words: str) -> list[str]:
+def find_personal_data(text: str) -> list[str]:
     """Return a description of each kind of personal data found, such as “an email address”."""
-    return [description for pattern, description in _PATTERNS if pattern.search(words)]
+    return [description for pattern, description in _PATTERNS if pattern.search(text)]

@@ -32,9 +32,9 @@ from localoffer.oruk.selectors import (
 )
 from localoffer.oruk.serializers import (
     ServiceSerializer,
-    serialize_organization,
     placeholder_organization,
     public_parents,
+    serialize_organization,
     suspended_stub,
 )
 from localoffer.taxonomy.identifiers import Taxonomies

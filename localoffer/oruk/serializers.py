@@ -242,50 +242,56 @@ def serialize_parts(of: Part) -> Values:
     }
 
 
-def serialize_schedule(each: Schedule) -> Values:
+def serialize_schedule(schedule: Schedule) -> Values:
     return {
-        "id": each.oruk_id,
-        "valid_from": each.valid_from,
-        "valid_to": each.valid_to,
-        "dtstart": each.dtstart,
-        "freq": each.freq,
-        "interval": each.interval,
-        "byday": each.byday,
-        "bymonthday": each.bymonthday,
-        "opens_at": each.opens_at,
-        "closes_at": each.closes_at,
-        "description": each.description,
-        "schedule_link": each.schedule_link,
-        "attending_type": each.attending_type,
-        "notes": append_generated_text(each.notes, describe_schedule(each.season, each.except_dates or ())),
-        "send": {"season": each.season, "except": each.except_dates},
+        "id": schedule.oruk_id,
+        "valid_from": schedule.valid_from,
+        "valid_to": schedule.valid_to,
+        "dtstart": schedule.dtstart,
+        "freq": schedule.freq,
+        "interval": schedule.interval,
+        "byday": schedule.byday,
+        "bymonthday": schedule.bymonthday,
+        "opens_at": schedule.opens_at,
+        "closes_at": schedule.closes_at,
+        "description": schedule.description,
+        "schedule_link": schedule.schedule_link,
+        "attending_type": schedule.attending_type,
+        "notes": append_generated_text(schedule.notes, describe_schedule(schedule.season, schedule.except_dates or ())),
+        "send": {"season": schedule.season, "except": schedule.except_dates},
     }
 
 
-def serialize_cost_option(each: CostOption) -> Values:
+def serialize_cost_option(option: CostOption) -> Values:
     return {
-        "id": each.oruk_id,
-        "option": each.option,
-        "amount": each.amount,
-        "amount_description": each.amount_description,
-        "valid_from": each.valid_from,
-        "valid_to": each.valid_to,
-        "send": {"for": each.payer},
+        "id": option.oruk_id,
+        "option": option.option,
+        "amount": option.amount,
+        "amount_description": option.amount_description,
+        "valid_from": option.valid_from,
+        "valid_to": option.valid_to,
+        "send": {"for": option.payer},
     }
 
 
-def serialize_contact(each: Contact) -> Values:
-    number = [{"id": uuid5(each.oruk_id, "phone"), "number": each.phone}] if each.phone else []
-    return {"id": each.oruk_id, "name": each.name, "title": each.title, "email": each.email, "phones": number}
-
-
-def serialize_phone(each: Phone) -> Values:
+def serialize_contact(contact: Contact) -> Values:
+    number = [{"id": uuid5(contact.oruk_id, "phone"), "number": contact.phone}] if contact.phone else []
     return {
-        "id": each.oruk_id,
-        "number": each.number,
-        "extension": each.extension,
-        "type": each.type,
-        "description": each.description,
+        "id": contact.oruk_id,
+        "name": contact.name,
+        "title": contact.title,
+        "email": contact.email,
+        "phones": number,
+    }
+
+
+def serialize_phone(phone: Phone) -> Values:
+    return {
+        "id": phone.oruk_id,
+        "number": phone.number,
+        "extension": phone.extension,
+        "type": phone.type,
+        "description": phone.description,
     }
 
 

@@ -8,8 +8,8 @@ from django.http.response import HttpResponseBase
 from django.urls import reverse
 
 from localoffer.oruk import endpoints
-from localoffer.oruk.openapi import build_root_document, build_openapi_document
-from localoffer.oruk.responses import json_response, endpoint, error_response, list_response, object_response
+from localoffer.oruk.openapi import build_openapi_document, build_root_document
+from localoffer.oruk.responses import endpoint, error_response, json_response, list_response, object_response
 from localoffer.oruk.send_schema import send_schema
 from localoffer.taxonomy.identifiers import Taxonomies
 

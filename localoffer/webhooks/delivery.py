@@ -82,7 +82,9 @@ def build_payload(message: WebhookMessage) -> bytes:
 def send(message: WebhookMessage) -> None:
     """Send a claimed message and record the result."""
     body, now = build_payload(message), timezone.now()
-    signed = build_headers(message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body)
+    signed = build_headers(
+        message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body
+    )
     status = 0
     try:
         status = safe_http.send_request("POST", message.webhook.address, headers=signed, body=body).status

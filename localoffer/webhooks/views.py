@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import conditional_page, require_safe
 
 from localoffer.webhooks.events import process_changes_for_request
-from localoffer.webhooks.feeds import render_feed, get_changes_page
+from localoffer.webhooks.feeds import get_changes_page, render_feed
 
 
 @require_safe

@@ -62,17 +62,19 @@ def store_remote_csv(plan: ImportPlan) -> None:
             plan.file.save("table.csv", ContentFile(content), save=False)
 
 
-def populate_plan(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms: Terms | None = None) -> ImportPlan:
-    """Fill `plan` from its upload or URL, or from the rows in `found`.
+def populate_plan(
+    plan: ImportPlan, source_rows: Iterable[Any] | None = None, *, terms: Terms | None = None
+) -> ImportPlan:
+    """Fill `plan` from its upload or URL, or from the rows in `source_rows`.
 
     Unreadable input and unmapped CSV columns are reported through the plan's state.
     """
     source = plan.source
     try:
-        if found is None:
+        if source_rows is None:
             place = plan.file.path if plan.file else plan.place
-            found = rows(place, source=source.name, columns=source.columns)
-        _PlanBuilder(plan, terms or Terms(source=source.name)).build(found)
+            source_rows = rows(place, source=source.name, columns=source.columns)
+        _PlanBuilder(plan, terms or Terms(source=source.name)).build(source_rows)
     except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan)
@@ -165,8 +167,8 @@ class _PlanBuilder:
         self.source = plan.source.name
         self.error_rows: list[PlanRow] = []
 
-    def build(self, found: Iterable[Any]) -> None:
-        reader = ListingReader(found, source=self.source, terms=self.terms, refuse=self._reject)
+    def build(self, source_rows: Iterable[Any]) -> None:
+        reader = ListingReader(source_rows, source=self.source, terms=self.terms, refuse=self._reject)
         duplicate_finder = DuplicateFinder(self.source)
         for parsed in reader.batches():
             batch = Batch(

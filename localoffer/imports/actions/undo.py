@@ -298,11 +298,13 @@ def _check_confidential_addresses(
         raise ConfidentialAddressError("Undoing would reveal a confidential address.", code="confidential_address")
 
 
-def _links_lost_to_merge(row: PlanRow, made: Collection[Any]) -> list[ServiceTerm]:
+def _links_lost_to_merge(row: PlanRow, created: Collection[Any]) -> list[ServiceTerm]:
     """Return term links from before the import that a later merge dropped in favour of a link the import created."""
-    if not made or row.done_at is None:
+    if not created or row.done_at is None:
         return []
-    return [link for link in links_dropped_by_merges(service=row.service_id, moment=row.done_at) if link.pk not in made]
+    return [
+        link for link in links_dropped_by_merges(service=row.service_id, moment=row.done_at) if link.pk not in created
+    ]
 
 
 def _missing_links(links: list[Any]) -> list[models.Model]:

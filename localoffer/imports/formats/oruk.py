@@ -485,14 +485,14 @@ class _Mapper(Mapper):
         return values
 
 
-def access_point(words: str, terms: Terms) -> tuple[str | None, str | None]:
+def access_point(label: str, terms: Terms) -> tuple[str | None, str | None]:
     """Return the (access point code, answer) for a short label.
 
     Sentences are not interpreted, because a wrong "step-free" does harm.
     """
-    if point := PARTLY.get(words.casefold().strip(" .")):
+    if point := PARTLY.get(label.casefold().strip(" .")):
         return point, Answer.PARTLY.value
-    term = terms.find(words, ("access",))
+    term = terms.find(label, ("access",))
     return (term[1], Answer.YES.value) if term and term[0] == "access" else (None, None)
 
 

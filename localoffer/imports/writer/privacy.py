@@ -13,17 +13,19 @@ from localoffer.providers import editable_fields
 ADDRESS_HIDDEN_MESSAGE = "The address is now confidential, as it is in the source."
 
 
-def hide_confidential_addresses(service: Service, theirs: Collection[PlaceRow], *, by: Any, reason: str) -> set[UUID]:
-    """Hide the addresses of `service` that are confidential in the source's venues, `theirs`.
+def hide_confidential_addresses(
+    service: Service, source_places: Collection[PlaceRow], *, by: Any, reason: str
+) -> set[UUID]:
+    """Hide the addresses of `service` that are confidential in the source's venues, `source_places`.
 
     `service` must be loaded with its parts. As with a provider's edit, a hall shared with another organisation stays
     public for that organisation. Returns the IDs of the listings to reindex.
     """
     places = [at for at in clusters.parts(service, "places") if at.location.location_type != LocationType.VIRTUAL]
-    secret = _match_confidential([at.location for at in places], theirs)
+    secret = _match_confidential([at.location for at in places], source_places)
     hidden = {}
     for at in places:
-        if at.location in secret or _moved_from_secret(at, theirs):
+        if at.location in secret or _moved_from_secret(at, source_places):
             key = f"place-{at.pk}"
             value = editable_fields.read(service, key)
             if value and not value["secret"]:

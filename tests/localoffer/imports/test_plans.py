@@ -402,14 +402,14 @@ def test_linked_duplicate_gets_later_source_changes(editor: User) -> None:
     assert ours.sources.get().source == "ours"
 
 
-@pytest.mark.parametrize("told", ["CV61AA", "CV6"])
-def test_linking_to_a_confidential_source_hides_the_address(editor: User, told: str) -> None:
+@pytest.mark.parametrize("source_postcode", ["CV61AA", "CV6"])
+def test_linking_to_a_confidential_source_hides_the_address(editor: User, source_postcode: str) -> None:
     def at(postcode: str, **place: Any) -> list[dict[str, Any]]:
         return at_a_place(addresses=[{"address_1": "1 Quiet Road", "postal_code": postcode}], **place)
 
     website = {"url": "https://sunbeams.example.org/"}
     import_services([a_service(service_at_locations=at("CV6 1AA") + at("CV1 1AA"), **website)], source="ours")
-    theirs = a_service(service_at_locations=at(told, mask_exact_address=True), **website)
+    theirs = a_service(service_at_locations=at(source_postcode, mask_exact_address=True), **website)
     plan = make_plan([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=Service.objects.get().pk)
@@ -583,12 +583,12 @@ def test_shared_hall_stays_public_for_other_organisations(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("told", ["CV6", ""])
-def test_hall_that_source_lists_publicly_stays_public(editor: User, told: str) -> None:
+@pytest.mark.parametrize("source_postcode", ["CV6", ""])
+def test_hall_that_source_lists_publicly_stays_public(editor: User, source_postcode: str) -> None:
     import_services([a_service(service_at_locations=home("Hall"))], source="feed")
     service = Service.objects.get()
     confirm(service=service, confirmer=phone_confirmer(editor))
-    refuge = confidential(at_a_place(name="Refuge", addresses=[{"address_1": "", "postal_code": told}]))
+    refuge = confidential(at_a_place(name="Refuge", addresses=[{"address_1": "", "postal_code": source_postcode}]))
 
     apply_skipping_all([a_service(service_at_locations=home("Hall") + refuge)], editor)
 

@@ -186,13 +186,13 @@ def test_older_confirmation_does_not_replace_newer() -> None:
 
 
 def test_source_withdraws_only_its_own_confirmation() -> None:
-    def said(**send: Any) -> dict[str, Any]:
+    def confirmed_row(**send: Any) -> dict[str, Any]:
         return a_service(send={"checked": {"on": "2026-01-01", "by": "provider"}} | send)
 
-    import_services([said(), said() | a_service("Two")], source="feed")
+    import_services([confirmed_row(), confirmed_row() | a_service("Two")], source="feed")
     Service.objects.filter(name="Two").update(checked_on=date(2026, 11, 1), checked_by="council")
 
-    outcome = import_services([said(checked={}), said(checked={}) | a_service("Two")], source="feed")
+    outcome = import_services([confirmed_row(checked={}), confirmed_row(checked={}) | a_service("Two")], source="feed")
 
     assert outcome.refused == 0
     days = dict(Service.objects.values_list("name", "checked_on"))

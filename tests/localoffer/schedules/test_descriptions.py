@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import join_with_and, one_off_day, describe_pattern, describe_season
+from localoffer.schedules.descriptions import describe_pattern, describe_season, join_with_and, one_off_day
 
 SATURDAY = date(2026, 11, 28)
 

@@ -300,12 +300,12 @@ def test_custom_access_point_appears_on_page_and_forms(client: Client, editor: C
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "said", [{"description": SAND}, {"send": {"point": "wheelchair-for-the-sand", "answer": "yes"}}]
+    "fact_data", [{"description": SAND}, {"send": {"point": "wheelchair-for-the-sand", "answer": "yes"}}]
 )
 def test_custom_access_point_is_imported_shown_searchable_and_exported(
-    client: Client, sand: Term, said: dict[str, Any]
+    client: Client, sand: Term, fact_data: dict[str, Any]
 ) -> None:
-    listing = a_beach("Beach day", said)
+    listing = a_beach("Beach day", fact_data)
     search.indexing.actions.rebuild()
 
     assert access_table(client, listing)[SAND] == "Yes"
