@@ -47,7 +47,7 @@ def boards(request: Any) -> HttpResponse:
 
     if not errors and _submit(request, form, save, "The boards and the approval route have been created."):
         return redirect("wagtailadmin_home")
-    return _render(request, "boards", "Set up boards and approval route", form=form, refusals=errors)
+    return _render(request, "boards", "Set up boards and approval route", form=form, blocking_errors=errors)
 
 
 @permission_required(PERMISSION)
@@ -77,7 +77,7 @@ def _add_people(
 
     if not errors and _submit(request, form, save, "Members and officers updated."):
         return redirect("governance_bodies_modeladmin_inspect", form.cleaned_data["body"].pk)
-    return _render(request, "people", title, form=form, refusals=errors, button=title, other=other)
+    return _render(request, "people", title, form=form, blocking_errors=errors, button=title, other=other)
 
 
 def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], success: str) -> bool:

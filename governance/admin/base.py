@@ -40,7 +40,7 @@ class AvailableAction:
     """An action offered on a page. With a `form`, it posts to `url`. Without one, it links to `url`."""
 
     label: str
-    refusals: list[str]
+    blocking_errors: list[str]
     url: str = ""
     form: Form | None = None
     note: str = ""

@@ -50,5 +50,5 @@ def process_form(
         for error in errors:
             form.add_error(None, error)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound else HTTPStatus.OK
-    context |= {"form": form, "refusals": [] if form.is_bound else blocking_errors, "button": button}
+    context |= {"form": form, "blocking_errors": [] if form.is_bound else blocking_errors, "button": button}
     return render_admin(request, template, title, *crumbs, status=status, **context)

@@ -38,7 +38,7 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
     subjects = {entry.subject for entry in listed}
     with_payload = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
-    wanted, models = (
+    listed_seqs, models = (
         {entry.seq for entry in listed},
         {str(each._meta.model_name): each for each in ledger_registry.recorded_models()},
     )
@@ -47,7 +47,7 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
     for seq, subject, text in with_payload.order_by("seq").values_list("seq", "subject", "payload__canonical"):
         row, model = json.loads(text).get("row"), models.get(subject.partition(":")[0])
         if row and model and not redaction_notice(subject, text):
-            if seq in wanted and subject in last:
+            if seq in listed_seqs and subject in last:
                 pairs[seq] = (model, last[subject], row)
             last[subject] = row
     names = RelatedNames((model, row) for model, before, after in pairs.values() for row in (before, after))
@@ -80,15 +80,15 @@ def _placeholders(row: Model | None, payload: dict[str, Any]) -> dict[str, Any]:
 
 def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
     """Return the entries' subjects, with one query for each model."""
-    wanted: dict[str, set[int]] = defaultdict(set)
+    pks_by_model: dict[str, set[int]] = defaultdict(set)
     for entry in listed:
         name, _, pk = entry.subject.partition(":")
         if pk.isdecimal():
-            wanted[name].add(int(pk))
+            pks_by_model[name].add(int(pk))
     models = {str(model._meta.model_name): model for model in ledger_registry.recorded_models()}
     return {
         f"{name}:{row.pk}": row
-        for name, pks in wanted.items()
+        for name, pks in pks_by_model.items()
         if name in models
         for row in models[name]._base_manager.filter(pk__in=pks).select_related()
     }

@@ -51,17 +51,17 @@ class RelatedNames:
     Other rows, such as pages and revisions, are shown by ID, because their titles may be hidden from the reader.
     """
 
-    def __init__(self, found: Iterable[tuple[type[Model], dict[str, Any]]]) -> None:
-        wanted: dict[type[Model], set[Any]] = defaultdict(set)
-        for model, row in found:
+    def __init__(self, states: Iterable[tuple[type[Model], dict[str, Any]]]) -> None:
+        pks_by_model: dict[type[Model], set[Any]] = defaultdict(set)
+        for model, row in states:
             for field in model._meta.concrete_fields:
                 if not isinstance(field, ForeignKey) or not isinstance(row.get(field.attname), int):
                     continue
                 if issubclass(field.related_model, Ledgered):
-                    wanted[field.related_model].add(row[field.attname])
+                    pks_by_model[field.related_model].add(row[field.attname])
         self._names = {
             model: {row.pk: str(row) for row in model._base_manager.filter(pk__in=pks).select_related()}
-            for model, pks in wanted.items()
+            for model, pks in pks_by_model.items()
         }
 
     def of(self, field: ForeignKey, pk: Any) -> str:

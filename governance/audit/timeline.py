@@ -110,9 +110,9 @@ def of_person(person: Person) -> list[Line]:
     return merge(_lines_for(*person.appointments.all(), *person.memberships.all()), record_history.lines(person))
 
 
-def merge(*told: list[Line]) -> list[Line]:
+def merge(*timelines: list[Line]) -> list[Line]:
     """Merge several timelines, oldest first."""
-    return sorted((line for lines in told for line in lines), key=lambda line: (line.at, line.seq))
+    return sorted((line for lines in timelines for line in lines), key=lambda line: (line.at, line.seq))
 
 
 def last_of_meeting(meeting: Meeting) -> Line | None:

@@ -8,7 +8,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
+from governance.admin.base import (
+    Crumb,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
 from governance.admin.evidence import forms
 from governance.admin.form_pages import post_data, process_form
 from governance.evidence import actions, selectors
@@ -60,7 +67,9 @@ def edition_detail(request: HttpRequest, pk: int) -> HttpResponse:
     kind = Document.Kind(edition.document.kind)
     context: dict[str, Any] = {
         "edition": edition,
-        "refusals": get_blocking_errors(actions.validate_edition, edition=edition, kind=kind, by=get_current_person(request)),
+        "blocking_errors": get_blocking_errors(
+            actions.validate_edition, edition=edition, kind=kind, by=get_current_person(request)
+        ),
     }
     if kind == Document.Kind.JSNA:
         findings = selectors.list_findings(edition)

@@ -320,10 +320,10 @@ class ItemForms:
             self.decision.fields["wording"].label = "What was noted, or the date it is deferred to"
             self.decision.fields["wording"].help_text = "The meeting was inquorate, so no resolution can be passed."
         self.votes = VotesForm(data, prefix=f"{prefix}-votes", members=self.members, initial=dict(initial))
-        asked = resolutions.is_executive(item.meeting.body, attendance.day_of(item.meeting))
+        is_executive = resolutions.is_executive(item.meeting.body, attendance.day_of(item.meeting))
         self.formalities = (
             FormalitiesForm(data, prefix=f"{prefix}-formal", body=item.meeting.body, initial=dict(initial))
-            if asked
+            if is_executive
             else None
         )
         self.conditions = ConditionFormSet(data, prefix=f"{prefix}-condition", initial=conditions, more=more)

@@ -48,7 +48,7 @@ def upload(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         status=get_status(request, upload_form, errors),
         form=upload_form,
         button="Upload file",
-        refusals=errors,
+        blocking_errors=errors,
     )
 
 

@@ -24,7 +24,7 @@ def upload(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     year = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
     year_url = reverse("plan_admin:year", args=[year.pk])
     blocking_errors = get_blocking_errors(imports.validate_import, year=year, by=by)
-    context: dict[str, Any] = {"form": UploadForm(), "year": year, "refusals": blocking_errors}
+    context: dict[str, Any] = {"form": UploadForm(), "year": year, "blocking_errors": blocking_errors}
     if request.method == "POST" and not blocking_errors:
         if "confirm" not in request.POST:
             context |= _preview(UploadForm(request.POST, request.FILES), year)

@@ -171,7 +171,9 @@ def _permission_errors(by: Person | None) -> list[str]:
 
 def _show_form(request: HttpRequest, title: str, form: Form, button: str, errors: list[str]) -> HttpResponse:
     status = HTTPStatus.FORBIDDEN if errors and request.method == "POST" else HTTPStatus.OK
-    return base.render_admin(request, "form", title, _crumb(), status=status, form=form, button=button, refusals=errors)
+    return base.render_admin(
+        request, "form", title, _crumb(), status=status, form=form, button=button, blocking_errors=errors
+    )
 
 
 def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:

@@ -88,7 +88,7 @@ class ItemPanel:
     to_write_up: list[str]
     to_record: list[str]
     to_confirm: list[str]
-    refused: list[str]
+    action_errors: list[str]
     available_actions: ItemActions
     is_sent_back: bool
 
@@ -131,7 +131,7 @@ class ItemPanel:
     @property
     def problems(self) -> bool:
         """Whether the submitted forms have errors."""
-        return self.is_sent_back and (bool(self.refused) or any(form.errors for form in self.forms.all))
+        return self.is_sent_back and (bool(self.action_errors) or any(form.errors for form in self.forms.all))
 
 
 def get_item_url(item: AgendaItem) -> str:
@@ -230,7 +230,7 @@ def build_panel(
     item: AgendaItem,
     by: Person | None,
     item_forms: ItemForms | None,
-    refused: Sequence[str],
+    action_errors: Sequence[str],
     *,
     decision: Decision | None,
     available_actions: ItemActions,
@@ -246,7 +246,7 @@ def build_panel(
         to_write_up=get_blocking_errors(attendance.validate_item_editable, agenda_item=item, by=by),
         to_record=get_blocking_errors(validate_recording, agenda_item=item, by=by, replaces=replaceable),
         to_confirm=get_blocking_errors(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
-        refused=list(refused) if is_sent_back else [],
+        action_errors=list(action_errors) if is_sent_back else [],
         available_actions=available_actions,
         is_sent_back=is_sent_back,
     )

@@ -49,7 +49,7 @@ def workshop_links(workshop: Workshop | None, by: Person | None) -> list[Availab
             _workshop_url("cancel", edition),
         ),
     ]
-    return [link for link in links if not link.refusals]
+    return [link for link in links if not link.blocking_errors]
 
 
 def _workshop_url(name: str, edition: Edition) -> str:

@@ -80,4 +80,4 @@ def _handle_form(
         return redirect(body_url)
     crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), body_url)
     errors = get_blocking_errors(appointments.validate_register_access, body=body, by=by)
-    return render_admin(request, "form", title, *crumbs, form=bound_form, refusals=errors, button="Save")
+    return render_admin(request, "form", title, *crumbs, form=bound_form, blocking_errors=errors, button="Save")

@@ -32,12 +32,19 @@ COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]
 @read_only_view
 def subject_access_search(request: HttpRequest) -> HttpResponse:
     """Show the search form and its results, or download the results."""
-    errors = get_blocking_errors(subject_access.validate_export, by=get_current_person(request), on=timezone.localdate())
+    errors = get_blocking_errors(
+        subject_access.validate_export, by=get_current_person(request), on=timezone.localdate()
+    )
     search_form = SubjectAccessForm(request.GET or None)
     matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
     if matches and (file_format := request.GET.get("as")):
         return _download(file_format, matches)
-    context: dict[str, Any] = {"refusals": errors, "form": search_form, "found": matches, "asked": bool(request.GET)}
+    context: dict[str, Any] = {
+        "blocking_errors": errors,
+        "form": search_form,
+        "found": matches,
+        "asked": bool(request.GET),
+    }
     if not errors and search_form.is_valid():
         filters = {name: value for name, value in search_form.cleaned_data.items() if name != "name"}
         context["files"] = [(each, action_registry.get_record_url(each)) for each in subject_access.files(**filters)]
@@ -125,7 +132,11 @@ def _render_disposal(
     ]
     pending = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
     waiting = [
-        (each, get_blocking_errors(erase.validate_erasure_approval, by=by, request=each), action_registry.get_record_url(each))
+        (
+            each,
+            get_blocking_errors(erase.validate_erasure_approval, by=by, request=each),
+            action_registry.get_record_url(each),
+        )
         for each in pending[:BATCH_SIZE]
     ]
     return render_admin(
@@ -144,5 +155,5 @@ def _render_disposal(
         ),
         can_agree=any(not errors for _, errors, _ in waiting),
         holds=[(each, action_registry.get_record_url(each)) for each in LegalHold.objects.filter(lifted_at=None)],
-        refusals=get_blocking_errors(erase.validate_officer, by=by),
+        blocking_errors=get_blocking_errors(erase.validate_officer, by=by),
     )

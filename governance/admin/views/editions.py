@@ -63,7 +63,7 @@ def new(request: HttpRequest, by: Person | None) -> HttpResponse:
             return redirect("wagtailadmin_pages:edit", created.page_id)
     errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
-        request, "form", "New edition", _crumb(), form=edition_form, refusals=errors, button="Create draft"
+        request, "form", "New edition", _crumb(), form=edition_form, blocking_errors=errors, button="Create draft"
     )
 
 
@@ -82,7 +82,7 @@ def new_document(request: HttpRequest, by: Person | None) -> HttpResponse:
             return redirect(f"{reverse('governance_admin:edition-new')}?document={created.pk}")
     errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
-        request, "form", "New strategy or plan", _crumb(), form=document_form, refusals=errors, button="Save"
+        request, "form", "New strategy or plan", _crumb(), form=document_form, blocking_errors=errors, button="Save"
     )
 
 
@@ -115,7 +115,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
     others = _get_actions(edition, by)
     workshop = approval_selectors.workshop_for(edition)
     next_steps = get_next_steps(edition, by)
-    is_blocked = edition.state == EditionState.DRAFTING and any(each.refusals for each in next_steps)
+    is_blocked = edition.state == EditionState.DRAFTING and any(each.blocking_errors for each in next_steps)
     return render_admin(
         request,
         "documents/edition",
@@ -127,9 +127,9 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         warnings=_parallel_warnings(edition),
         draft_errors=snapshots.validate_snapshot(edition=edition) if is_blocked else [],
         possibilities=next_steps,
-        actions=[each for each in others if not each.refusals and not each.is_rare],
-        rare_actions=[each for each in others if not each.refusals and each.is_rare],
-        impossible=[each for each in others if each.refusals],
+        actions=[each for each in others if not each.blocking_errors and not each.is_rare],
+        rare_actions=[each for each in others if not each.blocking_errors and each.is_rare],
+        impossible=[each for each in others if each.blocking_errors],
         workshop=workshop,
         workshop_links=workshop_links(workshop, by),
         referral=amend.find_referral(edition),
@@ -192,7 +192,7 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     crumb = str(edition), reverse("governance_admin:edition", args=[edition.pk])
     context: dict[str, Any] = {
         "form": submit_form,
-        "refused": errors,
+        "action_errors": errors,
         "edition": edition,
         "warnings": _parallel_warnings(edition),
     }

@@ -99,10 +99,10 @@ def _import(
         status=status,
         form=import_form.as_confirmation() if result and is_trial else import_form,
         about=about,
-        refusals=errors if by else [READ_ONLY_MESSAGE],
+        blocking_errors=errors if by else [READ_ONLY_MESSAGE],
         done=result,
         is_trial=is_trial,
-        said=warnings,
+        warnings=warnings,
     )
 
 

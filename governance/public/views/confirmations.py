@@ -30,20 +30,20 @@ INVALID_CODE = (
 def confirm(request: HttpRequest, number: int) -> HttpResponse:
     """Ask for the code, show the decision once the code is valid, and confirm it when the button is pressed."""
     if request.method != "POST":
-        return _render_noindex(request, "governance/decisions/confirm_code.html", {"refusals": []})
+        return _render_noindex(request, "governance/decisions/confirm_code.html", {"blocking_errors": []})
     code, ip_address = request.POST.get("code", ""), request.META.get("REMOTE_ADDR", "")
     if throttle_errors := throttling.validate_not_locked_out(ip_address):
         return _render_noindex(
             request,
             "governance/decisions/confirm_code.html",
-            {"refusals": throttle_errors},
+            {"blocking_errors": throttle_errors},
             HTTPStatus.TOO_MANY_REQUESTS,
         )
     link = confirm_actions.find_link(number, code)
     if link is None:
         throttling.record_failure(ip_address)
         return _render_noindex(
-            request, "governance/decisions/confirm_code.html", {"refusals": [INVALID_CODE]}, HTTPStatus.FORBIDDEN
+            request, "governance/decisions/confirm_code.html", {"blocking_errors": [INVALID_CODE]}, HTTPStatus.FORBIDDEN
         )
     throttling.reset_failures(ip_address)
     if "confirms" not in request.POST:
@@ -70,7 +70,7 @@ def _render_decision(
         "decision": link.decision,
         "person": link.person,
         "code": code,
-        "refusals": errors,
+        "blocking_errors": errors,
         "is_done": is_done,
         "made_final": confirmation_summary.build_summary(link.decision),
     }

@@ -146,7 +146,7 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
     errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})
     crumb = (str(about), get_detail_url(about))
-    context = {"form": action_form, "refusals": errors, "button": action.button or action.label, "about": crumb}
+    context = {"form": action_form, "blocking_errors": errors, "button": action.button or action.label, "about": crumb}
     return render_admin(request, "form", action.label, crumb, status=status, **context)
 
 
@@ -165,7 +165,7 @@ def get_available(
     kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
 ) -> list[AvailableAction]:
     """Return the actions that can be run on `about` now. With `in_place`, each one includes its form."""
-    return [action for action in get_all(kind, about, by, names=names, in_place=in_place) if not action.refusals]
+    return [action for action in get_all(kind, about, by, names=names, in_place=in_place) if not action.blocking_errors]
 
 
 def get_all(

@@ -69,14 +69,14 @@ class UnsavedInput:
     """Submitted forms that were not saved, to be shown again with their errors."""
 
     item: ItemForms | None = None
-    refused: Sequence[str] = ()
+    action_errors: Sequence[str] = ()
     attendance: list[AttendanceForm] | None = None
     new_item: AgendaItemForm | None = None
 
     @property
     def is_sent_back(self) -> bool:
         forms = [*(self.attendance or ()), *([self.new_item] if self.new_item else [])]
-        return bool(self.refused) or any(form.errors for form in forms)
+        return bool(self.action_errors) or any(form.errors for form in forms)
 
 
 NO_INPUT = UnsavedInput()
@@ -204,7 +204,7 @@ def _build_item_lines(
 def _panel(item: AgendaItem, by: Person | None, unsaved: UnsavedInput, decision: Decision | None) -> ItemPanel:
     item_actions = _item_actions(item, by, decision)
     return agenda_item_panel.build_panel(
-        item, by, unsaved.item, unsaved.refused, decision=decision, available_actions=item_actions
+        item, by, unsaved.item, unsaved.action_errors, decision=decision, available_actions=item_actions
     )
 
 

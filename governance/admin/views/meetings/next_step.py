@@ -36,7 +36,7 @@ def _before_meeting(
         yield AvailableAction("Add agenda item", [], "#add-item")
     # Until the agenda is out, publishing is the next step even when something blocks it.
     is_due = meeting.state == MeetingState.SCHEDULED
-    yield from (each for each in actions if each.name == "publish" and (is_due or not each.refusals))
+    yield from (each for each in actions if each.name == "publish" and (is_due or not each.blocking_errors))
 
 
 def _after_start(
@@ -63,6 +63,6 @@ def _after_start(
         )
     minutes = meeting.minutes.order_by("pk").last()
     if minutes is None:
-        yield from (each for each in actions if each.name == "minutes" and not each.refusals)
+        yield from (each for each in actions if each.name == "minutes" and not each.blocking_errors)
     elif minutes.state == Minutes.State.DRAFT:
         yield from action_registry.get_available("minutes", minutes, by, names=("publish",))

@@ -93,7 +93,7 @@ def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
         "Schedule a meeting",
         crumb(),
         form=meeting_form,
-        refusals=errors,
+        blocking_errors=errors,
         button="Schedule meeting",
         submission=submission,
         existing=available_actions.add_to_existing_meeting(submission) if submission and not errors else None,
@@ -195,7 +195,7 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
             messages.success(request, f"Decision recorded for item {item.number}. {_describe_sign_off(item)}")
             return _redirect_to_item(item)
     except ActionError as error:
-        return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms, refused=error.reasons))
+        return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms, action_errors=error.reasons))
     messages.success(request, f"Attendance and interests saved for item {item.number}.")
     more = "add-condition" in request.POST
     return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(more=more)))
@@ -275,7 +275,7 @@ def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         edition=edition,
         is_public=edition is not None and approval_status.is_public(edition),
         made_final=confirmation_summary.build_summary(decision),
-        refusals=get_blocking_errors(confirm_actions.validate_confirmation, decision=decision, by=by),
+        blocking_errors=get_blocking_errors(confirm_actions.validate_confirmation, decision=decision, by=by),
     )
 
 
