@@ -1,4 +1,4 @@
-"""Mail about the record: sent once the change stands, to those it is for, with nothing of the decision in it."""
+"""Governance emails are sent on commit, to the right people, without details of the decision."""
 
 from datetime import timedelta
 from io import StringIO
@@ -31,7 +31,7 @@ def module_data(one_board):
 
 @pytest.fixture
 def sent(mailoutbox, django_capture_on_commit_callbacks):
-    """Calls a function as one whole transaction; the mail it led to, as (address, subject, message)."""
+    """Call a function, run its commit hooks and return the emails sent as (address, subject, body)."""
 
     def run(function, **arguments):
         mailoutbox.clear()
@@ -44,32 +44,40 @@ def sent(mailoutbox, django_capture_on_commit_callbacks):
 
 @pytest.fixture
 def overdue(send_board):
-    """Something that was due yesterday, from somebody with an account."""
+    """An action that was due yesterday, whose owner has an account."""
     owner = making.person("Olu Owner", signs_in=True)
     action = action_items.assign_action(
-        body=send_board.body, text="Write to Sam of Elm Street", owner=owner, due_on=timezone.localdate(), by=send_board.clerk
+        body=send_board.body,
+        text="Write to Sam of Elm Street",
+        owner=owner,
+        due_on=timezone.localdate(),
+        by=send_board.clerk,
     )
     action.due_on -= timedelta(days=1)
     making.save_without_ledger(action)
     return action
 
 
-def test_no_administrator_is_sent_what_a_text_before_its_boards_is_called(send_board, sent):
+def test_submission_does_not_email_administrators(send_board, sent):
     get_user_model().objects.create_superuser("root@example.org")
     edition = making.draft(send_board, titled="Placement of Sam Jones")
 
     assert sent(submit.submit_edition, edition=edition, route=making.route(send_board), by=send_board.lead) == []
 
 
-def test_members_with_an_account_hear_that_papers_are_out(send_board, sent):
-    reads = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(person=reads, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk)
+def test_members_are_emailed_when_papers_are_published(send_board, sent):
+    member = making.person("Mia Member", signs_in=True)
+    appointments.seat_member(
+        person=member, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY
+    )
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk
+    )
     agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send_board.clerk)
 
     (mail,) = sent(papers.publish_papers, meeting=meeting, by=send_board.clerk)
 
-    assert mail[0] == reads.user.email
+    assert mail[0] == member.user.email
     assert mail[1].startswith("Agenda published: ")
     assert f"/meetings/{meeting.pk}/" in mail[2]
     assert "Short breaks" not in mail[2]
@@ -81,23 +89,23 @@ def test_members_with_an_account_hear_that_papers_are_out(send_board, sent):
     assert "Council House" in mail[2]
 
 
-def test_the_chair_is_asked_to_confirm_and_then_the_lead_officer_hears(send_board, item, sent):
-    asked = sent(making.record, before=send_board, agenda_item=item)
+def test_chair_is_emailed_on_recording_and_lead_officer_on_confirmation(send_board, item, sent):
+    on_record = sent(making.record, before=send_board, agenda_item=item)
     decision = item.decisions.get()
-    told = sent(confirm.confirm_decision, decision=decision, by=send_board.chair)
+    on_confirm = sent(confirm.confirm_decision, decision=decision, by=send_board.chair)
 
-    assert [mail[0] for mail in asked] == [send_board.chair.user.email]
-    assert [mail[0] for mail in told] == [send_board.lead.user.email]
-    assert not [mail for mail in asked + told if decision.title in mail[1] + mail[2]]
+    assert [mail[0] for mail in on_record] == [send_board.chair.user.email]
+    assert [mail[0] for mail in on_confirm] == [send_board.lead.user.email]
+    assert not [mail for mail in on_record + on_confirm if decision.title in mail[1] + mail[2]]
 
 
-def test_who_decided_between_meetings_is_asked_to_confirm_it(send_board, sent):
+def test_delegated_decision_maker_is_asked_to_confirm(send_board, sent):
     officer = making.person("Director of Education", signs_in=True)
     appointments.appoint(
         person=officer, body=send_board.body, post=Post.SCRUTINY_OFFICER, valid_from=making.LONG_AGO, by=making.BY
     )
 
-    asked = sent(
+    messages = sent(
         making.decide_between_meetings,
         body=send_board.body,
         basis=Basis.DELEGATED,
@@ -110,11 +118,11 @@ def test_who_decided_between_meetings_is_asked_to_confirm_it(send_board, sent):
         by=send_board.clerk,
     )
 
-    assert {mail[0] for mail in asked} == {officer.user.email, send_board.chair.user.email}
+    assert {mail[0] for mail in messages} == {officer.user.email, send_board.chair.user.email}
 
 
 @pytest.mark.slow
-def test_what_happened_before_is_told_to_nobody(send_board, item, sent):
+def test_muted_notifications_send_nothing(send_board, item, sent):
     def entered():
         with mute_notifications():
             making.record(send_board, item)
@@ -122,7 +130,7 @@ def test_what_happened_before_is_told_to_nobody(send_board, item, sent):
     assert sent(entered) == []
 
 
-def test_the_decision_stands_when_no_mail_can_be_sent(send_board, item, sent, monkeypatch):
+def test_mail_failure_does_not_undo_decision(send_board, item, sent, monkeypatch):
     def fails(*args, **kwargs):
         raise ConnectionRefusedError
 
@@ -133,19 +141,19 @@ def test_the_decision_stands_when_no_mail_can_be_sent(send_board, item, sent, mo
 
 
 def test_an_overdue_action_is_chased_once_a_week(send_board, overdue, sent):
-    (mail,) = sent(call_command, command_name="remind", stdout=(said := StringIO()))
+    (mail,) = sent(call_command, command_name="remind", stdout=(output := StringIO()))
     again = sent(call_command, command_name="remind", stdout=StringIO())
 
     assert mail[0] == overdue.owner.user.email
     assert "Sam" not in mail[1] + mail[2]
     assert reverse("governance_admin:own-papers") in mail[2]
-    assert said.getvalue() == "1 reminded of an action, 0 of a condition, 0 without an account\n"
+    assert output.getvalue() == "1 reminded of an action, 0 of a condition, 0 without an account\n"
     assert again == []
     assert MeetingAction.objects.get().chased_on == timezone.localdate()
     assert timeline.of_record(overdue)[-1].sentence.startswith("The command “remind” reminded the owner")
 
 
-def test_a_recommendation_that_nobody_answered_is_chased_from_who_answers_for_the_executive(sent):
+def test_responder_is_reminded_of_unanswered_recommendation(sent):
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
     responder = making.person("Rhys Responder", signs_in=True)
     appointments.appoint(
@@ -182,8 +190,8 @@ def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent)
 
 
 @pytest.mark.slow
-def test_what_is_recorded_while_others_are_reminded_stands(send_board, submission, monkeypatch):
-    """Mail takes its time, and the clerk works on."""
+def test_condition_discharged_during_reminder_run_stays_met(send_board, submission, monkeypatch):
+    """Sending email is slow, so the clerk may record a discharge meanwhile."""
     owner = making.person("Olu Owner", signs_in=True)
     due = {"owner": owner, "due_on": timezone.localdate(), "discharging": Condition.Discharging.CHAIR}
     owed = [
@@ -205,35 +213,39 @@ def test_what_is_recorded_while_others_are_reminded_stands(send_board, submissio
     assert second.state == ConditionState.MET
 
 
-def test_who_has_no_account_is_counted_and_not_written_to(send_board, sent):
+def test_owner_without_account_is_counted_but_not_emailed(send_board, sent):
     owner = making.person("Nia Nowhere")
     action = action_items.assign_action(body=send_board.body, text="Ring the school", owner=owner, by=send_board.clerk)
     action.due_on = timezone.localdate() - timedelta(days=1)
     making.save_without_ledger(action)
 
-    assert sent(call_command, command_name="remind", stdout=(said := StringIO())) == []
-    assert "1 without an account" in said.getvalue()
+    assert sent(call_command, command_name="remind", stdout=(output := StringIO())) == []
+    assert "1 without an account" in output.getvalue()
 
 
-def test_the_chair_is_led_to_the_very_item(send_board, item, sent):
+def test_chairs_email_links_to_item(send_board, item, sent):
     (mail,) = sent(making.record, before=send_board, agenda_item=item)
 
     assert f"/meetings/{item.meeting_id}/?item={item.pk}#item-{item.pk}" in mail[2]
 
 
-def test_who_heard_of_the_papers_hears_that_the_meeting_is_off(send_board, sent):
-    reads = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(person=reads, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
+def test_cancellation_is_emailed_only_if_papers_were_published(send_board, sent):
+    member = making.person("Mia Member", signs_in=True)
+    appointments.seat_member(
+        person=member, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY
+    )
     starts_at = timezone.now() + timedelta(days=14)
-    quiet, told = [
-        schedule.schedule_meeting(body=send_board.body, starts_at=starts_at + timedelta(hours=hour), by=send_board.clerk)
+    unpublished, published = [
+        schedule.schedule_meeting(
+            body=send_board.body, starts_at=starts_at + timedelta(hours=hour), by=send_board.clerk
+        )
         for hour in (0, 1)
     ]
-    agenda.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send_board.clerk)
-    papers.publish_papers(meeting=told, by=send_board.clerk)
+    agenda.list_item(meeting=published, title="Short breaks", recommendation="To note.", by=send_board.clerk)
+    papers.publish_papers(meeting=published, by=send_board.clerk)
 
-    assert sent(schedule.cancel_meeting, meeting=quiet, reason="Snow.", by=send_board.clerk) == []
-    (mail,) = sent(schedule.cancel_meeting, meeting=told, reason="Sam is ill.", by=send_board.clerk)
+    assert sent(schedule.cancel_meeting, meeting=unpublished, reason="Snow.", by=send_board.clerk) == []
+    (mail,) = sent(schedule.cancel_meeting, meeting=published, reason="Sam is ill.", by=send_board.clerk)
 
-    assert (mail[0], mail[1].startswith("Cancelled: ")) == (reads.user.email, True)
+    assert (mail[0], mail[1].startswith("Cancelled: ")) == (member.user.email, True)
     assert "Sam" not in mail[1] + mail[2]

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.mark.slow
 @pytest.mark.parametrize("app", ["governance", "localoffer"])
-def test_the_tables_of_a_new_site_have_every_column_and_rule(app):
+def test_tables_have_every_column_constraint_and_index(app):
     with connection.cursor() as cursor:
         for model in apps.get_app_config(app).get_models():
             table = model._meta.db_table

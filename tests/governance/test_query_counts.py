@@ -1,4 +1,4 @@
-"""A page asks the database as often for a long agenda as for a short one."""
+"""Query counts do not grow with the length of an agenda or register."""
 
 from datetime import timedelta
 
@@ -23,9 +23,11 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FEW, MANY = 3, 9
 
 
-def held(cast, members, count: int) -> Meeting:
-    """A meeting last week that took `count` items, each with a paper, an interest, a decision and an action; the last
-    is not recorded yet."""
+def held_meeting(cast, members, count: int) -> Meeting:
+    """Return last week's meeting with `count` items.
+
+    Each has a paper, and all but the last have an interest, a decision and an action.
+    """
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=timezone.now() - timedelta(days=7, hours=1), in_the_past=True, by=cast.clerk
     )
@@ -54,8 +56,8 @@ def held(cast, members, count: int) -> Meeting:
     return meeting
 
 
-def asked(client, address: str) -> int:
-    """How often a page asks the database, once it is warm."""
+def count_queries(client, address: str) -> int:
+    """Return the number of queries that a page makes with warm caches."""
     client.get(address)
     with CaptureQueriesContext(connection) as queries:
         assert client.get(address).status_code == 200, address
@@ -80,44 +82,43 @@ REGISTERS = (
 
 
 @pytest.fixture(scope="module")
-def counted(django_db_setup, django_db_blocker) -> dict[str, tuple[int, int]]:
-    """How often each page asks while the record holds a meeting of a few items, and once it holds one of many: a
-    meeting's own page as that meeting's."""
+def query_counts(django_db_setup, django_db_blocker) -> dict[str, tuple[int, int]]:
+    """Each page's query count after adding a meeting with a few items, and then one with many."""
     with django_db_blocker.unblock(), databases.rolled_back():
         cast = approval_rounds.boards()
         clerk, members = officers.signed_in(cast.clerk), officers.with_quorum(cast.board)
-        few, many = (_counted(clerk, held(cast, members, count)) for count in (FEW, MANY))
+        few, many = (_count_all_pages(clerk, held_meeting(cast, members, count)) for count in (FEW, MANY))
         return {page: (few[page], many[page]) for page in few}
 
 
-def _counted(clerk, meeting: Meeting) -> dict[str, int]:
-    addresses = {address: address for address in REGISTERS}
+def _count_all_pages(clerk, meeting: Meeting) -> dict[str, int]:
+    urls = {url: url for url in REGISTERS}
     for page in MEETING_PAGES:
         name, *kind = page.split()
-        addresses[page] = reverse(name, args=[meeting.pk, *kind])
-    return {page: asked(clerk, address) for page, address in addresses.items()}
+        urls[page] = reverse(name, args=[meeting.pk, *kind])
+    return {page: count_queries(clerk, url) for page, url in urls.items()}
 
 
 @pytest.mark.parametrize("page", MEETING_PAGES)
-def test_a_meeting_asks_as_often_for_many_items_as_for_few(counted, page):
-    for_few, for_many = counted[page]
+def test_meeting_queries_are_constant(query_counts, page):
+    for_few, for_many = query_counts[page]
 
     assert for_many <= for_few + 2, f"{for_few} for {FEW} items, {for_many} for {MANY}"
 
 
 @pytest.mark.parametrize("address", REGISTERS)
-def test_a_register_asks_as_often_for_many_lines_as_for_few(counted, address):
-    for_few, for_many = counted[address]
+def test_register_queries_are_constant(query_counts, address):
+    for_few, for_many = query_counts[address]
 
-    # One meeting more is a line more.
+    # The second meeting adds a row.
     assert for_many <= for_few + 3, f"{for_few} for {FEW} items"
 
 
-def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send_board):
-    """One in force, others superseded, the rest known from papers: what the public may read of each is asked together."""
+def test_register_queries_do_not_grow_with_editions(client, send_board):
+    """Visibility is fetched in bulk for current, superseded and imported editions."""
     for slug in ("2020", "2021"):
         making.adopted(send_board, slug=slug)
-    for_two = {address: asked(client, address) for address in ("/decisions.json", "/decisions.csv")}
+    for_two = {address: count_queries(client, address) for address in ("/decisions.json", "/decisions.csv")}
     for slug in ("2022", "2023"):
         making.adopted(send_board, slug=slug)
     for year in range(2000, 2016):
@@ -133,30 +134,30 @@ def test_a_register_asks_as_often_for_twenty_editions_as_for_two(client, send_bo
             edition=edition, body=send_board.body, outcome=Outcome.APPROVED, source="A paper", by=making.BY
         )
 
-    for_twenty = {address: asked(client, address) for address in for_two}
+    for_twenty = {address: count_queries(client, address) for address in for_two}
 
     assert client.get("/decisions.json").json()["total"] == 20
     assert all(for_twenty[address] <= for_two[address] + 2 for address in for_two), (for_two, for_twenty)
 
 
-def test_who_confirms_a_decision_asks_as_often_for_many_conditions_as_for_few(send_board):
+def test_confirmation_queries_do_not_grow_with_conditions(send_board):
     chair, owner = officers.signed_in(send_board.chair, role="Chair"), making.person("Head of Finance")
     owed = making.condition(owner=owner, discharging=Condition.Discharging.OFFICER, discharger=send_board.lead)
 
-    def asked_with(count: int) -> int:
+    def count_with(count: int) -> int:
         item = making.item(send_board)
         making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed] * count)
-        return asked(chair, f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}")
+        return count_queries(chair, f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}")
 
-    assert asked_with(MANY) <= asked_with(FEW)
+    assert count_with(MANY) <= count_with(FEW)
 
 
-def test_the_desk_of_a_chair_asks_nothing_of_what_was_decided_elsewhere(send_board):
+def test_dashboard_queries_do_not_grow_with_imported_decisions(send_board):
     chair = officers.signed_in(send_board.chair, role="Chair")
-    before = asked(chair, "/admin/governance/")
+    before = count_queries(chair, "/admin/governance/")
     for year in range(2000, 2000 + MANY):
         historic.record_imported_decision(
             body=send_board.body, title=f"Budget {year}", outcome=Outcome.NOTED, source="A paper", by=making.BY
         )
 
-    assert asked(chair, "/admin/governance/") <= before + 2
+    assert count_queries(chair, "/admin/governance/") <= before + 2

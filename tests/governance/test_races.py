@@ -1,4 +1,4 @@
-"""Two at once, with real commits: exactly one wins, and the loser learns what was recorded."""
+"""Concurrent actions with real commits: exactly one succeeds and the other gets an error."""
 
 import threading
 
@@ -14,9 +14,9 @@ from governance.states import Outcome
 from tests.factories.governance import board, draft, item, record, route, submit
 
 
-def at_once(*acts):
-    """Runs the acts in threads of their own, let go together; what each returned or raised."""
-    barrier, results = threading.Barrier(len(acts)), [None] * len(acts)
+def run_concurrently(*functions):
+    """Start the functions together in separate threads and return each one's result or exception."""
+    barrier, results = threading.Barrier(len(functions)), [None] * len(functions)
 
     def run(number, act):
         try:
@@ -27,7 +27,7 @@ def at_once(*acts):
         finally:
             connections.close_all()
 
-    threads = [threading.Thread(target=run, args=each) for each in enumerate(acts)]
+    threads = [threading.Thread(target=run, args=each) for each in enumerate(functions)]
     for thread in threads:
         thread.start()
     for thread in threads:
@@ -36,18 +36,18 @@ def at_once(*acts):
 
 
 @pytest.mark.slow
-def test_w08_two_recorders_at_once(committed):
+def test_two_recorders_at_once(committed):
     send = board()
     agenda_item = item(send, submit(draft(send), route(send), send))
 
-    results = at_once(
+    results = run_concurrently(
         lambda: record(send, agenda_item, Outcome.APPROVED),
         lambda: record(send, agenda_item, Outcome.REJECTED),
     )
 
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Decision"]
-    (refused,) = (result for result in results if isinstance(result, ActionError))
-    assert refused.codes[0] == "already_recorded"
+    (error,) = (result for result in results if isinstance(result, ActionError))
+    assert error.codes[0] == "already_recorded"
     assert Decision.objects.count() == 1
     assert integrity.verify().is_whole
 
@@ -57,7 +57,7 @@ def test_two_confirmations_at_once(committed):
     send = board()
     decision = record(send, item(send, submit(draft(send), route(send), send)))
 
-    results = at_once(*[lambda: confirm.confirm_decision(decision=decision, by=send.chair)] * 2)
+    results = run_concurrently(*[lambda: confirm.confirm_decision(decision=decision, by=send.chair)] * 2)
 
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Confirmation"]
     assert integrity.verify().is_whole
@@ -68,7 +68,7 @@ def test_two_submissions_at_once(committed):
     send = board()
     edition, along = draft(send), route(send)
 
-    results = at_once(*[lambda: submit(edition, along, send)] * 2)
+    results = run_concurrently(*[lambda: submit(edition, along, send)] * 2)
 
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Submission"]
 
@@ -80,7 +80,7 @@ def test_many_entries_at_once_have_no_gap(committed):
             with chain.write_transaction():
                 chain.append(actor="command:tests", action="test", subject=f"test:{number}", payload={})
 
-    assert at_once(*[write] * 4) == [None] * 4
+    assert run_concurrently(*[write] * 4) == [None] * 4
 
     assert list(LedgerEntry.objects.order_by("seq").values_list("seq", flat=True)) == list(range(1, 41))
     assert integrity.verify().is_whole

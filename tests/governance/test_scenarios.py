@@ -1,5 +1,6 @@
-"""What a clerk tries first, by number: the rules behind each. Where a scenario has a screen or a paper of its own, its
-tests stand with those."""
+"""End-to-end scenarios that a clerk is likely to try first. Their admin views and printed papers are tested
+elsewhere.
+"""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -55,20 +56,20 @@ from tests.factories.governance import (
     decide_between_meetings,
     draft,
     item,
+    pending_submission,
     person,
     record,
+    recording_errors,
     route,
     settle,
     submit,
-    pending_submission,
-    recording_errors,
     write,
 )
 from tests.governance.support import approval_rounds
 from tests.governance.support.rejections import assert_rejected
 
 
-def test_scenario_01_a_typo_after_approval_is_never_published_silently(send_board, wellbeing):
+def test_scenario_01_typo_fix_after_approval_needs_a_correction(send_board, wellbeing):
     edition = adopted(send_board, wellbeing)
     approved = approval_status.public_pin(edition)
     decision = Decision.objects.get(body=wellbeing.body)
@@ -93,13 +94,13 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send_boar
     assert approval_status.public_pin(edition) == corrected
 
 
-def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send_board, item):
+def test_scenario_02_second_recorder_sees_existing_decision(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record(send_board, item)
         assert "14:02: approved" in assert_rejected("already_recorded", record, before=send_board, agenda_item=item)
 
 
-def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send_board, edition, submission):
+def test_scenario_03_meeting_cancelled_after_publication_decides_nothing(send_board, edition, submission):
     agenda_item = item(send_board, submission, held=False)
     papers.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send_board.clerk)
     schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
@@ -109,7 +110,7 @@ def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send_b
     assert "meeting_called_off" in error_codes(recording_errors(agenda_item=agenda_item, by=send_board.clerk))
 
 
-def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication(db):
+def test_scenario_04_late_recording_starts_call_in_at_publication(db):
     executive = cabinet()
     held_on = datetime(2026, 3, 2, 14, tzinfo=LONDON)
     with clock(held_on):
@@ -118,11 +119,11 @@ def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication
         late = record(executive, agenda_item, reasons="It is needed.", alternatives="None.")
         publish.publish_notice(decision=late, by=executive.clerk)
 
-        found = follow_up.for_decision(late)
+        status = follow_up.for_decision(late)
         assert late.decided_on == held_on.date()
-        assert found.days_late == 21
-        assert "This decision was recorded 21 days after it was taken." in follow_up.describe(found)
-        assert found.window.closes == datetime(2026, 3, 30, 16, tzinfo=LONDON)
+        assert status.days_late == 21
+        assert "This decision was recorded 21 days after it was taken." in follow_up.describe(status)
+        assert status.window.closes == datetime(2026, 3, 30, 16, tzinfo=LONDON)
 
 
 def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate(db):
@@ -139,16 +140,16 @@ def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate
 
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", RESOLVABLE)
-def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db):
+def test_scenario_06_inquorate_body_only_notes_or_defers(outcome, db):
     short = board(rule={"at_least": 2}, seats=[Seat.NHS])
     agenda_item = item(short)
     attend(agenda_item, short.clerk, *short.members)
 
-    found = recording_errors(agenda_item=agenda_item, by=short.clerk, outcome=outcome)
+    errors = recording_errors(agenda_item=agenda_item, by=short.clerk, outcome=outcome)
 
-    may = outcome in (Outcome.NOTED, Outcome.DEFERRED)
-    assert (found == []) is may
-    assert may or found[0].code == "inquorate"
+    is_allowed = outcome in (Outcome.NOTED, Outcome.DEFERRED)
+    assert (errors == []) is is_allowed
+    assert is_allowed or errors[0].code == "inquorate"
 
 
 @pytest.mark.slow
@@ -172,9 +173,7 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send_board
 
 
 @pytest.mark.slow
-def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_seen_it(
-    send_board, wellbeing, edition, submission
-):
+def test_scenario_08_amended_text_returns_to_earlier_body(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     agenda_item = item(wellbeing, pending_submission(edition))
     write(edition, "Every child is heard, and so is every parent.", author=send_board.lead)
@@ -191,19 +190,19 @@ def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_see
 
 
 @pytest.mark.slow
-def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its_address(send_board, wellbeing):
+def test_scenario_09_superseded_edition_stays_public(send_board, wellbeing):
     old = adopted(send_board, wellbeing, slug="2023")
     new = adopted(send_board, wellbeing, slug="2026")
 
     old.refresh_from_db()
     assert (old.state, new.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
-    found = document_selectors.public_edition(old)
-    assert (found.is_in_force, found.in_force) == (False, new)
-    assert found.standing == "No longer in force: a later edition took its place."
+    public = document_selectors.public_edition(old)
+    assert (public.is_in_force, public.in_force) == (False, new)
+    assert public.standing == "No longer in force: a later edition took its place."
     assert Edition.objects.filter(document=old.document, state=EditionState.IN_FORCE).count() == 1
 
 
-def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send_board):
+def test_scenario_10_expired_strategy_is_flagged_for_review(send_board):
     edition = historic.import_edition(
         document=draft(send_board).document,
         slug="2019",
@@ -241,7 +240,7 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
 
 
 @pytest.mark.slow
-def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
+def test_scenario_12_reversal_after_call_in_keeps_both_decisions(db):
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     why = {"reasons": "It is needed.", "alternatives": "None."}
     submit(draft(executive), route(executive), executive)
@@ -274,7 +273,7 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
 
 
 @pytest.mark.slow
-def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send_board, wellbeing):
+def test_scenario_13_evidence_for_a_decision_cannot_be_deleted(send_board, wellbeing):
     edition = adopted(send_board, wellbeing)
     text = approval_status.public_pin(edition).content
     page, author = edition.page, send_board.lead.user
@@ -319,7 +318,7 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send_
 
 
 @pytest.mark.slow
-def test_scenario_15_what_the_board_saw_is_shown_after_everything_changed(db):
+def test_scenario_15_snapshot_survives_later_edits(db):
     cast = approval_rounds.boards()
     attachment = approval_rounds.document("plan.txt", b"the plan as it was")
     edition = approval_rounds.draft(cast, "Every child is heard.", attachment=attachment)
@@ -352,7 +351,7 @@ def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(sen
     assert confirm.confirm_decision(decision=action, by=send_board.chair)
 
 
-def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
+def test_scenario_17_exempt_decision_is_not_listed_publicly(db):
     committee = board("Committee", kind=LegalKind.COUNCIL_COMMITTEE)
     with_closed = item(committee, held=False)
     private = agenda.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
@@ -367,15 +366,15 @@ def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
 
 
 @pytest.mark.slow
-def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the_board_closes_it(db):
+def test_scenario_18_overdue_recommendation_is_on_both_dashboards(db):
     scrutiny, executive = board("Scrutiny", kind=LegalKind.SCRUTINY), cabinet()
     asked_at = item(scrutiny, days_ago=90)
     day = timezone.localdate(asked_at.meeting.starts_at)
-    asked = recommendations.recommend(
+    recommendation = recommendations.recommend(
         agenda_item=asked_at, to=executive.body, text="Publish waiting times.", received_on=day, by=scrutiny.clerk
     )
 
-    assert asked.due_on == notice_periods.response_due(day) < timezone.localdate()
+    assert recommendation.due_on == notice_periods.response_due(day) < timezone.localdate()
     late = "Overdue: respond to the Scrutiny: Publish waiting times. (Cabinet)"
     assert late in [each.sentence for each in todo.get_tasks(executive.clerk)]
     assert "Overdue action for Cabinet: Publish waiting times." in " ".join(
@@ -383,37 +382,40 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
     )
 
     today = timezone.localdate()
-    recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
-    assert [each for each in todo.get_tasks(executive.clerk) if each.subject == asked] == []
+    recommendations.answer(action=recommendation, answer="From May.", answered_on=today, by=executive.clerk)
+    assert [each for each in todo.get_tasks(executive.clerk) if each.subject == recommendation] == []
     closing = {"state": MeetingAction.State.DONE, "at_meeting": item(scrutiny).meeting}
     with raises_code(ActionError, "not_clerk"):
-        action_items.close_action(action=asked, by=executive.clerk, **closing)
-    closed = action_items.close_action(action=asked, progress="Noted.", by=scrutiny.clerk, **closing)
+        action_items.close_action(action=recommendation, by=executive.clerk, **closing)
+    closed = action_items.close_action(action=recommendation, progress="Noted.", by=scrutiny.clerk, **closing)
     assert (closed.answer, closed.progress) == ("From May.", "Noted.")
 
 
-def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send_board):
+def test_scenario_19_bulk_reassignment_is_audited(send_board):
     leaving, staying = person("Sam Leaver"), person("Jo Stayer")
     theirs = [
-        action_items.assign_action(body=send_board.body, text=text, owner=leaving, by=send_board.clerk) for text in ("One.", "Two.")
+        action_items.assign_action(body=send_board.body, text=text, owner=leaving, by=send_board.clerk)
+        for text in ("One.", "Two.")
     ]
 
     with pytest.raises(UngovernedWriteError):
         MeetingAction.objects.filter(body=send_board.body).update(owner=staying)
     with raises_code(ActionError, "reason_required"):
         action_items.reassign_actions(body=send_board.body, owner=leaving, to=staying, reason=" ", by=send_board.clerk)
-    action_items.reassign_actions(body=send_board.body, owner=leaving, to=staying, reason="They left.", by=send_board.clerk)
+    action_items.reassign_actions(
+        body=send_board.body, owner=leaving, to=staying, reason="They left.", by=send_board.clerk
+    )
 
     for action in theirs:
-        told = timeline.of_record(action)[-1]
-        assert (told.why, [each.sentence for each in told.changes]) == (
+        entry = timeline.of_record(action)[-1]
+        assert (entry.why, [each.sentence for each in entry.changes]) == (
             "They left.",
             ["owner: from “Sam Leaver” to “Jo Stayer”"],
         )
         assert action.history.latest().owner == staying
 
 
-def test_scenario_20_an_imported_decision_says_when_it_was_entered(send_board):
+def test_scenario_20_imported_decision_keeps_both_dates(send_board):
     edition = draft(send_board)
 
     imported = historic.record_imported_decision(

@@ -1,4 +1,4 @@
-"""Listeners hear of a change inside its transaction, and do not hear what did not happen."""
+"""`record_changed` is sent inside the transaction, and not for rejected actions."""
 
 import pytest
 from django.db import connection
@@ -10,7 +10,7 @@ from tests.factories.governance import decide, record
 
 
 @pytest.fixture
-def heard():
+def received():
     heard = []
 
     def receiver(sender, pk, **kwargs):
@@ -21,18 +21,18 @@ def heard():
     record_changed.disconnect(receiver)
 
 
-def test_a_decision_and_what_follows_are_announced(send_board, edition, submission, heard):
+def test_decision_sends_signals_in_transaction(send_board, edition, submission, received):
     decision = decide(send_board, edition)
 
-    assert {(sender, pk) for sender, pk, _ in heard} == {(Decision, decision.pk), (Edition, edition.pk)}
-    assert all(inside for *_, inside in heard)
+    assert {(sender, pk) for sender, pk, _ in received} == {(Decision, decision.pk), (Edition, edition.pk)}
+    assert all(inside for *_, inside in received)
 
 
-def test_what_is_refused_is_not_announced(send_board, item, heard):
+def test_rejected_action_sends_no_signal(send_board, item, received):
     record(send_board, item)
-    heard.clear()
+    received.clear()
 
     with pytest.raises(ActionError):
         record(send_board, item)
 
-    assert heard == []
+    assert received == []

@@ -1,4 +1,4 @@
-"""The tables of states hold together, and the documentation draws them as they are."""
+"""The state transition tables are consistent, and the documentation matches them."""
 
 import inspect
 from importlib import import_module
@@ -46,7 +46,7 @@ def test_every_state_can_be_reached(kind, transitions, owners):
 
 
 @pytest.mark.parametrize(("heading", "drawing"), state_diagrams.render_diagrams().items())
-def test_the_documentation_draws_the_tables(heading, drawing):
+def test_documentation_diagrams_match_tables(heading, drawing):
     text = (ROOT / "docs" / "governance.md").read_text()
 
     assert f"### {heading}\n\n```mermaid\n{drawing}\n```\n" in text
@@ -56,22 +56,22 @@ def test_the_documentation_lists_every_transition():
     assert f"\n\n{state_diagrams.render_table()}\n" in (ROOT / "docs" / "governance.md").read_text()
 
 
-def function(name):
+def import_function(name):
     module, _, called = name.rpartition(".")
     return getattr(import_module(f"governance.{module}"), called)
 
 
 @pytest.mark.parametrize("transition", states.TRANSITIONS, ids=lambda each: each.writes)
-def test_every_transition_is_a_write_with_its_rule(transition):
-    assert "by" in inspect.signature(function(transition.writes)).parameters
+def test_every_transition_names_an_action_and_validator(transition):
+    assert "by" in inspect.signature(import_function(transition.writes)).parameters
     assert transition.owner
     assert transition.evidence
     if transition.asks:
-        assert inspect.signature(function(transition.asks)).return_annotation == list[str]
+        assert inspect.signature(import_function(transition.asks)).return_annotation == list[str]
 
 
-def steps(rows):
-    """Each state beside the one after it, of each row of a history."""
+def transitions_in(rows):
+    """Return the (from, to) state changes found in history rows."""
     states_of = {}
     for number, state in rows.order_by("history_id").values_list("id", "state"):
         states_of.setdefault(number, []).append(state)
@@ -79,7 +79,7 @@ def steps(rows):
 
 
 @pytest.mark.slow
-def test_the_record_moves_only_along_the_tables(send_board, wellbeing):
+def test_states_only_change_as_the_tables_allow(send_board, wellbeing):
     along = making.route(send_board, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
     edition = making.draft(send_board)
     submission = making.submit(edition, along, send_board)
@@ -93,7 +93,7 @@ def test_the_record_moves_only_along_the_tables(send_board, wellbeing):
 
             for model, table in ((Edition, states.EDITION_TRANSITIONS), (Submission, states.SUBMISSION_TRANSITIONS)):
                 allowed = {(state.value, each.value) for state, following in table.items() for each in following}
-                assert steps(model.history) <= allowed, outcome
+                assert transitions_in(model.history) <= allowed, outcome
 
 
 def possible_at(item):

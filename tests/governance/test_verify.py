@@ -1,5 +1,4 @@
-"""The verifier, alone: any change of an exported ledger is caught, and said so that a councillor
-understands it. Needs no database."""
+"""The standalone verifier detects any change to an exported ledger and explains it plainly. Needs no database."""
 
 import hashlib
 import itertools
@@ -21,7 +20,7 @@ ACTIONS = ["meeting.held", "decision.recorded", "decision.confirmed", "edition.a
 
 
 def export(count=4, withheld=()):
-    """The bytes of a small ledger, made by the letter of interchange 4."""
+    """Build a small ledger export by hand, independently of the code that writes real ones."""
     lines, previous = [], GENESIS_HASH
     for seq in range(1, count + 1):
         payload = {"row": {"id": seq, "wording": "That it be approved – “at last”."}, "salt": f"{seq:032x}"}
@@ -54,12 +53,12 @@ def checkpoint_line(lines, count, head):
 
 
 EXPORT = export()
-# Where each byte is tried: one entry begins the chain, one follows on it.
+# For byte-by-byte tests: the first entry and one chained to it.
 SHORT = export(2)
 
 
 def findings(data, checkpoint=None):
-    """What the verifier finds, also where it says that it cannot read the file at all."""
+    """Return the verifier's findings, or its error if the file is unreadable."""
     try:
         return verify.check(data, checkpoint).findings
     except verify.UnreadableError as why:
@@ -67,7 +66,7 @@ def findings(data, checkpoint=None):
 
 
 @pytest.mark.parametrize("data", [EXPORT, export(0), export(1), export(4, withheld={2})], ids=str)
-def test_a_whole_ledger_is_whole(data):
+def test_intact_ledger_has_no_findings(data):
     assert findings(data) == []
 
 
@@ -93,7 +92,7 @@ def test_every_shortened_file_is_caught():
 
 
 @given(st.integers(0, len(EXPORT)), st.binary(min_size=1, max_size=40))
-def test_whatever_is_inserted_is_caught(place, inserted):
+def test_any_insertion_is_caught(place, inserted):
     assert findings(EXPORT[:place] + inserted + EXPORT[place:])
 
 
@@ -124,11 +123,11 @@ def test_lines_dropped_swapped_or_repeated_are_caught(data):
         lambda data: data + data,
     ],
 )
-def test_what_reads_the_same_but_is_not_is_caught(damage):
+def test_equivalent_but_non_canonical_text_is_caught(damage):
     assert findings(damage(EXPORT))
 
 
-# What is read by its form is read as if in full
+# The fast path, which matches lines against learnt patterns, must agree with the full check
 
 VALUES = st.recursive(
     st.none()
@@ -156,13 +155,13 @@ def entry_around(payload, **more):
     return line.replace(b'"payload":0', b'"payload":' + payload)
 
 
-def faults(line, forms):
+def check_line(line, forms):
     report = verify.Report()
     verify.check_entries(report, [line], forms)
     return report.findings
 
 
-def form_learnt_from(row):
+def learn_patterns(row):
     forms = verify.LinePatterns()
     forms.EACH = 1
     line = entry_around(canonical({"row": row, "salt": "0" * 32}))
@@ -171,17 +170,17 @@ def form_learnt_from(row):
 
 
 @given(VALUES, VALUES)
-def test_a_line_passes_by_its_form_only_if_it_passes_in_full(row, other):
-    forms = form_learnt_from(row)
+def test_fast_path_agrees_with_full_check(row, other):
+    forms = learn_patterns(row)
 
     for each in (row, other):
         line = entry_around(canonical({"row": each, "salt": "f" * 32}))
-        assert faults(line, forms) == faults(line, verify.LinePatterns())
+        assert check_line(line, forms) == check_line(line, verify.LinePatterns())
 
 
 @given(st.data())
-def test_not_even_when_every_hash_was_made_to_fit(data):
-    """A payload that was not written canonically, though its digest is that of how it was written."""
+def test_fast_path_agrees_on_non_canonical_payload(data):
+    """The payload is not canonical, but its digest matches its bytes."""
     row = data.draw(st.dictionaries(st.text("ab", min_size=1), VALUES, min_size=1, max_size=4))
     payload = bytearray(canonical({"row": row, "salt": "0" * 32}))
     place = data.draw(st.integers(0, len(payload) - 1))
@@ -192,7 +191,7 @@ def test_not_even_when_every_hash_was_made_to_fit(data):
     )
     line = entry_around(bytes(payload))
 
-    assert faults(line, form_learnt_from(row)) == faults(line, verify.LinePatterns())
+    assert check_line(line, learn_patterns(row)) == check_line(line, verify.LinePatterns())
 
 
 @pytest.mark.parametrize(
@@ -210,16 +209,16 @@ def test_not_even_when_every_hash_was_made_to_fit(data):
         (b'"salt":"' + b"0" * 32, b'"salt":"0'),
     ],
 )
-def test_what_fits_its_digest_and_is_not_canonical_is_caught(was, becomes):
+def test_non_canonical_payload_with_matching_digest_is_caught(was, becomes):
     row = {"a": 1, "b": 2, "c": "word"}
     payload = canonical({"row": row, "salt": "0" * 32})
 
     line = entry_around(payload.replace(was, becomes, 1))
 
-    assert faults(line, form_learnt_from(row)) == faults(line, verify.LinePatterns()) != []
+    assert check_line(line, learn_patterns(row)) == check_line(line, verify.LinePatterns()) != []
 
 
-def test_most_lines_of_a_ledger_are_read_by_their_form(monkeypatch):
+def test_most_lines_use_fast_path(monkeypatch):
     in_full = []
     check_entry = verify.check_entry
     monkeypatch.setattr(verify, "check_entry", lambda *given: in_full.append(given) or check_entry(*given))
@@ -234,7 +233,7 @@ LONG = export(200)
 
 @pytest.mark.slow
 @given(st.integers(0, len(LONG) - 1), st.integers(1, 255))
-def test_every_flipped_byte_of_a_ledger_read_by_forms_is_caught(place, bits):
+def test_fast_path_catches_flipped_bytes(place, bits):
     flipped = bytearray(LONG)
     flipped[place] ^= bits
 
@@ -243,7 +242,7 @@ def test_every_flipped_byte_of_a_ledger_read_by_forms_is_caught(place, bits):
 
 @pytest.mark.slow
 @given(st.data())
-def test_lines_dropped_or_swapped_in_a_ledger_read_by_forms_are_caught(data):
+def test_fast_path_catches_dropped_or_swapped_lines(data):
     lines = LONG.splitlines(keepends=True)
     one, other = data.draw(st.lists(st.integers(0, len(lines) - 1), min_size=2, max_size=2, unique=True))
     swapped = list(lines)
@@ -261,7 +260,7 @@ def test_lines_dropped_or_swapped_in_a_ledger_read_by_forms_are_caught(data):
         ("seq", 3, "Entry 3 is on line 150 again"),
     ],
 )
-def test_an_entry_out_of_line_is_caught_even_when_the_rest_was_made_to_fit_it(key, value, sentence):
+def test_out_of_sequence_entry_is_caught_after_rehashing(key, value, sentence):
     entries = [json.loads(line) for line in LONG.splitlines()[:-1]]
     entries[149][key] = value
     for before, entry in itertools.pairwise(entries[148:]):
@@ -275,7 +274,7 @@ def test_an_entry_out_of_line_is_caught_even_when_the_rest_was_made_to_fit_it(ke
     assert any(sentence in each for each in found)
 
 
-def test_bytes_that_are_no_text_are_caught_in_a_ledger_read_by_forms():
+def test_fast_path_catches_invalid_utf8():
     lines = LONG.splitlines(keepends=True)
     payload = json.loads(lines[149])["payload"]
     broken = canonical(payload).replace(b"approved", b"appr\xffved")
@@ -291,7 +290,7 @@ def test_bytes_that_are_no_text_are_caught_in_a_ledger_read_by_forms():
 
 
 def rewritten(change):
-    """The export with `change` made to its second entry, and everything after made to fit."""
+    """Return the export with `change` applied to its second entry and every hash recomputed."""
     entries = [json.loads(line) for line in EXPORT.splitlines()[:-1]]
     change(entries[1])
     previous, lines = GENESIS_HASH, []
@@ -307,7 +306,7 @@ def heads(data):
     return [json.loads(line)["hash"] for line in data.splitlines()[:-1]]
 
 
-def test_a_chain_rewritten_from_end_to_end_is_caught_by_a_checkpoint_held_elsewhere():
+def test_fully_rewritten_chain_is_caught_by_external_checkpoint():
     held = heads(EXPORT)[2]
     forged = rewritten(lambda entry: entry["payload"]["row"].update(wording="That it be rejected."))
 
@@ -316,7 +315,7 @@ def test_a_chain_rewritten_from_end_to_end_is_caught_by_a_checkpoint_held_elsewh
     assert findings(EXPORT, checkpoint=held) == []
 
 
-def test_sixty_four_zeros_held_as_a_checkpoint_stand_for_no_entry_unless_the_ledger_is_empty():
+def test_zero_checkpoint_only_matches_empty_ledger():
     assert findings(EXPORT, checkpoint="0" * 64) == [
         "The checkpoint that you hold is unknown: 64 zeros is not the hash of any entry."
     ]
@@ -339,7 +338,7 @@ def test_sixty_four_zeros_held_as_a_checkpoint_stand_for_no_entry_unless_the_led
         ("extra", 1),
     ],
 )
-def test_parts_of_the_wrong_kind_are_caught_even_when_every_hash_fits(key, value):
+def test_wrong_field_types_are_caught_after_rehashing(key, value):
     assert findings(rewritten(lambda entry: entry.update({key: value})))
 
 
@@ -360,19 +359,19 @@ def test_parts_of_the_wrong_kind_are_caught_even_when_every_hash_fits(key, value
         (lambda lines: lines[:-1], "the end of the file was cut off"),
     ],
 )
-def test_it_says_which_entry_no_longer_holds_and_why(damage, sentence):
+def test_findings_name_the_entry_and_cause(damage, sentence):
     found = findings(b"".join(damage(EXPORT.splitlines(keepends=True))))
 
     assert any(sentence in each for each in found), found
 
 
-def test_deep_nesting_is_damage_and_no_crash():
+def test_deep_nesting_is_reported_without_crashing():
     assert findings(b"[" * 100_000 + b"{\n" + EXPORT)
 
 
 @pytest.fixture
 def copied(tmp_path):
-    """The verifier as a single copied file, far from Signpost."""
+    """A directory containing only a copy of the verifier."""
     shutil.copy(verify.__file__, tmp_path / "verify.py")
     return tmp_path
 
@@ -385,7 +384,7 @@ def run(folder, *arguments):
     return done.returncode, done.stdout
 
 
-def test_the_copied_file_alone_tells_whole_from_broken_from_unreadable(copied):
+def test_standalone_copy_exit_statuses(copied):
     (copied / "whole").write_bytes(EXPORT)
     (copied / "broken").write_bytes(EXPORT.replace(b"approved", b"rejected", 1))
     (copied / "empty").write_bytes(b"")

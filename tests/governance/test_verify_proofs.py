@@ -1,4 +1,4 @@
-"""The verifier, alone: one decision by its proof, two checkpoints, and who signed them. Needs no database."""
+"""The standalone verifier's inclusion proofs, consistency proofs and signatures. Needs no database."""
 
 import base64
 import contextlib
@@ -18,7 +18,7 @@ from governance.ledger.serializers import GENESIS_HASH
 from tests.governance.test_verify import checkpoint_line, line_of
 
 ORIGIN = "council.example/ledger"
-DECIDED = 4  # the number of the entry that recorded the decision, of seven
+DECIDED = 4  # The decision is the fourth of seven entries.
 ROW = {
     "id": 7,
     "title": "SEND and AP strategy 2026–2029",
@@ -36,7 +36,7 @@ READS = {"body": "SEND Board", "fingerprint": "f" * 64}
 
 
 def ledger_of(count=7, **of_the_decision):
-    """The entries of a small ledger; the fourth recorded a decision."""
+    """Return the entries of a small ledger. The fourth records a decision."""
     entries, previous = [], GENESIS_HASH
     for seq in range(1, count + 1):
         payload = {"row": {"id": seq}, "salt": f"{seq:032x}"}
@@ -79,7 +79,7 @@ def checkpoint_of(entries, size=None, origin=ORIGIN):
 
 
 def record_of(entries, size=None):
-    """The public record of the decision, as a site serves it."""
+    """Return the decision's public JSON record, as the site serves it."""
     entry = entries[DECIDED - 1]
     path = tree_of(entries).inclusion(DECIDED - 1, size)
     return {
@@ -119,14 +119,14 @@ def changed(**fields):
 
 
 def with_payload(change):
-    """The record with what its entry recorded changed, and the digest left alone."""
+    """Return the record with its payload changed but not its digest."""
     record = copy.deepcopy(RECORD)
     change(record["entry"]["payload"])
     return record
 
 
 class TestOneDecision:
-    def test_it_holds_without_the_rest_of_the_ledger(self):
+    def test_record_verifies_without_ledger(self):
         found, verdict = verify.check_record(json.dumps(RECORD, indent=2).encode(), None, [])
 
         assert found == []
@@ -134,7 +134,7 @@ class TestOneDecision:
         assert "entry 4 of 7 in the ledger council.example/ledger" in verdict
         assert "could have made its checkpoint too" in verdict
 
-    def test_the_text_in_it_is_the_one_that_was_decided_or_said_to_be_another(self):
+    def test_embedded_text_must_match_fingerprint(self):
         text = {"schema": 1, "content": {"title": "Strategy"}, "html": "<p>Every child is heard.</p>", "manifest": {}}
         fingerprint = digest(text | {"html": hashlib.sha256(text["html"].encode()).hexdigest()})
         entries = ledger_of(reads=READS | {"fingerprint": fingerprint})
@@ -166,26 +166,26 @@ class TestOneDecision:
             ("record", "e" * 64),
         ],
     )
-    def test_a_field_that_says_otherwise_is_named(self, field, value):
+    def test_changed_or_missing_field_is_caught(self, field, value):
         assert findings(changed(**{field: value}))
         without = {name: each for name, each in RECORD.items() if name != field}
         assert findings(without)
 
-    def test_what_it_may_say_besides_is_what_was_entered_as_well(self):
+    def test_optional_fields_are_verified(self):
         assert findings(changed(reasons=ROW["reasons"])) == []
         assert findings(changed(reasons="Nobody asked for it.")) == [
             "Its text under “reasons” differs from what was entered."
         ]
 
-    def test_what_came_later_stands_outside_the_proof(self):
+    def test_later_status_is_outside_the_proof(self):
         assert findings(changed(since=["It was rescinded."], notice=["Corrected."], adopted=False)) == []
 
-    def test_what_the_entry_recorded_cannot_be_changed_with_it(self):
+    def test_changed_payload_is_caught(self):
         record = with_payload(lambda payload: payload["row"].update(wording="No."))
 
         assert "what it recorded is not what was entered" in " ".join(findings(record | {"wording": "No."}))
 
-    def test_nor_with_all_its_hashes(self):
+    def test_rehashed_entry_is_caught(self):
         forged = ledger_of(row=ROW | {"wording": "No."})[DECIDED - 1]
 
         found = findings(changed(wording="No.", entry=forged, record=forged["hash"]))
@@ -202,7 +202,7 @@ class TestOneDecision:
         assert "is not the one that this record carries" in findings(forged, held)[0]
         assert findings(RECORD, held) == []
 
-    def test_a_checkpoint_of_another_day_cannot_be_compared_and_says_how_it_could(self):
+    def test_checkpoint_of_different_size_explains_what_to_fetch(self):
         held = verify.Checkpoint(checkpoint_of(LEDGER, 6).encode())
 
         with pytest.raises(verify.UnreadableError, match=r"\?checkpoint=6"):
@@ -224,7 +224,7 @@ class TestOneDecision:
             lambda proof: proof.update(checkpoint=checkpoint_of(ledger_of(8))),
         ],
     )
-    def test_a_proof_that_does_not_lead_there_is_broken(self, damage):
+    def test_damaged_proof_is_caught(self, damage):
         record = copy.deepcopy(RECORD)
         damage(record["proof"])
 
@@ -242,41 +242,41 @@ class TestOneDecision:
             lambda record: record["proof"].update(hashes=7),
         ],
     )
-    def test_what_cannot_be_read_is_not_called_whole(self, damage):
+    def test_malformed_record_is_unreadable(self, damage):
         record = copy.deepcopy(RECORD)
         damage(record)
 
         with pytest.raises(verify.UnreadableError):
             findings(record)
 
-    def test_before_a_checkpoint_covers_it_nothing_is_proven(self):
+    def test_record_without_proof_is_unproven(self):
         record = {name: each for name, each in RECORD.items() if name != "proof"}
 
         with pytest.raises(verify.UnreadableError, match="no checkpoint covers it yet"):
             findings(record)
         assert findings(record | {"wording": "No."})
 
-    def test_what_is_withheld_is_proven_to_be_there_and_no_more(self):
+    def test_withheld_entry_proves_only_inclusion(self):
         entry = {name: each for name, each in RECORD["entry"].items() if name != "payload"}
 
         with pytest.raises(verify.UnreadableError, match=r"entry 4 of 7 .* what it says is withheld \(Personal data\)"):
             findings(changed(entry=entry | {"withheld": "Personal data"}))
         assert findings(changed(entry=entry | {"withheld": "Personal data", "actor": "person:4"}))
 
-    def test_an_entry_from_before_names_stood_beside_it_proves_the_rest(self):
+    def test_legacy_entry_without_names_proves_other_fields(self):
         entries = ledger_of(reads={})
 
         assert findings(record_of(entries) | {"body": "Renamed Board"}) == []
         assert findings(record_of(entries) | {"wording": "No."})
 
-    def test_a_day_that_the_source_does_not_state_is_read_as_such(self):
+    def test_imprecise_date_is_verified_as_stated(self):
         entries = ledger_of(row=ROW | {"decided_on": None, "date_stated": "June 2024", "wording": ""})
 
         assert findings(record_of(entries) | {"meeting_date": "June 2024", "wording": "not stated"}) == []
         assert findings(record_of(entries) | {"meeting_date": "2024-06-01", "wording": "not stated"})
 
     @given(st.data())
-    def test_no_byte_of_it_can_be_flipped_unnoticed_by_who_holds_the_checkpoint(self, data):
+    def test_any_flipped_byte_is_caught_with_checkpoint(self, data):
         held = verify.Checkpoint(checkpoint_of(LEDGER).encode())
         proven = {name: each for name, each in RECORD.items() if name not in {"adopted", "page_url", "since", "notice"}}
         text = json.dumps(proven, ensure_ascii=False).encode()
@@ -328,7 +328,7 @@ class TestTwoCheckpoints:
             ),
         ],
     )
-    def test_what_does_not_join_them_is_said(self, old, new, export, said):
+    def test_inconsistency_is_explained(self, old, new, export, said):
         assert any(said in sentence for sentence in self.check(old, new, export)[0])
 
     def proof(self, old, entries):
@@ -337,10 +337,10 @@ class TestTwoCheckpoints:
         return "\n".join(lines).encode()
 
     @pytest.mark.parametrize("old", range(1, 8))
-    def test_the_mailed_proof_shows_it_without_the_ledger(self, old):
+    def test_consistency_proof_works_without_ledger(self, old):
         assert self.check(checkpoint_of(LEDGER, old), checkpoint_of(LEDGER), self.proof(old, LEDGER))[0] == []
 
-    def test_the_mailed_proof_joins_no_other_checkpoints(self):
+    def test_consistency_proof_fails_for_other_checkpoints(self):
         rewritten = ledger_of(row=ROW | {"wording": "No."})
 
         assert self.check(checkpoint_of(LEDGER, 5), checkpoint_of(rewritten), self.proof(5, rewritten))[0]
@@ -381,7 +381,7 @@ class TestSignatures:
         assert key.signed(verify.Checkpoint(text.encode())) is True
         assert key.signed(verify.Checkpoint(text.replace("65209736", "65209737").encode())) is False
 
-    def test_the_form_of_the_published_example_is_read(self):
+    def test_published_example_is_parsed(self):
         """C2SP tlog-cosignature."""
         text = (
             "example.com/behind-the-sofa\n20852163\nCsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=\n\n"
@@ -396,7 +396,7 @@ class TestSignatures:
         assert (read.origin, read.size, len(read.root)) == ("example.com/behind-the-sofa", 20852163, 32)
         assert [name for name, _ in read.signatures] == ["example.com/behind-the-sofa", "witness.example.com/w1"]
 
-    def test_who_must_have_signed_must_have_signed(self):
+    def test_required_signatures_are_enforced(self):
         body = body_of(LEDGER)
         private, number, key = key_pair("council.example/ledger")
         _, _, stranger = key_pair("icb.example/witness")
@@ -408,7 +408,7 @@ class TestSignatures:
         assert "does not have the signature of icb.example/witness" in findings(record, keys=[key, stranger])[0]
         assert "does not have the signature" in findings(RECORD, keys=[key])[0]
 
-    def test_a_signature_of_something_else_does_not_fit(self):
+    def test_signature_over_other_text_is_invalid(self):
         private, number, key = key_pair("council.example/ledger")
         signature = private.sign(body_of(LEDGER, 5).encode())
         text = body_of(LEDGER) + "\n" + line(key.name, number, signature)
@@ -441,7 +441,7 @@ class TestSignatures:
             "\x89PNG",
         ],
     )
-    def test_what_is_no_checkpoint_is_not_read_as_one(self, text):
+    def test_invalid_checkpoint_is_unreadable(self, text):
         with pytest.raises(verify.UnreadableError):
             verify.Checkpoint(text.encode("latin-1", "replace"))
 
@@ -449,7 +449,7 @@ class TestSignatures:
         "text",
         ["", "council.example", "a+b", "sum.golang.org+033de0af+Ac4zctda0e5eza+HJyk9SxEdh+s3Ux18htTTAD8OuAn8"],
     )
-    def test_what_is_no_key_is_not_read_as_one(self, text):
+    def test_invalid_key_is_unreadable(self, text):
         with pytest.raises(verify.UnreadableError):
             verify.Key(text)
 
@@ -475,7 +475,7 @@ class TestEd25519:
     ]
 
     @pytest.mark.parametrize(("public", "message", "signature"), VECTORS)
-    def test_the_published_signatures_hold(self, public, message, signature):
+    def test_rfc_8032_vectors_verify(self, public, message, signature):
         assert verify.ed25519_verify(*map(bytes.fromhex, (public, message, signature)))
         assert not verify.ed25519_verify(*map(bytes.fromhex, (public, message + "00", signature)))
 
@@ -490,7 +490,7 @@ class TestEd25519:
         assert verify.ed25519_verify(public, message, signature)
         assert not verify.ed25519_verify(public, message, bytes(flipped))
 
-    def test_a_second_form_of_a_signature_is_refused(self):
+    def test_malleable_signature_is_rejected(self):
         """RFC 8032, 5.1.7: S below the order of the group."""
         public, message, signature = map(bytes.fromhex, self.VECTORS[1])
         scalar = int.from_bytes(signature[32:], "little") + verify.ORDER
@@ -535,7 +535,7 @@ def folder(tmp_path):
         (["--record", "decision.json", "--key", "nobody"], 2),
     ],
 )
-def test_the_exit_status_tells_whole_from_broken_from_unreadable(folder, monkeypatch, capsys, arguments, status):
+def test_exit_statuses(folder, monkeypatch, capsys, arguments, status):
     monkeypatch.chdir(folder)
 
     assert verify.main(arguments) == status
@@ -543,7 +543,7 @@ def test_the_exit_status_tells_whole_from_broken_from_unreadable(folder, monkeyp
 
 
 @pytest.mark.parametrize("arguments", [[], ["ledger.jsonl", "--record", "decision.json"], ["--extends", "1", "2"]])
-def test_it_says_how_it_is_used(arguments, capsys):
+def test_bad_arguments_exit_with_usage_error(arguments, capsys):
     with pytest.raises(SystemExit) as end:
         verify.main(arguments)
 

@@ -5,7 +5,7 @@ from hypothesis import seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
 from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
-from tests.governance.test_random_walks import UNHURRIED
+from tests.governance.test_random_walks import SUPPRESSED_CHECKS
 
 pytestmark = pytest.mark.slow
 
@@ -14,5 +14,5 @@ pytestmark = pytest.mark.slow
 def test_long_random_walks_through_the_record(db, rng, machine):
     run_state_machine_as_test(
         seed(rng.getrandbits(32))(machine),
-        settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=UNHURRIED),
+        settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=SUPPRESSED_CHECKS),
     )

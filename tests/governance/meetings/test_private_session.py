@@ -1,4 +1,4 @@
-"""An exempt part is nowhere in public; its number, safe title, ground and public summary always are."""
+"""Exempt content is never public. An item's number, public title, ground and summary always are."""
 
 from datetime import timedelta
 
@@ -61,27 +61,27 @@ def module_data(module_db):
 
 @pytest.fixture
 def secret(committee):
-    """An item of a committee's meeting, held today, that nobody outside may know."""
+    """An item with a sensitive title, at a committee meeting held today."""
     item = making.item(committee)
     item.title = SECRET
     return item
 
 
-def close(board, item, **changed):
+def make_private(board, item, **changed):
     return private_session.make_item_private(agenda_item=item, by=board.clerk, **EXEMPT | changed)
 
 
-def public(client, item):
+def public_pages_text(client, item):
     meeting = item.meeting_id
-    addresses = [f"/meetings/{meeting}/", f"/meetings/{meeting}/minutes/", "/decisions/", "/decisions.json", "/bodies/"]
-    return " ".join(client.get(address).content.decode() for address in addresses)
+    urls = [f"/meetings/{meeting}/", f"/meetings/{meeting}/minutes/", "/decisions/", "/decisions.json", "/bodies/"]
+    return " ".join(client.get(url).content.decode() for url in urls)
 
 
-def test_an_exempt_item_shows_its_safe_title_and_ground_and_nothing_else(client, committee, secret):
+def test_exempt_item_shows_only_public_title_and_ground(client, committee, secret):
     decision = making.record(committee, secret, wording=SECRET)
-    close(committee, secret)
+    make_private(committee, secret)
 
-    text = public(client, secret)
+    text = public_pages_text(client, secret)
 
     assert SECRET not in text
     assert "1. A contract" in text
@@ -92,7 +92,7 @@ def test_an_exempt_item_shows_its_safe_title_and_ground_and_nothing_else(client,
     assert not integrity.verify().problems
 
 
-def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committee):
+def test_urgency_is_public_but_its_reason_is_not(client, committee):
     first = making.item(committee, held=False)
     paper_actions.publish_papers(meeting=first.meeting, short_notice_reason="It cannot wait.", by=committee.clerk)
     urgent = agenda.list_item(
@@ -102,7 +102,7 @@ def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committe
         urgent_reason=f"{SECRET} ends on Friday.",
         by=committee.clerk,
     )
-    close(committee, urgent)
+    make_private(committee, urgent)
 
     texts = [client.get(f"/meetings/{first.meeting_id}/{part}").content.decode() for part in ("", "agenda/", "pack/")]
 
@@ -111,23 +111,25 @@ def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committe
 
 
 @pytest.mark.slow
-def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part_alone(client, committee, tmp_path):
+def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
     secret = agenda.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
     schedule.hold_meeting(meeting=meeting, by=committee.clerk)
     secret.refresh_from_db()
     making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
     minutes = making.minutes(committee, secret.meeting, f"{generate_draft(secret.meeting)}\nWarmly welcomed.")
-    assert SECRET in public(client, secret)
+    assert SECRET in public_pages_text(client, secret)
 
-    close(committee, secret)
+    make_private(committee, secret)
 
-    text = public(client, secret)
+    text = public_pages_text(client, secret)
     assert SECRET not in text
     assert "2. A contract" in text
     chain.export(tmp_path / "chain")
     assert SECRET not in (tmp_path / "chain").read_text()
-    assert minutes_actions.describe_stale_draft(minutes).endswith("which were written before item 2 was taken in private")
+    assert minutes_actions.describe_stale_draft(minutes).endswith(
+        "which were written before item 2 was taken in private"
+    )
     next_one = making.item(committee).meeting
     assert_rejected(
         "minutes_predate_private_session",
@@ -148,23 +150,23 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=words, by=committee.clerk)
 
     assert minutes_actions.describe_stale_draft(minutes) == ""
-    assert "Warmly welcomed." in (text := public(client, secret))
+    assert "Warmly welcomed." in (text := public_pages_text(client, secret))
     assert SECRET not in text
     chain.export(tmp_path / "chain")
     assert SECRET not in (tmp_path / "chain").read_text()
 
 
-def test_minutes_are_begun_from_a_public_title_and_part_that_say_no_less(committee):
+def test_minutes_allow_public_text_that_matches_private_text(committee):
     item = making.item(committee)
-    item = close(committee, item, public_title=f"{item.title} (exempt)")
+    item = make_private(committee, item, public_title=f"{item.title} (exempt)")
     making.record(committee, item, wording="The contract was let.", public_wording="The contract was let")
 
     minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
 
 
-def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolved_too(committee):
+def test_minutes_allow_wording_shared_with_a_public_item(committee):
     usual = "That the recommendations contained in the report be approved."
-    private = close(committee, making.item(committee))
+    private = make_private(committee, making.item(committee))
     making.record(committee, private, wording=usual)
     item = agenda.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
     making.record(committee, item, wording=usual)
@@ -174,18 +176,17 @@ def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolve
     assert usual in minutes.text
 
 
-def test_what_stands_in_confirmed_minutes_is_not_closed_by_the_clerk(committee):
+def test_item_in_confirmed_minutes_cannot_be_made_private(committee):
     taken = making.item(committee, days_ago=14)
     minutes = minutes_actions.write_minutes(meeting=taken.meeting, text="The plan was discussed.", by=committee.clerk)
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=making.item(committee).meeting, by=committee.clerk)
 
     with raises_code(ActionError, "already_public"):
-        close(committee, taken)
+        make_private(committee, taken)
 
 
-def test_what_hangs_on_a_private_item_is_private_with_it(client, committee, secret):
-    """Its actions, and a correction of its minutes at another meeting."""
-    close(committee, secret)
+def test_actions_and_corrections_inherit_privacy(client, committee, secret):
+    make_private(committee, secret)
     making.record(committee, secret, wording=SECRET)
     decision = secret.decisions.get()
     confirm.confirm_decision(decision=decision, by=committee.chair)
@@ -204,7 +205,7 @@ def test_what_hangs_on_a_private_item_is_private_with_it(client, committee, secr
         by=committee.clerk,
     )
 
-    texts = [public(client, secret), public(client, later)]
+    texts = [public_pages_text(client, secret), public_pages_text(client, later)]
     texts += [client.get(f"/meetings/{later.meeting_id}/{kind}/").content.decode() for kind in ("actions", "notice")]
 
     assert not [text for text in texts if SECRET in text]
@@ -213,24 +214,24 @@ def test_what_hangs_on_a_private_item_is_private_with_it(client, committee, secr
 
 
 @pytest.mark.slow
-def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(committee, secret):
-    close(committee, secret)
+def test_correcting_a_correction_of_private_decision_needs_private_item(committee, secret):
+    make_private(committee, secret)
     correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip."}
     first = making.settle(committee, making.record(committee, secret, wording=SECRET))
     corrected = making.settle(committee, making.record(committee, making.item(committee), concerns=first, **correcting))
     again = making.item(committee)
-    asked = {"by": committee.clerk, "concerns": corrected, "public_wording": "A slip was put right.", **correcting}
+    kwargs = {"by": committee.clerk, "concerns": corrected, "public_wording": "A slip was put right.", **correcting}
 
-    assert error_codes(making.recording_errors(agenda_item=again, **asked)) == ["exempt_decision_in_public_item"]
-    close(committee, again)
-    assert making.recording_errors(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
+    assert error_codes(making.recording_errors(agenda_item=again, **kwargs)) == ["exempt_decision_in_public_item"]
+    make_private(committee, again)
+    assert making.recording_errors(agenda_item=AgendaItem.objects.get(pk=again.pk), **kwargs) == []
 
 
 @pytest.mark.slow
-def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_minutes(client, committee, secret):
-    """The correction stands on an open item, “Minutes of the last meeting”."""
+def test_discharge_of_condition_from_private_correction_is_private(client, committee, secret):
+    """The correction is recorded under a public item."""
     chain.save_with_entry(secret, action="item.named", by=making.BY)
-    close(committee, secret)
+    make_private(committee, secret)
     first = making.settle(committee, making.record(committee, secret, wording=SECRET))
     owed = making.condition(text=f"That {SECRET} is signed.", discharging=Condition.Discharging.CHAIR)
     correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip.", "concerns": first, "conditions": [owed]}
@@ -241,20 +242,20 @@ def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_min
     met = making.settle(committee, making.record_discharge(committee, condition))
 
     assert SECRET in met.title
-    assert SECRET not in public(client, secret)
+    assert SECRET not in public_pages_text(client, secret)
     assert client.get(met.get_absolute_url()).status_code == 404
     assert SECRET not in WorkItem.objects.get(decision=met).title
     assert {f"decision:{met.pk}", f"condition:{condition.pk}"} <= visibility.grounds().keys()
     taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": met, "by": committee.clerk}
-    refused = making.recording_errors(agenda_item=making.item(committee), **taking_back)
-    assert "exempt_decision_in_public_item" in error_codes(refused)
+    errors = making.recording_errors(agenda_item=making.item(committee), **taking_back)
+    assert "exempt_decision_in_public_item" in error_codes(errors)
 
 
-def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(committee):
+def test_removed_private_item_stays_private_in_work_programme(committee):
     planned = work_programme.plan_item(body=committee.body, title=SECRET, by=committee.clerk)
     meeting = making.item(committee, held=False).meeting
     item = work_programme.add_to_agenda(work_item=planned, meeting=meeting, by=committee.clerk)
-    close(committee, item)
+    make_private(committee, item)
 
     agenda.remove_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
@@ -263,9 +264,9 @@ def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(
     assert exempt_information.privacy_fields(again) == EXEMPT
 
 
-def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_of_the_other_body(committee, send_board):
+def test_referred_private_item_uses_other_bodys_ground(committee, send_board):
     item = making.item(committee)
-    close(committee, item)
+    make_private(committee, item)
 
     referred = work_programme.refer_item(agenda_item=item, to=send_board.body, by=committee.clerk)
     soon = timezone.now() + timedelta(days=20)
@@ -276,7 +277,7 @@ def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_o
 
 
 def test_the_summary_of_a_private_item_is_public(client, committee, secret):
-    close(committee, secret)
+    make_private(committee, secret)
     private_session.summarise_item(
         agenda_item=secret,
         public_summary="A contract for school meals was let.",
@@ -284,7 +285,7 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
         by=committee.clerk,
     )
 
-    assert "A contract for school meals was let." in public(client, secret)
+    assert "A contract for school meals was let." in public_pages_text(client, secret)
 
 
 @pytest.mark.parametrize(
@@ -299,21 +300,23 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
 )
 def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, because):
     with raises_code(ActionError, because):
-        close(committee, secret, **changed)
+        make_private(committee, secret, **changed)
 
 
-def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send_board):
+def test_partnership_uses_not_for_publication_instead_of_exempt(send_board):
     item = making.item(send_board)
 
     with pytest.raises(ActionError, match="not for publication"):
-        close(send_board, item)
-    closed = close(send_board, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
+        make_private(send_board, item)
+    closed = make_private(
+        send_board, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child."
+    )
 
     assert exempt_information.describe_ground(closed) == "Not for publication. One child."
 
 
 @pytest.mark.parametrize("became_public", ["confirmed", "published"])
-def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee, secret, became_public):
+def test_public_decision_cannot_be_made_private(client, committee, secret, became_public):
     decision = making.record(committee, secret)
     if became_public == "confirmed":
         making.settle(committee, decision)
@@ -321,34 +324,34 @@ def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee
         publish.publish_notice(decision=decision, by=committee.clerk)
 
     with pytest.raises(ActionError, match="the monitoring officer"):
-        close(committee, secret)
+        make_private(committee, secret)
 
     assert client.get(f"/decisions/{decision.pk}/").status_code == 200
 
 
 @pytest.mark.slow
-def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private(client, committee):
+def test_public_deferral_stays_public_when_text_returns_in_private(client, committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
     costs = implications.add_implication_type(body=committee.body, name="Finance", by=committee.clerk)
-    put_off = making.decide(committee, edition, Outcome.DEFERRED)
-    close(committee, making.item(committee, making.pending_submission(edition), held=False))
+    deferral = making.decide(committee, edition, Outcome.DEFERRED)
+    make_private(committee, making.item(committee, making.pending_submission(edition), held=False))
     signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
     means = implications.record_implication(edition=edition, kind=costs, text=SECRET, by=committee.lead, **signed)
 
-    page = put_off.get_absolute_url()
-    for address in (page, f"{page}text/", edition.document.get_absolute_url()):
-        assert client.get(address).status_code == 200, address
-    for address in (f"/meetings/{put_off.agenda_item.meeting_id}/", "/decisions/"):
-        assert page in client.get(address).content.decode(), address
-    assert client.get(f"/decisions/{put_off.pk}.json").json()["entry"]["payload"]
-    kept_back = visibility.grounds()
-    assert not {f"decision:{put_off.pk}", f"pin:{put_off.pin_id}", f"edition:{edition.pk}"} & kept_back.keys()
-    assert {f"submission:{put_off.submission_id}", f"implication:{means.pk}"} <= kept_back.keys()
+    page = deferral.get_absolute_url()
+    for url in (page, f"{page}text/", edition.document.get_absolute_url()):
+        assert client.get(url).status_code == 200, url
+    for url in (f"/meetings/{deferral.agenda_item.meeting_id}/", "/decisions/"):
+        assert page in client.get(url).content.decode(), url
+    assert client.get(f"/decisions/{deferral.pk}.json").json()["entry"]["payload"]
+    hidden = visibility.grounds()
+    assert not {f"decision:{deferral.pk}", f"pin:{deferral.pin_id}", f"edition:{edition.pk}"} & hidden.keys()
+    assert {f"submission:{deferral.submission_id}", f"implication:{means.pk}"} <= hidden.keys()
 
 
 @pytest.mark.slow
-def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_private(committee):
+def test_form_warns_what_stays_public(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
     first = making.item(committee, making.pending_submission(edition))
@@ -361,41 +364,39 @@ def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_pri
 
 
 @pytest.mark.slow
-def test_what_was_put_off_in_public_is_not_closed_once_its_text_was_decided_on_in_private(committee):
+def test_public_deferral_cannot_be_made_private_later(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
     put_off = making.decide(committee, edition, Outcome.DEFERRED)
-    again = close(committee, making.item(committee, making.pending_submission(edition)))
+    again = make_private(committee, making.item(committee, making.pending_submission(edition)))
     making.record(committee, again)
 
     with pytest.raises(ActionError, match="the monitoring officer"):
-        close(committee, put_off.agenda_item)
+        make_private(committee, put_off.agenda_item)
 
 
-def test_nothing_is_decided_in_public_on_a_private_text(committee):
+def test_private_text_cannot_be_decided_in_public(committee):
     submission = making.submit(making.draft(committee), making.route(committee), committee)
     item = making.item(committee, submission)
     submission.refresh_from_db()
     submission.access = Access.EXEMPT
     chain.save_with_entry(submission, action="submission.closed", by=making.BY)
 
-    found = making.recording_errors(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
+    errors = making.recording_errors(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
 
-    assert "exempt_text_in_public_item" in error_codes(found)
+    assert "exempt_text_in_public_item" in error_codes(errors)
 
 
-def test_the_ground_of_what_was_decided_in_private_is_still_put_right(committee, secret):
-    close(committee, secret)
+def test_ground_can_be_corrected_after_confirmation(committee, secret):
+    make_private(committee, secret)
     making.settle(committee, making.record(committee, secret))
 
-    assert close(committee, secret, exempt_paragraph=5).exempt_paragraph == 5
+    assert make_private(committee, secret, exempt_paragraph=5).exempt_paragraph == 5
 
 
 @pytest.mark.slow
-def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_register_and_at_the_meeting(
-    client, committee, secret
-):
-    secret = close(committee, secret)
+def test_public_summary_appears_on_decision_register_and_meeting_pages(client, committee, secret):
+    secret = make_private(committee, secret)
     decision = making.settle(committee, making.record(committee, secret, wording=SECRET, public_wording="It was let."))
     private_session.summarise_item(
         agenda_item=secret,
@@ -405,22 +406,22 @@ def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_reg
     )
     publish.publish_notice(decision=decision, by=committee.clerk)
 
-    addresses = decision.get_absolute_url(), f"/meetings/{secret.meeting_id}/", f"/decisions/{decision.pk}.json"
-    for address in addresses:
-        text = client.get(address).content.decode()
+    urls = decision.get_absolute_url(), f"/meetings/{secret.meeting_id}/", f"/decisions/{decision.pk}.json"
+    for url in urls:
+        text = client.get(url).content.decode()
         assert "It was let." in text
         assert "Two offers were compared." in text
         assert "paragraph 3 of Schedule 12A" in text
         assert "A contract" in text
         assert SECRET not in text
     of_this_board = f"?body={committee.body.slug}&outcome=approved"
-    for address in ("/decisions/", "/decisions.json", "/decisions.csv", f"/decisions/{of_this_board}"):
-        assert "A contract" in (text := client.get(address).content.decode())
+    for url in ("/decisions/", "/decisions.json", "/decisions.csv", f"/decisions/{of_this_board}"):
+        assert "A contract" in (text := client.get(url).content.decode())
         assert SECRET not in text
 
 
-def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(committee, secret):
-    secret = close(committee, secret)
+def test_private_decision_requires_public_wording(committee, secret):
+    secret = make_private(committee, secret)
 
     with raises_code(ActionError, "public_wording_required"):
         making.record(committee, secret, public_wording=" ")
@@ -432,28 +433,28 @@ def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(comm
 
 
 @pytest.mark.slow
-def test_the_address_of_a_draft_that_was_replaced_leads_to_what_took_its_place(client, committee, secret):
+def test_replaced_decision_redirects_to_replacement(client, committee, secret):
     first = making.record(committee, secret)
     again = making.record(committee, secret, replaces=first)
     last = making.record(committee, secret, replaces=again)
 
-    for address in ("/decisions/{}/", "/decisions/{}.json"):
-        response = client.get(address.format(first.pk))
-        assert (response.status_code, response.url) == (301, address.format(last.pk))
-    close(committee, secret)
+    for url in ("/decisions/{}/", "/decisions/{}.json"):
+        response = client.get(url.format(first.pk))
+        assert (response.status_code, response.url) == (301, url.format(last.pk))
+    make_private(committee, secret)
     assert client.get(f"/decisions/{first.pk}/").status_code == 404
 
 
-def test_a_draft_that_became_private_is_recorded_again_before_it_is_confirmed(committee, secret):
+def test_decision_made_private_must_be_rerecorded_before_confirmation(committee, secret):
     decision = making.record(committee, secret)
-    close(committee, secret)
+    make_private(committee, secret)
 
     with raises_code(ActionError, "public_wording_required"):
         making.settle(committee, decision)
 
 
 def postponed(committee, **listed):
-    """A meeting whose papers are out, and the one to which it was put off, each with the same item."""
+    """Return a postponed meeting with published papers and its replacement, both with the same item."""
     soon = timezone.now() + timedelta(days=20)
     first = schedule.schedule_meeting(body=committee.body, starts_at=soon, by=committee.clerk)
     item = agenda.list_item(meeting=first, by=committee.clerk, **listed)
@@ -466,7 +467,7 @@ def postponed(committee, **listed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_a_text", [False, True])
-def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(client, committee, has_a_text):
+def test_privacy_applies_to_the_postponed_agenda_too(client, committee, has_a_text):
     listed = {"title": SECRET}
     if has_a_text:
         edition = making.draft(committee, SECRET, titled=SECRET)
@@ -477,20 +478,22 @@ def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(cli
     assert SECRET in client.get(called_off).content.decode()
     agenda.amend_item(agenda_item=last.agenda.get(), title="Larkspur", by=committee.clerk)
 
-    close(committee, last.agenda.get())
+    make_private(committee, last.agenda.get())
 
     assert "1. A contract" in client.get(called_off).content.decode()
-    for address in (called_off, f"{called_off}agenda/", f"{called_off}pack/"):
-        assert SECRET not in client.get(address).content.decode(), address
-    assert {client.get(address).status_code for address in papers} == {404}
+    for url in (called_off, f"{called_off}agenda/", f"{called_off}pack/"):
+        assert SECRET not in client.get(url).content.decode(), url
+    assert {client.get(url).status_code for url in papers} == {404}
 
-    private_session.make_item_public(agenda_item=last.agenda.get(), reason="The contract is signed.", by=committee.clerk)
+    private_session.make_item_public(
+        agenda_item=last.agenda.get(), reason="The contract is signed.", by=committee.clerk
+    )
 
     assert SECRET in client.get(called_off).content.decode()
-    assert {client.get(address).status_code for address in papers} == {200}
+    assert {client.get(url).status_code for url in papers} == {200}
 
 
-def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private_at_the_next_meeting(client, committee):
+def test_confirmed_minutes_stay_public_when_carried_item_becomes_private(client, committee):
     first = making.item(committee, held=False, days_ago=7).meeting
     agenda.list_item(meeting=first, title=SECRET, by=committee.clerk)
     schedule.mark_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
@@ -502,17 +505,17 @@ def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private
 
     taken = last.agenda.get(title=SECRET)
     assert "the approved minutes of the meeting" in CloseItemForm(about=taken).intro
-    close(committee, taken)
+    make_private(committee, taken)
 
     assert "Two came, and went home." in client.get(f"/meetings/{first.pk}/minutes/").content.decode()
     assert SECRET not in client.get(f"/meetings/{first.pk}/agenda/").content.decode()
 
 
-def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_in_private():
+def test_signed_scan_cannot_confirm_minutes_that_predate_privacy():
     elsewhere = making.board("Forum", official_record=Body.OfficialRecord.ELSEWHERE)
     item = making.item(elsewhere)
     minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=elsewhere.clerk)
-    close(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
+    make_private(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
     scan = file_actions.store_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 
     assert_rejected(
@@ -525,42 +528,41 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
 
 
 @pytest.mark.slow
-def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_in_public_since(committee):
+def test_called_off_agenda_cannot_make_publicly_decided_text_private(committee):
     edition = making.draft(committee)
     first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
     agenda.remove_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
     making.decide(committee, edition)
 
     with pytest.raises(ActionError, match="the monitoring officer"):
-        close(committee, first.agenda.get())
+        make_private(committee, first.agenda.get())
 
 
-def test_only_the_clerk_closes_an_item(send_board, committee, secret):
+def test_only_clerk_makes_item_private(send_board, committee, secret):
     with raises_code(ActionError, "not_clerk"):
         private_session.make_item_private(agenda_item=secret, by=send_board.clerk, **EXEMPT)
 
 
 def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
-    close(committee, secret)
+    make_private(committee, secret)
 
     with raises_code(ActionError, "exclusion_resolution_required"):
         private_session.summarise_item(agenda_item=secret, public_summary="A contract.", by=committee.clerk)
 
 
-def in_private(board, then):
-    """An edition that a committee took in private and approved, so that it goes on to another; with the secret in its
-    text and in the titles of its page, itself and its document."""
+def approve_in_private(board, then):
+    """Approve an edition in private and return the decision. Its text and all its titles contain `SECRET`."""
     edition = making.draft(board, SECRET, titled=SECRET)
     submission = making.submit(edition, making.route(board, then), board)
     item = making.item(board, submission, held=False)
-    close(board, item)
+    make_private(board, item)
     schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
     return making.settle(board, making.record(board, AgendaItem.objects.get(pk=item.pk)))
 
 
 @pytest.mark.slow
-def test_what_one_body_took_in_private_stays_private_before_the_next(client, committee, wellbeing):
-    decision = in_private(committee, wellbeing)
+def test_privacy_carries_over_to_next_body(client, committee, wellbeing):
+    decision = approve_in_private(committee, wellbeing)
 
     following = making.pending_submission(decision.submission.passage.edition)
     listed = making.item(wellbeing, following, held=False)
@@ -574,10 +576,8 @@ def test_what_one_body_took_in_private_stays_private_before_the_next(client, com
 
 
 @pytest.mark.slow
-def test_nobody_reads_that_an_edition_is_there_which_is_before_bodies_in_private(
-    client, committee, wellbeing, tmp_path
-):
-    edition = in_private(committee, wellbeing).submission.passage.edition
+def test_private_edition_is_not_listed_publicly(client, committee, wellbeing, tmp_path):
+    edition = approve_in_private(committee, wellbeing).submission.passage.edition
 
     assert SECRET not in client.get("/strategies/").content.decode()
     assert client.get(edition.document.get_absolute_url()).status_code == 404
@@ -587,8 +587,8 @@ def test_nobody_reads_that_an_edition_is_there_which_is_before_bodies_in_private
 
 
 @pytest.mark.slow
-def test_a_document_stays_public_while_its_next_edition_is_before_a_body_in_private(client, committee, wellbeing):
-    edition = in_private(committee, wellbeing).submission.passage.edition
+def test_document_stays_public_alongside_private_edition(client, committee, wellbeing):
+    edition = approve_in_private(committee, wellbeing).submission.passage.edition
     open_one = making.draft(committee, "Every child is heard.", slug="2027")
     making.submit(open_one, making.route(committee), committee)
 
@@ -599,7 +599,6 @@ def test_a_document_stays_public_while_its_next_edition_is_before_a_body_in_priv
 
 
 def submit_in_private(board, edition, *then, **changed):
-    """The lead officer marks it as they submit it."""
     private = EXEMPT | changed
     return submit.submit_edition(
         edition=edition,
@@ -610,28 +609,28 @@ def submit_in_private(board, edition, *then, **changed):
     )
 
 
-def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to_its_agenda(
-    client, committee, tmp_path
-):
+def test_private_submission_is_never_public(client, committee, tmp_path):
     edition = making.draft(committee, SECRET, titled=SECRET)
-    addresses = ["/strategies/", edition.document.get_absolute_url(), "/decisions.json", "/meetings/"]
+    urls = ["/strategies/", edition.document.get_absolute_url(), "/decisions.json", "/meetings/"]
 
     def read():
-        return " ".join(client.get(each).content.decode() for each in addresses)
+        return " ".join(client.get(each).content.decode() for each in urls)
 
-    assert SECRET not in read()  # a draft
+    assert SECRET not in read()  # Still a draft.
     costs = implications.add_implication_type(body=committee.body, name="Finance", by=committee.clerk)
     signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
-    implications.record_implication(edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed)
+    implications.record_implication(
+        edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed
+    )
     submission = submit_in_private(committee, edition)
-    assert SECRET not in read()  # waits for a meeting
+    assert SECRET not in read()  # Awaiting a meeting.
     meeting = schedule.schedule_meeting(
         body=committee.body, starts_at=timezone.now() + timedelta(days=30), by=committee.clerk
     )
     agenda.list_item(meeting=meeting, submission=submission, by=committee.clerk)
     paper_actions.publish_papers(meeting=meeting, by=committee.clerk)
 
-    addresses.append(f"/meetings/{meeting.pk}/")
+    urls.append(f"/meetings/{meeting.pk}/")
     assert SECRET not in read()
     assert "1. A contract" in read()
     assert "paragraph 3 of Schedule 12A" in read()
@@ -648,7 +647,7 @@ def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to
         ({"access": Access.NOT_FOR_PUBLICATION}, "wrong_ground"),
     ],
 )
-def test_who_submits_in_private_says_on_which_ground(committee, changed, because):
+def test_private_submission_requires_ground(committee, changed, because):
     edition = making.draft(committee, SECRET, titled=SECRET)
 
     with raises_code(ActionError, because):
@@ -658,17 +657,19 @@ def test_who_submits_in_private_says_on_which_ground(committee, changed, because
     assert edition.state == EditionState.DRAFTING
 
 
-def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground(committee):
+def test_delegated_decision_on_private_text_requires_ground(committee):
     submission = submit_in_private(committee, making.draft(committee, SECRET, titled=SECRET))
     resolution = Resolution(outcome=Outcome.APPROVED, wording="Yes.", decided_on=timezone.localdate())
 
-    refusals = delegated.validate_delegated_decision(body=committee.body, submission=submission, resolution=resolution, by=committee.clerk)
+    errors = delegated.validate_delegated_decision(
+        body=committee.body, submission=submission, resolution=resolution, by=committee.clerk
+    )
 
-    assert "exemption_ground_required" in error_codes(refusals)
+    assert "exemption_ground_required" in error_codes(errors)
 
 
 @pytest.mark.slow
-def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send_board):
+def test_lead_officer_can_make_unscheduled_text_public(client, committee, send_board):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
     with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
@@ -686,8 +687,8 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
 
 
 @pytest.mark.slow
-def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee):
-    """Its reasons, and what was declared and ordered on the item, would be public with it."""
+def test_lead_officer_cannot_make_deferred_text_public(committee):
+    """That would also publish the body's reasons, and the item's interests and actions."""
     edition = making.draft(committee, SECRET, titled=SECRET)
     submit_in_private(committee, edition)
     making.decide(committee, edition, Outcome.DEFERRED)
@@ -699,10 +700,8 @@ def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee
 
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ["its clerk", "the monitoring officer"])
-def test_a_text_closed_by_a_body_is_opened_by_who_closed_it_or_the_monitoring_officer(
-    client, committee, wellbeing, monitoring, who
-):
-    decision = in_private(committee, wellbeing)
+def test_clerk_or_monitoring_officer_makes_text_public(client, committee, wellbeing, monitoring, who):
+    decision = approve_in_private(committee, wellbeing)
     edition = decision.submission.passage.edition
     for other in (wellbeing.clerk, committee.lead, committee.chair):
         assert private_session.validate_make_item_public(agenda_item=decision.agenda_item, by=other)
@@ -723,13 +722,13 @@ def test_a_text_closed_by_a_body_is_opened_by_who_closed_it_or_the_monitoring_of
     assert not integrity.verify().problems
 
 
-def test_an_item_about_no_edition_is_opened_with_the_papers_closed_on_its_ground(committee):
+def test_making_item_public_includes_papers_with_same_ground(committee):
     item = making.item(committee, held=False)
     papers = [
         paper_actions.attach_paper(agenda_item=item, title=access.label, access=access, by=committee.clerk)
         for access in (Access.OPEN, Access.CONFIDENTIAL)
     ]
-    item = close(committee, item)
+    item = make_private(committee, item)
 
     opened = private_session.make_item_public(agenda_item=item, reason="It is in the newspaper.", by=committee.clerk)
 

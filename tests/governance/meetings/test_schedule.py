@@ -1,4 +1,4 @@
-"""Only the clerk convenes, and what happened stands once the chair has confirmed it."""
+"""Scheduling meetings and editing their agendas."""
 
 from datetime import UTC, datetime, time, timedelta
 
@@ -41,7 +41,7 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-def meeting_of(send, **later):
+def schedule_in(send, **later):
     from_now = timedelta(**later)
     in_the_past = from_now < timedelta()
     starts_at = making.recent_start_time() if in_the_past else timezone.now() + from_now
@@ -49,24 +49,26 @@ def meeting_of(send, **later):
 
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
-def test_only_the_clerk_convenes(send_board, post):
+def test_only_clerk_schedules(send_board, post):
     with raises_code(ActionError, "not_clerk"):
         schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now(), by=getattr(send_board, post))
 
     assert not Meeting.objects.exists()
-    assert meeting_of(send_board, days=1).state == MeetingState.SCHEDULED
+    assert schedule_in(send_board, days=1).state == MeetingState.SCHEDULED
 
 
 def test_a_meeting_is_held_once_it_has_begun(send_board):
     with raises_code(ActionError, "meeting_not_started"):
-        schedule.hold_meeting(meeting=meeting_of(send_board, hours=1), by=send_board.clerk)
+        schedule.hold_meeting(meeting=schedule_in(send_board, hours=1), by=send_board.clerk)
 
-    assert schedule.hold_meeting(meeting=meeting_of(send_board, hours=-1), by=send_board.clerk).state == MeetingState.HELD
+    assert (
+        schedule.hold_meeting(meeting=schedule_in(send_board, hours=-1), by=send_board.clerk).state == MeetingState.HELD
+    )
 
 
 @pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
 def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send_board, act):
-    meeting = meeting_of(send_board, hours=-1)
+    meeting = schedule_in(send_board, hours=-1)
     with raises_code(ActionError, "reason_required"):
         act(meeting=meeting, reason=" ", by=send_board.clerk)
 
@@ -77,7 +79,7 @@ def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send_board
 
 
 def test_items_are_numbered_in_order_and_take_the_editions_title(send_board, submission):
-    meeting = meeting_of(send_board, days=1)
+    meeting = schedule_in(send_board, days=1)
 
     agenda_actions.list_item(meeting=meeting, title="Apologies", by=send_board.clerk)
     strategy = agenda_actions.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
@@ -89,16 +91,19 @@ def test_items_are_numbered_in_order_and_take_the_editions_title(send_board, sub
 
 def test_an_edition_is_on_one_agenda_of_the_body_it_waits_for(send_board, wellbeing, submission):
     with raises_code(ActionError, "submitted_to_other_body"):
-        agenda_actions.list_item(meeting=meeting_of(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
+        agenda_actions.list_item(meeting=schedule_in(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
 
-    agenda_actions.list_item(meeting=meeting_of(send_board, days=1), submission=submission, by=send_board.clerk)
+    agenda_actions.list_item(meeting=schedule_in(send_board, days=1), submission=submission, by=send_board.clerk)
 
     with raises_code(ActionError, "submission_not_waiting"):
-        agenda_actions.list_item(meeting=meeting_of(send_board, days=2), submission=submission, by=send_board.clerk)
+        agenda_actions.list_item(meeting=schedule_in(send_board, days=2), submission=submission, by=send_board.clerk)
 
 
-def test_what_was_put_off_is_listed_once_that_is_confirmed(send_board, submission):
-    put_off, next_one = record(send_board, item(send_board, submission), Outcome.DEFERRED), meeting_of(send_board, days=1)
+def test_deferred_submission_is_listed_only_after_confirmation(send_board, submission):
+    put_off, next_one = (
+        record(send_board, item(send_board, submission), Outcome.DEFERRED),
+        schedule_in(send_board, days=1),
+    )
     with raises_code(ActionError, "decision_unconfirmed"):
         agenda_actions.list_item(meeting=next_one, submission=submission, by=send_board.clerk)
 
@@ -115,7 +120,7 @@ def test_nothing_is_added_to_the_agenda_of_a_meeting_that_was_held(send_board):
         agenda_actions.list_item(meeting=held, title="One more thing", by=send_board.clerk)
 
 
-def test_the_agenda_of_a_meeting_entered_afterwards_is_written_down_as_it_was(send_board):
+def test_item_added_to_backdated_meeting_needs_no_urgency(send_board):
     held = item(send_board, days_ago=30).meeting
 
     forgotten = agenda_actions.list_item(meeting=held, title="The budget", by=send_board.clerk)
@@ -123,7 +128,7 @@ def test_the_agenda_of_a_meeting_entered_afterwards_is_written_down_as_it_was(se
     assert (forgotten.number, forgotten.urgent_reason) == (2, "")
 
 
-def test_attendance_said_again_replaces_what_was_said(send_board):
+def test_recording_attendance_again_replaces_it(send_board):
     seat = member(send_board.body, Seat.NHS, "A member")
     agenda_item = item(send_board)
     attend(agenda_item, send_board.clerk, seat)
@@ -136,7 +141,7 @@ def test_attendance_said_again_replaces_what_was_said(send_board):
     assert Attendance.history.count() == 2
 
 
-def test_attendance_is_of_members_of_the_day_and_in_order(send_board, wellbeing):
+def test_attendance_validates_membership_and_times(send_board, wellbeing):
     agenda_item = item(send_board, days_ago=1)
     stranger = member(wellbeing.body, Seat.NHS, "Somebody else")
     future = member(send_board.body, Seat.NHS, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
@@ -164,7 +169,7 @@ def test_interests_are_of_members_of_the_body(send_board, wellbeing):
     assert not Interest.objects.get().left_room
 
 
-def test_what_led_to_a_confirmed_decision_stands(send_board):
+def test_item_time_is_locked_after_confirmation(send_board):
     agenda_item = item(send_board, days_ago=1)
     decision = record(send_board, agenda_item)
     attendance.record_item_time(agenda_item=agenda_item, taken_at=time(14, 30), by=send_board.clerk)
@@ -175,7 +180,7 @@ def test_what_led_to_a_confirmed_decision_stands(send_board):
         attendance.record_item_time(agenda_item=agenda_item, taken_at=time(15), by=send_board.clerk)
 
 
-def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send_board):
+def test_past_meeting_must_be_flagged_as_past(send_board):
     long_ago = timezone.now() - timedelta(days=2)
     with raises_code(ActionError, "date_in_past"):
         schedule.schedule_meeting(body=send_board.body, starts_at=long_ago, by=send_board.clerk)
@@ -189,8 +194,8 @@ def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send_board):
         )
 
 
-def test_a_body_meets_once_at_a_time_unless_the_other_was_called_off(send_board):
-    meeting = meeting_of(send_board, days=1)
+def test_duplicate_meeting_is_rejected_unless_called_off(send_board):
+    meeting = schedule_in(send_board, days=1)
     again = {"body": send_board.body, "starts_at": meeting.starts_at, "by": send_board.clerk}
     with raises_code(ActionError, "duplicate_meeting"):
         schedule.schedule_meeting(**again)
@@ -200,8 +205,8 @@ def test_a_body_meets_once_at_a_time_unless_the_other_was_called_off(send_board)
     assert schedule.schedule_meeting(**again)
 
 
-def test_an_agenda_number_is_given_once(send_board):
-    meeting = meeting_of(send_board, days=1)
+def test_item_numbers_are_unique(send_board):
+    meeting = schedule_in(send_board, days=1)
     agenda_actions.list_item(meeting=meeting, title="Apologies", number=3, by=send_board.clerk)
 
     with raises_code(ActionError, "item_number_taken"):
@@ -210,7 +215,7 @@ def test_an_agenda_number_is_given_once(send_board):
     assert agenda_actions.list_item(meeting=meeting, title="Minutes", by=send_board.clerk).number == 4
 
 
-def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send_board, submission):
+def test_historic_meeting_is_in_the_past_and_takes_no_decisions(send_board, submission):
     known = {"body": send_board.body, "source": "Briefing note of 13 March 2025", "by": send_board.clerk}
     with raises_code(ActionError, "source_required"):
         schedule.record_historic_meeting(**known | {"source": " "}, starts_at=timezone.now() - timedelta(days=99))
@@ -236,15 +241,15 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send_board, su
 
 
 def called_off(send, submission, by_what=schedule.cancel_meeting):
-    """A meeting with an ordinary item and the submission on its agenda, which did not take place."""
+    """Return a called-off meeting with the submission and an ordinary item on its agenda."""
     meeting = item(send, submission, held=False).meeting
     agenda_actions.list_item(meeting=meeting, title="Apologies", by=send.clerk)
     return by_what(meeting=meeting, reason="Snow.", by=send.clerk)
 
 
 @pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
-def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_call(send_board, submission, act):
-    meeting, onto = called_off(send_board, submission, act), meeting_of(send_board, days=7)
+def test_outstanding_items_are_carried_forward(send_board, submission, act):
+    meeting, onto = called_off(send_board, submission, act), schedule_in(send_board, days=7)
     agenda_actions.list_item(meeting=onto, title="Apologies", by=send_board.clerk)
 
     moved = schedule.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
@@ -257,18 +262,20 @@ def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_c
         schedule.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
 
 
-def test_items_are_relisted_for_the_same_body_before_the_papers_are_out(send_board, wellbeing, submission):
+def test_carry_forward_needs_unpublished_meeting_of_same_body(send_board, wellbeing, submission):
     meeting = called_off(send_board, submission)
 
     with raises_code(ActionError, "meeting_of_other_body"):
-        schedule.carry_forward(meeting=meeting, onto=meeting_of(wellbeing, days=7), by=send_board.clerk)
+        schedule.carry_forward(meeting=meeting, onto=schedule_in(wellbeing, days=7), by=send_board.clerk)
     with raises_code(ActionError, "target_meeting_not_scheduled"):
         schedule.carry_forward(meeting=meeting, onto=item(send_board).meeting, by=send_board.clerk)
     with raises_code(ActionError, "items_not_movable"):
-        schedule.carry_forward(meeting=meeting_of(send_board, days=1), onto=meeting_of(send_board, days=7), by=send_board.clerk)
+        schedule.carry_forward(
+            meeting=schedule_in(send_board, days=1), onto=schedule_in(send_board, days=7), by=send_board.clerk
+        )
 
 
-def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send_board, submission):
+def test_carry_forward_to_new_meeting_is_atomic(send_board, submission):
     meeting, soon = called_off(send_board, submission), timezone.now() + timedelta(days=40)
     schedule.schedule_meeting(body=send_board.body, starts_at=soon, by=send_board.clerk)
     assert schedule.validate_carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send_board.lead)
@@ -276,19 +283,23 @@ def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send_
         schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send_board.clerk)
     assert Meeting.objects.count() == 2
 
-    anew = schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=1), by=send_board.clerk)
+    new_meeting = schedule.carry_forward_to_new_meeting(
+        meeting=meeting, starts_at=soon + timedelta(hours=1), by=send_board.clerk
+    )
 
     submission.refresh_from_db()
-    assert [each.title for each in anew.agenda.order_by("number")] == ["The strategy", "Apologies"]
-    assert (submission.state, anew.place) == (SubmissionState.SCHEDULED, meeting.place)
+    assert [each.title for each in new_meeting.agenda.order_by("number")] == ["The strategy", "Apologies"]
+    assert (submission.state, new_meeting.place) == (SubmissionState.SCHEDULED, meeting.place)
     with raises_code(ActionError, "items_already_moved"):
         schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send_board.clerk)
 
 
-def test_a_meeting_with_nothing_left_undone_is_not_made_anew(send_board):
-    meeting = schedule.cancel_meeting(meeting=meeting_of(send_board, days=7), reason="Snow.", by=send_board.clerk)
+def test_carry_forward_needs_outstanding_items(send_board):
+    meeting = schedule.cancel_meeting(meeting=schedule_in(send_board, days=7), reason="Snow.", by=send_board.clerk)
 
-    assert "no_outstanding_items" in error_codes(schedule.validate_carry_forward_to_new_meeting(meeting=meeting, by=send_board.clerk))
+    assert "no_outstanding_items" in error_codes(
+        schedule.validate_carry_forward_to_new_meeting(meeting=meeting, by=send_board.clerk)
+    )
 
 
 def test_nothing_is_decided_at_a_meeting_that_was_called_off(send_board, submission):
@@ -302,7 +313,9 @@ def test_a_postponed_meeting_takes_its_agenda_along(send_board, submission):
     meeting = item(send_board, submission, held=False).meeting
     later = timezone.now() + timedelta(days=7)
 
-    put_off = schedule.postpone_meeting(meeting=meeting, starts_at=later, reason="The hall is closed.", by=send_board.clerk)
+    put_off = schedule.postpone_meeting(
+        meeting=meeting, starts_at=later, reason="The hall is closed.", by=send_board.clerk
+    )
 
     meeting.refresh_from_db()
     assert (meeting.state, meeting.continued_as) == (MeetingState.POSTPONED, put_off)
@@ -311,8 +324,8 @@ def test_a_postponed_meeting_takes_its_agenda_along(send_board, submission):
         schedule.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send_board.clerk)
 
 
-def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_place_after_that(send_board):
-    meeting = meeting_of(send_board, days=30)
+def test_date_locks_on_publication_but_venue_does_not(send_board):
+    meeting = schedule_in(send_board, days=30)
     sooner = meeting.starts_at - timedelta(days=2)
 
     meeting = schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Room 2", by=send_board.clerk)
@@ -320,15 +333,17 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
     with raises_code(ActionError, "agenda_published"):
-        schedule.amend_meeting(meeting=meeting, starts_at=sooner + timedelta(hours=1), place="Room 2", by=send_board.clerk)
+        schedule.amend_meeting(
+            meeting=meeting, starts_at=sooner + timedelta(hours=1), place="Room 2", by=send_board.clerk
+        )
     schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Council House", by=send_board.clerk)
 
     meeting.refresh_from_db()
     assert (meeting.starts_at, meeting.place) == (sooner, "Council House")
 
 
-def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_take_place(send_board, submission):
-    to_come = agenda_actions.list_item(meeting=meeting_of(send_board, days=7), title="The plan", by=send_board.clerk)
+def test_item_time_is_ignored_when_meeting_is_called_off(send_board, submission):
+    to_come = agenda_actions.list_item(meeting=schedule_in(send_board, days=7), title="The plan", by=send_board.clerk)
     with raises_code(ActionError, "meeting_not_started"):
         attendance.record_item_time(agenda_item=to_come, taken_at=time(18, 10), by=send_board.clerk)
     began = item(send_board, submission, held=False)
@@ -341,8 +356,8 @@ def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_t
     assert submission.state == SubmissionState.PROPOSED
 
 
-def broken_off(send, submission):
-    """An item of a meeting that went on a week later, as it was written up since; and the later meeting."""
+def adjourn_then_record_time(send, submission):
+    """Adjourn a meeting, then record that its item was taken. Return the item and the new meeting."""
     strategy = item(send, submission)
     onto = schedule.adjourn_meeting(
         meeting=strategy.meeting, starts_at=timezone.now() + timedelta(days=7), reason="It is late.", by=send.clerk
@@ -352,9 +367,8 @@ def broken_off(send, submission):
 
 
 @pytest.mark.slow
-def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_goes_on(send_board, submission):
-    """It is written up after it broke off."""
-    taken, onto = broken_off(send_board, submission)
+def test_item_decided_before_adjournment_must_be_removed_from_new_agenda(send_board, submission):
+    taken, onto = adjourn_then_record_time(send_board, submission)
     record(send_board, taken)
     with raises_code(ActionError, "item_decided_before_adjournment"):
         papers.publish_papers(meeting=onto, by=send_board.clerk)
@@ -366,8 +380,8 @@ def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_
 
 
 @pytest.mark.slow
-def test_what_an_adjourned_meeting_had_put_off_is_decided_at_the_one_on_whose_agenda_it_is(send_board, submission):
-    taken, onto = broken_off(send_board, submission)
+def test_item_deferred_before_adjournment_is_decided_at_new_meeting(send_board, submission):
+    taken, onto = adjourn_then_record_time(send_board, submission)
     put_off = record(send_board, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
     papers.publish_papers(meeting=onto, short_notice_reason="It goes on.", by=send_board.clerk)
     making.settle(send_board, put_off)
@@ -378,8 +392,8 @@ def test_what_an_adjourned_meeting_had_put_off_is_decided_at_the_one_on_whose_ag
 
 
 @pytest.mark.slow
-def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confirmed_later(send_board, submission):
-    taken, onto = broken_off(send_board, submission)
+def test_deferral_confirmed_after_new_meeting_still_allows_decision(send_board, submission):
+    taken, onto = adjourn_then_record_time(send_board, submission)
     put_off = record(send_board, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
 
     with clock(onto.starts_at + timedelta(hours=1)):
@@ -388,7 +402,7 @@ def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confi
         assert record(send_board, onto.agenda.get()).outcome == Outcome.APPROVED
 
 
-def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send_board, submission):
+def test_adjournment_carries_forward_untaken_items(send_board, submission):
     meeting = item(send_board, held=False, days_ago=1).meeting
     agenda_actions.list_item(meeting=meeting, submission=submission, title="The plan", by=send_board.clerk)
     with raises_code(ActionError, "meeting_not_held"):
@@ -409,20 +423,20 @@ def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send_board, sub
         record(send_board, AgendaItem.objects.get(pk=not_taken.pk))
 
 
-def test_nobody_knows_before_a_meeting_that_too_few_come(send_board):
+def test_cannot_mark_inquorate_before_start(send_board):
     with raises_code(ActionError, "meeting_not_started"):
-        schedule.mark_inquorate(meeting=meeting_of(send_board, days=1), reason="Holidays.", by=send_board.clerk)
+        schedule.mark_inquorate(meeting=schedule_in(send_board, days=1), reason="Holidays.", by=send_board.clerk)
 
 
 @pytest.mark.parametrize("year", [1, 206, 2206, 9999])
-def test_a_slip_in_the_year_of_a_meeting_is_refused(send_board, year):
+def test_implausible_year_is_rejected(send_board, year):
     day = datetime(year, 6, 15, 14, tzinfo=UTC)
 
     with raises_code(ActionError, "date_out_of_range"):
         schedule.schedule_meeting(body=send_board.body, starts_at=day, in_the_past=year < 2000, by=send_board.clerk)
 
 
-def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_is_the_first(send_board):
+def test_skipped_dst_hour_is_rejected_and_repeated_hour_uses_first(send_board):
     skipped = datetime(2027, 3, 28, 1, 30, tzinfo=LONDON)
     twice = datetime(2027, 10, 31, 1, 30, tzinfo=LONDON)
 
@@ -437,8 +451,8 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
     assert not dates.ambiguous_time_warning(skipped)
 
 
-def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send_board):
-    meeting = meeting_of(send_board, days=20)
+def test_partnership_cannot_list_exempt_items(send_board):
+    meeting = schedule_in(send_board, days=20)
     with raises_code(ActionError, "wrong_ground"):
         agenda_actions.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send_board.clerk)
     offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["access"].choices)
@@ -449,8 +463,8 @@ def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send_board):
         schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
 
 
-def test_an_item_is_put_right_until_the_agenda_is_out(send_board):
-    meeting = meeting_of(send_board, days=20)
+def test_item_is_editable_until_agenda_is_published(send_board):
+    meeting = schedule_in(send_board, days=20)
     listed = agenda_actions.list_item(meeting=meeting, title="Short brakes", by=send_board.clerk)
 
     right = agenda_actions.amend_item(
@@ -468,8 +482,8 @@ def test_an_item_is_put_right_until_the_agenda_is_out(send_board):
         agenda_actions.amend_item(agenda_item=right, title="Another", by=send_board.clerk)
 
 
-def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_decided(send_board):
-    """It never came out here, so nobody went by it."""
+def test_backdated_item_is_editable_until_decided(send_board):
+    """The agenda was never published here, so nobody relied on it."""
     slip = item(send_board)
     mistake = agenda_actions.list_item(meeting=slip.meeting, title="Of another board", by=send_board.clerk)
 
@@ -484,7 +498,7 @@ def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_dec
         agenda_actions.remove_item(agenda_item=right, reason="A slip.", by=send_board.clerk)
 
 
-def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send_board, submission):
+def test_undo_hold_allows_calling_off(send_board, submission):
     meeting = item(send_board, submission).meeting
 
     schedule.undo_hold(meeting=meeting, reason="The wrong button.", by=send_board.clerk)
@@ -494,7 +508,7 @@ def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send_board,
     assert submission.state == SubmissionState.PROPOSED
 
 
-def test_a_meeting_of_which_something_is_recorded_was_held(send_board):
+def test_cannot_undo_hold_once_business_is_recorded(send_board):
     agenda_item = item(send_board)
     record(send_board, agenda_item)
 
@@ -502,9 +516,11 @@ def test_a_meeting_of_which_something_is_recorded_was_held(send_board):
         schedule.undo_hold(meeting=agenda_item.meeting, reason="A slip.", by=send_board.clerk)
 
 
-def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send_board):
+def test_decided_item_keeps_its_number(send_board):
     meeting = item(send_board).meeting
-    mistake, decided, last = (agenda_actions.list_item(meeting=meeting, title=title, by=send_board.clerk) for title in "abc")
+    mistake, decided, last = (
+        agenda_actions.list_item(meeting=meeting, title=title, by=send_board.clerk) for title in "abc"
+    )
     record(send_board, decided)
 
     with raises_code(ActionError, "decided_item_renumbered"):
@@ -515,8 +531,8 @@ def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send_board
 
 
 @pytest.mark.parametrize(("place", "order"), [(1, "cabd"), (4, "abdc"), (3, "abcd")])
-def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send_board, place, order):
-    meeting = meeting_of(send_board, days=20)
+def test_moving_item_renumbers_others(send_board, place, order):
+    meeting = schedule_in(send_board, days=20)
     moved = [agenda_actions.list_item(meeting=meeting, title=title, by=send_board.clerk) for title in "abcd"][2]
     with raises_code(ActionError, "item_number_out_of_range"):
         agenda_actions.amend_item(agenda_item=moved, title="c", number=5, by=send_board.clerk)
@@ -528,7 +544,7 @@ def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send_board, pla
 
 @pytest.mark.parametrize(("moved", "place", "order"), [("c", 1, "cab"), ("a", 9, "bca")])
 def test_an_item_moves_over_a_gap_in_the_numbers(send_board, moved, place, order):
-    meeting = meeting_of(send_board, days=20)
+    meeting = schedule_in(send_board, days=20)
     listed = {
         title: agenda_actions.list_item(meeting=meeting, title=title, number=number, by=send_board.clerk)
         for title, number in (("a", 1), ("b", 4), ("c", 9))
@@ -539,8 +555,8 @@ def test_an_item_moves_over_a_gap_in_the_numbers(send_board, moved, place, order
     assert "".join(each.title for each in meeting.agenda.order_by("number")) == order
 
 
-def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it_move_up(send_board):
-    meeting = meeting_of(send_board, days=20)
+def test_removing_item_renumbers_later_items(send_board):
+    meeting = schedule_in(send_board, days=20)
     titles = ("Apologies", "A mistake", "The plan", "The budget")
     mistake = [agenda_actions.list_item(meeting=meeting, title=each, by=send_board.clerk) for each in titles][1]
     papers.attach_paper(agenda_item=mistake, title="To follow", by=send_board.clerk)
@@ -561,13 +577,13 @@ def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it
     assert again.number == 4
 
 
-def test_nothing_more_is_done_to_an_item_that_was_taken_off(send_board):
-    meeting = meeting_of(send_board, days=20)
+def test_removed_item_rejects_all_actions(send_board):
+    meeting = schedule_in(send_board, days=20)
     off = agenda_actions.list_item(meeting=meeting, title="A mistake", by=send_board.clerk)
     agenda_actions.list_item(meeting=meeting, title="The plan", by=send_board.clerk)
     off = agenda_actions.remove_item(agenda_item=off, reason="Wrong board.", by=send_board.clerk)
 
-    for refusals in (
+    for validate in (
         agenda_actions.validate_item_removal,
         agenda_actions.validate_item_amendment,
         papers.validate_paper,
@@ -579,15 +595,17 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send_board):
         duty_overrides.validate_approval,
         work_programme.validate_referral,
     ):
-        assert "item_removed" in error_codes(refusals(agenda_item=off, by=send_board.clerk)), refusals
-    assert "item_removed" in error_codes(action_items.validate_action(by=send_board.clerk, body=send_board.body, agenda_item=off))
+        assert "item_removed" in error_codes(validate(agenda_item=off, by=send_board.clerk)), validate
+    assert "item_removed" in error_codes(
+        action_items.validate_action(by=send_board.clerk, body=send_board.body, agenda_item=off)
+    )
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
     meeting.refresh_from_db()
     assert [each.title for each in meeting_presenters.build_page(meeting).items] == ["The plan"]
 
 
-def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft(send_board, edition, submission):
-    meeting = meeting_of(send_board, days=20)
+def test_removed_submission_can_be_relisted_or_returned_to_draft(send_board, edition, submission):
+    meeting = schedule_in(send_board, days=20)
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
     edition.refresh_from_db()
     with raises_code(ActionError, "on_draft_agenda"):
@@ -597,23 +615,25 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
-    later = agenda_actions.list_item(meeting=meeting_of(send_board, days=50), submission=submission, by=send_board.clerk)
+    later = agenda_actions.list_item(
+        meeting=schedule_in(send_board, days=50), submission=submission, by=send_board.clerk
+    )
     agenda_actions.list_item(meeting=meeting, title="The plan", by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
     submission.refresh_from_db()
-    assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
+    assert submission.state == SubmissionState.SCHEDULED  # Only another meeting's papers were published.
     agenda_actions.remove_item(agenda_item=later, reason="The wrong text.", by=send_board.clerk)
     with raises_code(ActionError, "reason_required"):
         submit.return_to_draft(edition=edition, reason="", by=send_board.lead)
     back = submit.return_to_draft(edition=edition, reason="The wrong text.", by=send_board.lead)
     assert back.state == EditionState.DRAFTING
     assert not approval_status.is_locked_for_approval(back.page)
-    anew = making.submit(back, Route.objects.get(), send_board)
-    assert (anew.state, anew.passage.number) == (SubmissionState.PROPOSED, 2)
+    resubmission = making.submit(back, Route.objects.get(), send_board)
+    assert (resubmission.state, resubmission.passage.number) == (SubmissionState.PROPOSED, 2)
 
 
-def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send_board, submission):
-    meeting = meeting_of(send_board, days=20)
+def test_item_cannot_be_removed_after_publication(send_board, submission):
+    meeting = schedule_in(send_board, days=20)
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
 
@@ -623,10 +643,17 @@ def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send_board, s
         )
 
 
-def test_what_came_from_the_work_programme_stands_there_again(send_board):
+def test_removed_item_returns_to_work_programme(send_board):
     planned = work_programme.plan_item(body=send_board.body, title="Short breaks", by=send_board.clerk)
-    listed = work_programme.add_to_agenda(work_item=planned, meeting=meeting_of(send_board, days=20), by=send_board.clerk)
+    listed = work_programme.add_to_agenda(
+        work_item=planned, meeting=schedule_in(send_board, days=20), by=send_board.clerk
+    )
 
     agenda_actions.remove_item(agenda_item=listed, reason="Not ready.", by=send_board.clerk)
 
-    assert work_programme.add_to_agenda(work_item=planned, meeting=meeting_of(send_board, days=50), by=send_board.clerk).number == 1
+    assert (
+        work_programme.add_to_agenda(
+            work_item=planned, meeting=schedule_in(send_board, days=50), by=send_board.clerk
+        ).number
+        == 1
+    )

@@ -1,4 +1,4 @@
-"""A body's work programme and what its meetings asked others to do: what the next agenda is drafted from."""
+"""The work programme and action log, from which agendas are drafted."""
 
 from datetime import timedelta
 
@@ -22,8 +22,10 @@ def module_data(one_board):
 
 
 @pytest.fixture
-def next_one(send_board):
-    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk)
+def next_meeting(send_board):
+    return schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk
+    )
 
 
 def in_days(days):
@@ -35,60 +37,60 @@ def plan(send, title="Short breaks", **told):
 
 
 def assign(send, **told):
-    usual = {"text": "Send the figures.", "owner_title": "Head of SEND", "body": send.body, "by": send.clerk}
-    return action_items.assign_action(**usual | told)
+    defaults = {"text": "Send the figures.", "owner_title": "Head of SEND", "body": send.body, "by": send.clerk}
+    return action_items.assign_action(**defaults | told)
 
 
-def test_the_next_agenda_is_drafted_from_what_is_planned_for_it(send_board, next_one):
+def test_agenda_is_drafted_from_planned_items(send_board, next_meeting):
     schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=40), by=send_board.clerk)
     soon = plan(send_board, wanted_by=in_days(20))
     plan(send_board, "Wanted later", wanted_by=in_days(60))
-    for_it = plan(send_board, "For this one", meeting=next_one)
+    for_it = plan(send_board, "For this one", meeting=next_meeting)
 
-    found = list(work_programme.planned_for(next_one))
-    work_programme_actions.draft_agenda(meeting=next_one, work_items=found, by=send_board.clerk)
+    work_items = list(work_programme.planned_for(next_meeting))
+    work_programme_actions.draft_agenda(meeting=next_meeting, work_items=work_items, by=send_board.clerk)
 
-    assert set(found) == {soon, for_it}
-    assert {each.title for each in next_one.agenda.all()} == {soon.title, for_it.title}
+    assert set(work_items) == {soon, for_it}
+    assert {each.title for each in next_meeting.agenda.all()} == {soon.title, for_it.title}
 
 
-def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send_board, next_one):
+def test_usual_items_are_recurring_or_all_of_a_single_meeting(send_board, next_meeting):
     def taken(*titles, days_ago):
         meeting = item(send_board, days_ago=days_ago).meeting
         for title in titles:
             agenda.list_item(meeting=meeting, title=title, by=send_board.clerk)
-        return [each.title for each in work_programme.previous_items(next_one).usual]
+        return [each.title for each in work_programme.previous_items(next_meeting).usual]
 
     assert taken("Apologies", "A burst pipe", days_ago=60) == ["The strategy", "Apologies", "A burst pipe"]
     assert taken("Apologies", "A loud bell", days_ago=30) == ["The strategy", "Apologies"]
 
 
-def test_what_is_deferred_waits_in_the_work_programme_for_the_next_agenda(send_board, next_one):
+def test_deferred_item_returns_to_work_programme(send_board, next_meeting):
     meeting = item(send_board).meeting
     put_off = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send_board.clerk)
     costs = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send_board.clerk)
     papers.attach_paper(agenda_item=put_off, file=costs, by=send_board.clerk)
     settle(send_board, record(send_board, put_off, Outcome.DEFERRED, wording="To the next meeting."))
 
-    found = list(work_programme.planned_for(next_one))
-    work_programme_actions.draft_agenda(meeting=next_one, work_items=found, by=send_board.clerk)
+    work_items = list(work_programme.planned_for(next_meeting))
+    work_programme_actions.draft_agenda(meeting=next_meeting, work_items=work_items, by=send_board.clerk)
 
-    again = next_one.agenda.get()
+    again = next_meeting.agenda.get()
     assert (again.title, again.recommendation) == (put_off.title, put_off.recommendation)
     assert again.papers.get().file == costs
 
 
-def test_what_is_deferred_and_on_the_next_agenda_already_is_not_planned_again(send_board, next_one):
-    """The clerk does not wait with the agenda until the chair has confirmed."""
+def test_deferred_item_already_relisted_is_not_planned_again(send_board, next_meeting):
+    """The clerk may draft the next agenda before the chair confirms."""
     put_off = record(send_board, item(send_board), Outcome.DEFERRED, wording="To the next meeting.")
-    agenda.list_item(meeting=next_one, title=put_off.agenda_item.title, by=send_board.clerk)
+    agenda.list_item(meeting=next_meeting, title=put_off.agenda_item.title, by=send_board.clerk)
 
     settle(send_board, put_off)
 
     assert not work_programme.planned(send_board.body).exists()
 
 
-def test_what_the_minutes_should_have_called_deferred_waits_in_the_work_programme(send_board):
+def test_correction_to_deferral_adds_work_item(send_board):
     first = settle(send_board, record(send_board, item(send_board)))
     assert not work_programme.planned(send_board.body).exists()
 
@@ -98,32 +100,32 @@ def test_what_the_minutes_should_have_called_deferred_waits_in_the_work_programm
     assert work_programme.planned(send_board.body).get().arose_from == first.agenda_item
 
 
-def test_what_is_planned_is_listed_once(send_board, next_one):
+def test_work_item_is_listed_once(send_board, next_meeting):
     planned = plan(send_board)
 
-    listed = work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send_board.clerk)
+    listed = work_programme_actions.add_to_agenda(work_item=planned, meeting=next_meeting, by=send_board.clerk)
 
     planned.refresh_from_db()
-    assert (planned.state, planned.agenda_item, planned.meeting) == (WorkItem.State.LISTED, listed, next_one)
+    assert (planned.state, planned.agenda_item, planned.meeting) == (WorkItem.State.LISTED, listed, next_meeting)
     with raises_code(ActionError, "work_item_on_agenda"):
-        work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send_board.clerk)
+        work_programme_actions.add_to_agenda(work_item=planned, meeting=next_meeting, by=send_board.clerk)
     with raises_code(ActionError, "work_item_on_agenda"):
         work_programme_actions.drop_planned(work_item=planned, reason="No time.", by=send_board.clerk)
 
 
-def test_what_is_planned_goes_with_its_item_to_another_meeting(send_board, next_one):
+def test_work_item_follows_postponed_meeting(send_board, next_meeting):
     planned = plan(send_board)
-    work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send_board.clerk)
+    work_programme_actions.add_to_agenda(work_item=planned, meeting=next_meeting, by=send_board.clerk)
 
     later = schedule.postpone_meeting(
-        meeting=next_one, starts_at=next_one.starts_at + timedelta(days=7), reason="Snow.", by=send_board.clerk
+        meeting=next_meeting, starts_at=next_meeting.starts_at + timedelta(days=7), reason="Snow.", by=send_board.clerk
     )
 
     planned.refresh_from_db()
     assert (planned.meeting, planned.agenda_item) == (later, later.agenda.get())
 
 
-def test_what_is_dropped_says_why(send_board):
+def test_dropping_work_item_requires_reason(send_board):
     planned = plan(send_board)
     with raises_code(ActionError, "reason_required"):
         work_programme_actions.drop_planned(work_item=planned, reason=" ", by=send_board.clerk)
@@ -157,16 +159,16 @@ def test_an_item_is_referred_to_another_body_once(send_board, wellbeing):
         ({"wanted_by": timezone.localdate() - timedelta(days=1)}, "date_in_past"),
     ],
 )
-def test_what_is_planned_is_still_to_come(send_board, told, said):
+def test_work_item_fields_are_validated(send_board, told, said):
     with raises_code(ActionError, said):
         plan(send_board, **told)
 
 
-def test_it_is_planned_for_a_meeting_to_come_of_the_same_body(send_board, wellbeing, next_one):
+def test_work_item_needs_upcoming_meeting_of_same_body(send_board, wellbeing, next_meeting):
     with raises_code(ActionError, "meeting_not_upcoming"):
         plan(send_board, meeting=item(send_board).meeting)
     with raises_code(ActionError, "meeting_of_other_body"):
-        work_programme_actions.plan_item(body=wellbeing.body, title="Sleep", meeting=next_one, by=wellbeing.clerk)
+        work_programme_actions.plan_item(body=wellbeing.body, title="Sleep", meeting=next_meeting, by=wellbeing.clerk)
     with raises_code(ActionError, "not_clerk"):
         work_programme_actions.plan_item(body=send_board.body, title="Sleep", by=wellbeing.clerk)
 
@@ -179,7 +181,9 @@ def test_an_action_is_closed_at_a_later_meeting_by_the_body(send_board, wellbein
         action_items.close_action(
             action=action, state=MeetingAction.State.DONE, at_meeting=item(wellbeing).meeting, by=send_board.clerk
         )
-    closed = action_items.close_action(action=action, state=MeetingAction.State.DONE, at_meeting=later, by=send_board.clerk)
+    closed = action_items.close_action(
+        action=action, state=MeetingAction.State.DONE, at_meeting=later, by=send_board.clerk
+    )
 
     assert (closed.body, closed.state, closed.closed_at_meeting) == (send_board.body, MeetingAction.State.DONE, later)
     assert not work_programme.open_actions(send_board.body).exists()
@@ -187,7 +191,7 @@ def test_an_action_is_closed_at_a_later_meeting_by_the_body(send_board, wellbein
         action_items.report_progress(action=closed, progress="More.", by=send_board.clerk)
 
 
-def test_its_owner_says_how_far_an_action_is_and_does_not_close_it(send_board):
+def test_owner_updates_progress_but_cannot_close(send_board):
     owner = person("The owner")
     action = assign(send_board, owner=owner, owner_title="")
 
@@ -202,22 +206,26 @@ def test_its_owner_says_how_far_an_action_is_and_does_not_close_it(send_board):
 
 
 def test_an_action_is_dropped_with_a_reason(send_board):
-    told = {"action": assign(send_board), "state": MeetingAction.State.DROPPED, "at_meeting": item(send_board).meeting}
+    kwargs = {
+        "action": assign(send_board),
+        "state": MeetingAction.State.DROPPED,
+        "at_meeting": item(send_board).meeting,
+    }
     with raises_code(ActionError, "reason_required"):
-        action_items.close_action(by=send_board.clerk, **told)
+        action_items.close_action(by=send_board.clerk, **kwargs)
 
-    dropped = action_items.close_action(by=send_board.clerk, progress="The law changed.", **told)
+    dropped = action_items.close_action(by=send_board.clerk, progress="The law changed.", **kwargs)
 
     assert (dropped.state, dropped.progress) == (MeetingAction.State.DROPPED, "The law changed.")
 
 
 @pytest.mark.parametrize(("told", "said"), [({"text": " "}, "text_required"), ({"owner_title": " "}, "owner_required")])
-def test_an_action_says_what_and_who(send_board, told, said):
+def test_action_requires_text_and_owner(send_board, told, said):
     with raises_code(ActionError, said):
         assign(send_board, **told)
 
 
-def test_nothing_is_asked_for_before_the_meeting(send_board):
+def test_action_requires_held_meeting(send_board):
     with raises_code(ActionError, "meeting_not_held"):
         assign(send_board, agenda_item=item(send_board, held=False))
 
@@ -234,7 +242,7 @@ def test_an_overdue_action_is_chased_once_a_day(send_board):
 
 
 @pytest.mark.parametrize(("enter", "another"), [(plan, {"title": "Sleep"}), (assign, {"text": "Send the letters."})])
-def test_what_is_sent_twice_is_entered_once(send_board, enter, another):
+def test_double_submit_is_rejected(send_board, enter, another):
     enter(send_board)
 
     with raises_code(ActionError, "duplicate"):
@@ -242,7 +250,7 @@ def test_what_is_sent_twice_is_entered_once(send_board, enter, another):
     assert enter(send_board, **another)
 
 
-def test_an_action_is_not_closed_before_it_was_asked_for(send_board):
+def test_action_cannot_be_closed_at_earlier_meeting(send_board):
     action = assign(send_board, agenda_item=item(send_board), body=None)
     before = item(send_board, days_ago=14).meeting
 

@@ -1,4 +1,4 @@
-"""Executive decisions wait until they can no longer be called in; called in, they wait for the answer."""
+"""Executive decisions take effect only after the call-in period, or once a call-in is resolved."""
 
 from copy import deepcopy
 from datetime import UTC, date, datetime, time, timedelta
@@ -42,11 +42,11 @@ from tests.factories.governance import (
     decide,
     draft,
     item,
+    pending_submission,
     record,
     route,
     settle,
     submit,
-    pending_submission,
     write,
 )
 from tests.governance.support.rejections import assert_rejected
@@ -59,7 +59,7 @@ WHY = {"reasons": "It is needed.", "alternatives": "Not to have one."}
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    """The Cabinet has approved an edition shortly before `THURSDAY`, and published that."""
+    """The Cabinet approved an edition and published the decision just before `THURSDAY`."""
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     along = route(executive)
     with clock(THURSDAY - timedelta(minutes=10)):
@@ -86,13 +86,13 @@ def published(initial_data):
 
 @pytest.fixture
 def decision(executive):
-    """It has approved another, and nobody has published that."""
+    """A confirmed but unpublished approval of a second edition."""
     with clock(THURSDAY):
         return settle(executive, record(executive, another_edition(executive), **WHY))
 
 
 def another_edition(executive):
-    """At a meeting of the Cabinet that was held."""
+    """Return the agenda item for a second edition, at a held Cabinet meeting."""
     along = Route.objects.get(name=executive.body.name)
     return item(executive, submit(draft(executive, slug="2027"), along, executive))
 
@@ -117,14 +117,13 @@ def accepted_call_in(executive, decision, **changed):
     return call_in_actions.accept_call_in(call_in=received, by=executive.clerk)
 
 
-def heard(scrutiny, on):
-    """A meeting of the scrutiny board that was held then."""
+def held_meeting(scrutiny, on):
     with clock(on):
         return item(scrutiny).meeting
 
 
-def answer(scrutiny, call_in, state, on):
-    meeting = heard(scrutiny, on)
+def record_hearing(scrutiny, call_in, state, on):
+    meeting = held_meeting(scrutiny, on)
     with clock(on):
         return call_in_actions.answer_call_in(
             call_in=call_in, state=state, heard_at=meeting, answer="Resolved.", by=scrutiny.clerk
@@ -136,14 +135,14 @@ def may(day, hour=0, minute=0):
 
 
 class TestBeforeAnyCallIn:
-    def test_until_it_is_published_nothing_is_in_force(self, decision):
+    def test_unpublished_decision_is_not_in_force(self, decision):
         edition = edition_of(decision)
 
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
         assert approval_status.public_pin(edition, may(31).date()) is None
         assert "has not been published" in " ".join(adopt.validate_bring_into_force(edition=edition))
 
-    def test_it_is_in_force_the_day_after_the_time_ends(self, published):
+    def test_in_force_the_day_after_call_in_period(self, published):
         edition = edition_of(published)
 
         assert edition.effective_on == may(9).date()
@@ -153,21 +152,21 @@ class TestBeforeAnyCallIn:
             assert adopt.bring_due_into_force(by=Command("tests")) == [edition]
 
     @pytest.mark.slow
-    def test_published_late_it_is_in_force_late(self, executive, decision):
+    def test_late_publication_delays_effective_date(self, executive, decision):
         with clock(may(5, 9)):
             publish.publish_notice(decision=decision, by=executive.clerk)
 
         assert edition_of(decision).effective_on == may(13).date()
 
     @pytest.mark.slow
-    def test_its_own_later_day_counts(self, executive):
+    def test_later_explicit_effective_date_applies(self, executive):
         with clock(THURSDAY):
             later = record(executive, another_edition(executive), effective_on=date(2026, 6, 1), **WHY)
             publish.publish_notice(decision=settle(executive, later), by=executive.clerk)
 
         assert edition_of(later).effective_on == date(2026, 6, 1)
 
-    def test_what_was_agreed_to_be_urgent_does_not_wait(self, executive):
+    def test_urgent_decision_is_exempt_from_call_in(self, executive):
         with clock(THURSDAY):
             urgent = settle(executive, record(executive, another_edition(executive), formalities=URGENT, **WHY))
 
@@ -179,15 +178,17 @@ class TestBeforeAnyCallIn:
     def test_a_partnership_is_never_called_in(self, send_board):
         decided = record(send_board, item(send_board))
 
-        assert effective_dates.validate_can_be_called_in(decided) == ["Decisions of the SEND Board cannot be called in."]
+        assert effective_dates.validate_can_be_called_in(decided) == [
+            "Decisions of the SEND Board cannot be called in."
+        ]
 
-    def test_a_report_that_was_only_noted_is_neither_to_be_published_nor_called_in(self, executive):
+    def test_noted_report_needs_no_notice_and_cannot_be_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive), Outcome.NOTED, **WHY))
 
         assert "nothing_to_call_in" in error_codes(effective_dates.validate_can_be_called_in(noted))
         assert effective_dates.unpublished_decisions([executive.body]) == []
 
-    def test_what_should_have_read_approved_is_published_and_can_be_called_in(self, executive):
+    def test_correction_to_approval_can_be_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive, days_ago=7), Outcome.NOTED, **WHY))
         correcting = {"kind": Decision.Kind.CORRECTION, "concerns": noted}
         approved = settle(executive, record(executive, item(executive), **correcting, **WHY))
@@ -205,8 +206,8 @@ class TestBeforeAnyCallIn:
         assert_rejected("not_clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
 
 
-class TestARequest:
-    def test_in_time_it_suspends_the_decision(self, executive, published):
+class TestRequest:
+    def test_timely_request_suspends_decision(self, executive, published):
         call_in = called_in(executive, published, may(8, 15, 59))
         call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
 
@@ -216,13 +217,13 @@ class TestARequest:
             assert adopt.bring_due_into_force(by=Command("tests")) == []
             assert effective_dates.is_suspended(published)
 
-    def test_until_the_clerk_has_judged_it_it_suspends_too(self, executive, published):
+    def test_unassessed_request_suspends_decision(self, executive, published):
         called_in(executive, published, may(8, 15, 59))
 
         assert edition_of(published).effective_on is None
 
     @pytest.mark.parametrize("minute", [0, 30])
-    def test_at_the_hour_or_later_it_is_too_late(self, executive, published, minute):
+    def test_request_at_or_after_deadline_is_rejected(self, executive, published, minute):
         late = called_in(executive, published, may(8, 16, minute))
 
         assert edition_of(published).effective_on == may(9).date()
@@ -235,7 +236,7 @@ class TestARequest:
         refusal = call_in_actions.refuse_call_in(call_in=late, reason="It came half an hour late.", by=executive.clerk)
         assert refusal.state == CallInState.REFUSED
 
-    def test_refused_it_lets_the_decision_go_on(self, executive, published):
+    def test_invalid_request_lifts_suspension(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), signed=("Ada",))
         assert_rejected(
             "too_few_signatories",
@@ -248,11 +249,11 @@ class TestARequest:
 
         assert edition_of(published).effective_on == may(9).date()
         with clock(may(7)):
-            told = follow_up.describe(follow_up.for_decision(published))
-        assert "A call-in request was ruled invalid: One signature." in told
-        assert "It can be called in until 16:00 on 8 May 2026." in told
+            sentences = follow_up.describe(follow_up.for_decision(published))
+        assert "A call-in request was ruled invalid: One signature." in sentences
+        assert "It can be called in until 16:00 on 8 May 2026." in sentences
 
-    def test_only_councillors_sign_and_none_of_the_executive(self, executive, published):
+    def test_signatories_must_be_non_executive_councillors(self, executive, published):
         with clock(may(6, 10)):
             call_in = call_in_actions.receive_call_in(
                 decision=published,
@@ -264,7 +265,7 @@ class TestARequest:
 
         assert_rejected("Remove: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
-    def test_who_sits_on_the_executive_signs_none_of_its_decisions_from_another_seat(self, executive, published):
+    def test_executive_member_cannot_sign_from_another_seat(self, executive, published):
         (ada,) = councillors("Ada")
         appointments.seat_member(
             person=ada, body=executive.body, seat=Seat.COUNCILLOR, valid_from=date(2020, 1, 1), by=Command("tests")
@@ -280,7 +281,7 @@ class TestARequest:
 
         assert_rejected("Remove: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
-    def test_it_is_answered_once_it_is_found_valid(self, executive, published):
+    def test_hearing_requires_accepted_request(self, executive, published):
         call_in = called_in(executive, published, may(6, 10))
         assert call_in_actions.validate_hearing(call_in=call_in, by=executive.clerk)
 
@@ -288,12 +289,12 @@ class TestARequest:
 
         assert call_in_actions.validate_hearing(call_in=accepted, by=executive.clerk) == []
 
-    def test_it_gives_grounds(self, executive, published):
+    def test_grounds_are_required(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), grounds=" ")
 
         assert_rejected("grounds_required", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
-    def test_it_comes_once(self, executive, published):
+    def test_decision_can_only_be_called_in_once(self, executive, published):
         called_in(executive, published, may(6, 10))
 
         with clock(may(6, 11)):
@@ -307,22 +308,22 @@ class TestARequest:
                 by=executive.clerk,
             )
 
-    def test_a_draft_that_was_called_in_is_not_recorded_anew_past_it(self, executive):
-        """Else the new entry would be carried out as if nobody had asked."""
+    def test_called_in_decision_cannot_be_rerecorded(self, executive):
+        """Otherwise the new record would bypass the call-in."""
         with clock(THURSDAY):
             unconfirmed = record(executive, item(executive), **WHY)
             publish.publish_notice(decision=unconfirmed, by=executive.clerk)
         call_in = called_in(executive, unconfirmed, may(6, 10))
-        anew = partial(record, executive, unconfirmed.agenda_item, replaces=unconfirmed, **WHY)
+        rerecord = partial(record, executive, unconfirmed.agenda_item, replaces=unconfirmed, **WHY)
 
-        assert_rejected("decision_called_in", anew)
+        assert_rejected("decision_called_in", rerecord)
         call_in_actions.refuse_call_in(
             call_in=call_in, reason="The words were wrong; see the new entry.", by=executive.clerk
         )
-        assert anew().replaces == unconfirmed
+        assert rerecord().replaces == unconfirmed
 
-    def test_terms_put_right_take_no_request_its_time(self, db):
-        """The decision is not confirmed yet, so its terms may still be put right, and more time is no harm."""
+    def test_correcting_terms_cannot_make_request_late(self, db):
+        """The terms are still editable because the decision is unconfirmed. A longer period is allowed."""
         executive = cabinet("Joint Cabinet")
         with clock(THURSDAY):
             draft_of_it = record(executive, item(executive), **WHY)
@@ -338,17 +339,17 @@ class TestARequest:
         assert effective_dates.is_suspended(draft_of_it)
 
     @pytest.mark.slow
-    def test_before_it_is_published_none_is_in_time(self, executive, decision):
+    def test_request_before_publication_is_rejected(self, executive, decision):
         call_in = called_in(executive, decision, may(1, 10))
 
         assert_rejected("decision_unpublished", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
 
-class TestTheAnswer:
+class TestHearing:
     @pytest.fixture(scope="class")
     @classmethod
     def module_data(cls, module_data):
-        """The decision was called in, and the clerk found that valid."""
+        """The decision was called in and the request accepted."""
         made = deepcopy(module_data)
         with databases.rolled_back():
             yield made | {"call_in": accepted_call_in(made["executive"], made["published"])}
@@ -357,38 +358,36 @@ class TestTheAnswer:
     def call_in(self, initial_data):
         return initial_data["call_in"]
 
-    def test_upheld_it_has_effect_from_that_meeting_on(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
+    def test_upheld_decision_takes_effect_on_hearing_date(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
 
         edition = edition_of(published)
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(18).date())
 
-    def test_sent_back_the_decision_maker_decides_again_and_both_stay(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+    def test_referred_back_decision_is_reconsidered_and_both_are_kept(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         edition = edition_of(published)
         assert edition.state == EditionState.IN_GOVERNANCE
-        asked = pending_submission(edition)
-        assert (asked.body, asked.pin) == (executive.body, published.pin)
+        pending = pending_submission(edition)
+        assert (pending.body, pending.pin) == (executive.body, published.pin)
 
         with clock(may(20, 14)):
-            again = settle(executive, record(executive, item(executive, asked), **WHY))
+            again = settle(executive, record(executive, item(executive, pending), **WHY))
 
         edition.refresh_from_db()
         assert again.concerns == published
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(20).date())
-        found = follow_up.for_decision(Decision.objects.get(pk=published.pk))
-        assert found.is_struck_through
+        status = follow_up.for_decision(Decision.objects.get(pk=published.pk))
+        assert status.is_struck_through
         assert any(
             sentence.startswith("Not implemented: this decision was called in")
-            for sentence in follow_up.describe(found)
+            for sentence in follow_up.describe(status)
         )
         assert follow_up.for_decision(again).effective_on == may(20).date()
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
-    def test_sent_back_the_decision_maker_decides_again_though_it_had_changed_the_wording(
-        self, executive, scrutiny, send_board
-    ):
+    def test_referral_drops_decision_makers_own_amendment(self, executive, scrutiny, send_board):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
             put = submit(edition, route(send_board, executive, amending=RouteStage.Amending.ALONE), executive)
@@ -400,23 +399,23 @@ class TestTheAnswer:
             publish.publish_notice(decision=changed, by=executive.clerk)
         accepted = accepted_call_in(executive, changed)
 
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
         assert (pending_submission(edition).body, pending_submission(edition).pin) == (executive.body, put.pin)
 
     @pytest.mark.slow
-    def test_what_was_decided_again_is_not_called_in_again(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+    def test_reconsidered_decision_cannot_be_called_in(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
-            again = settle(executive, record(executive, item(executive, pending_submission(edition_of(published))), **WHY))
+            again = settle(
+                executive, record(executive, item(executive, pending_submission(edition_of(published))), **WHY)
+            )
             assert effective_dates.validate_can_be_called_in(again) == [
                 "This decision was reconsidered after a call-in and cannot be called in again."
             ]
 
     @pytest.mark.slow
-    def test_sent_back_when_its_decision_maker_has_decided_again_on_changed_words_it_stays_as_that_left_it(
-        self, executive, scrutiny, send_board
-    ):
+    def test_referral_has_no_effect_after_decision_on_amended_text(self, executive, scrutiny, send_board):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
             submit(edition, route(executive, send_board), executive)
@@ -430,28 +429,28 @@ class TestTheAnswer:
             decide(executive, edition, **WHY)
         accepted = accepted_call_in(executive, first)
 
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
         edition.refresh_from_db()
         assert edition.state == EditionState.ADOPTED
 
     @pytest.mark.slow
-    def test_a_text_written_anew_after_that_is_called_in_like_any_other(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+    def test_decision_on_new_text_can_be_called_in(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         edition = edition_of(published)
         with clock(may(20, 14)):
             decide(executive, edition, Outcome.REFERRED_BACK, **WHY)
         with clock(may(21, 14)):
             write(edition, "Every child and every parent is heard.", author=executive.lead)
             submit(edition, Route.objects.get(), executive)
-            anew = decide(executive, edition, **WHY)
+            new_decision = decide(executive, edition, **WHY)
 
-            assert anew.concerns is None
-            assert effective_dates.validate_can_be_called_in(anew) == []
+            assert new_decision.concerns is None
+            assert effective_dates.validate_can_be_called_in(new_decision) == []
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
 
     @pytest.mark.slow
-    def test_what_it_decides_at_the_end_is_called_in_though_its_endorsement_was(self, executive, scrutiny, send_board):
+    def test_final_decision_can_be_called_in_after_endorsement_was(self, executive, scrutiny, send_board):
         along = route(executive, send_board)
         endorses = along.stages.get(number=1)
         endorses.purpose = RouteStage.Purpose.ENDORSE
@@ -464,7 +463,7 @@ class TestTheAnswer:
             endorsed = decide(executive, edition, **WHY)
             publish.publish_notice(decision=endorsed, by=executive.clerk)
         accepted = accepted_call_in(executive, endorsed)
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
         with clock(may(20, 14)):
             again = decide(executive, edition, **WHY)
@@ -477,12 +476,12 @@ class TestTheAnswer:
         assert edition.state == EditionState.ADOPTED
 
     @pytest.mark.slow
-    def test_what_was_about_no_edition_is_decided_again_once_and_for_all(self, executive, scrutiny):
+    def test_decision_without_edition_is_reconsidered_once(self, executive, scrutiny):
         with clock(THURSDAY):
             lease = settle(executive, record(executive, item(executive), **WHY))
             publish.publish_notice(decision=lease, by=executive.clerk)
         accepted = accepted_call_in(executive, lease)
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
         with clock(may(20, 14)):
             agenda_item = item(executive)
@@ -498,14 +497,12 @@ class TestTheAnswer:
             assert_rejected("already_reconsidered", another)
 
     @pytest.mark.slow
-    def test_what_comes_before_nobody_by_itself_is_on_the_clerks_desk_until_it_is_decided_again(
-        self, executive, scrutiny
-    ):
+    def test_clerk_has_task_until_decision_is_reconsidered(self, executive, scrutiny):
         with clock(THURSDAY):
             lease = settle(executive, record(executive, item(executive), **WHY))
             publish.publish_notice(decision=lease, by=executive.clerk)
         accepted = accepted_call_in(executive, lease)
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
         due = f"Arrange for this called-in decision to be reconsidered: {lease.title}, {executive.body}"
         assert due in [each.sentence for each in todo.get_tasks(executive.clerk)]
 
@@ -514,11 +511,12 @@ class TestTheAnswer:
 
         assert due not in [each.sentence for each in todo.get_tasks(executive.clerk)]
 
-    def test_reversed_the_edition_is_not_adopted(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+    def test_rejection_on_reconsideration_ends_edition(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
             settle(
-                executive, record(executive, item(executive, pending_submission(edition_of(published))), Outcome.REJECTED, **WHY)
+                executive,
+                record(executive, item(executive, pending_submission(edition_of(published))), Outcome.REJECTED, **WHY),
             )
 
         edition = edition_of(published)
@@ -526,34 +524,32 @@ class TestTheAnswer:
         assert approval_status.adopted_pin(edition) is None
 
     @pytest.mark.slow
-    def test_council_answers_in_scrutinys_place_only_what_scrutiny_sent_there(
-        self, executive, scrutiny, published, call_in
-    ):
-        """Else the clerk of any committee of the council would end a call-in."""
+    def test_council_only_hears_call_ins_referred_by_scrutiny(self, executive, scrutiny, published, call_in):
+        """Otherwise the clerk of any council committee could end a call-in."""
         council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
         with pytest.raises(ActionError, match="Name the meeting of scrutiny"):
-            answer(council, call_in, CallInState.UPHELD, may(12, 14))
+            record_hearing(council, call_in, CallInState.UPHELD, may(12, 14))
         heard_at = CallInOutcomeForm(about=call_in).fields["heard_at"]
         assert not heard_at.queryset.exists()
         assert heard_at.help_text.startswith("No meeting of scrutiny is recorded as held since the request came.")
 
-        answer(scrutiny, call_in, CallInState.TO_COUNCIL, may(18, 14))
+        record_hearing(scrutiny, call_in, CallInState.TO_COUNCIL, may(18, 14))
         assert edition_of(published).effective_on is None
 
-        answer(council, call_in, CallInState.UPHELD, may(26, 14))
+        record_hearing(council, call_in, CallInState.UPHELD, may(26, 14))
 
         assert edition_of(published).effective_on == may(26).date()
 
-    def test_who_enters_the_answer_chooses_the_meeting_that_heard_it(self, scrutiny, call_in):
-        """Else one press would have whichever stands first answer it."""
-        meeting = heard(scrutiny, may(18, 14))
+    def test_hearing_form_has_no_default_meeting(self, scrutiny, call_in):
+        """Otherwise one click would record the first meeting listed as the hearing."""
+        meeting = held_meeting(scrutiny, may(18, 14))
 
         choices = [value for value, _ in CallInOutcomeForm(about=call_in).fields["heard_at"].choices]
 
         assert [str(value) for value in choices] == ["", str(meeting.pk)]
         assert CallInOutcomeForm(about=call_in).fields["heard_at"].help_text == ""
 
-    def test_a_scrutiny_board_entered_as_another_kind_answers_once_its_terms_say_so(self, executive, call_in):
+    def test_misclassified_scrutiny_board_can_hear_once_terms_are_fixed(self, executive, call_in):
         mistaken = board("Health Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE)
         with clock(may(18, 14)):
             meeting = settle(mistaken, record(mistaken, item(mistaken))).agenda_item.meeting
@@ -572,12 +568,10 @@ class TestTheAnswer:
             assert CallInOutcomeForm(about=call_in).fields["heard_at"].queryset.get() == meeting
             call_in_actions.answer_call_in(heard_at=meeting, **answering)
 
-    def test_only_a_meeting_that_was_held_and_hears_call_ins_answers(
-        self, executive, scrutiny, send_board, published, call_in
-    ):
+    def test_hearing_requires_held_scrutiny_meeting(self, executive, scrutiny, send_board, published, call_in):
         with clock(may(18, 14)):
             planned = schedule.schedule_meeting(body=scrutiny.body, starts_at=may(19, 14), by=scrutiny.clerk)
-        other = heard(send_board, may(18, 14))
+        other = held_meeting(send_board, may(18, 14))
         answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved."}
 
         assert_rejected(
@@ -596,33 +590,35 @@ class TestTheAnswer:
             **answering,
         )
 
-    def test_withdrawn_before_anybody_heard_it_the_decision_stands_from_that_day(self, executive, published, call_in):
+    def test_withdrawn_call_in_lets_decision_take_effect_that_day(self, executive, published, call_in):
         with clock(may(12, 14)):
-            assert_rejected("reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk)
+            assert_rejected(
+                "reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk
+            )
             call_in_actions.end_call_in(call_in=call_in, reason="Both withdrew it.", by=executive.clerk)
 
-            told = follow_up.describe(follow_up.for_decision(published))
+            sentences = follow_up.describe(follow_up.for_decision(published))
 
         edition = edition_of(published)
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(12).date())
-        assert "This decision was called in and stands. The call-in ended without a hearing." in told
+        assert "This decision was called in and stands. The call-in ended without a hearing." in sentences
         assert not decision_selectors.call_ins_open().exists()
 
-    def test_it_is_answered_once(self, executive, scrutiny, published, call_in):
-        answer(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
+    def test_result_is_recorded_once(self, executive, scrutiny, published, call_in):
+        record_hearing(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
 
         with pytest.raises(Exception, match="cannot become"):
-            answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
+            record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
 
 
 @pytest.mark.slow
-class TestEnteredOnceItsTextIsInForce:
-    """The request came on the last afternoon, and the clerk enters it on Monday."""
+class TestLoggedAfterEditionIsInForce:
+    """The request arrived on the last afternoon, and the clerk logs it on Monday."""
 
     @pytest.fixture(scope="class")
     @classmethod
     def module_data(cls, module_data):
-        """What was in force `before`, what took its place, and then the call-in."""
+        """An earlier edition (`before`), the one that superseded it, and the call-in."""
         made = deepcopy(module_data)
         executive, published = made["executive"], made["published"]
         with databases.rolled_back():
@@ -650,54 +646,52 @@ class TestEnteredOnceItsTextIsInForce:
     def call_in(self, initial_data):
         return initial_data["call_in"]
 
-    def stand(self, published, before):
+    def edition_states(self, published, before):
         before.refresh_from_db()
         return edition_of(published).state, before.state
 
-    def test_it_waits_again_and_the_one_before_it_is_in_force(self, executive, before, published, call_in):
+    def test_edition_is_suspended_and_previous_one_restored(self, executive, before, published, call_in):
         with clock(may(11, 10)):
             call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
             assert adopt.bring_due_into_force(by=BY) == []
             in_force = document_selectors.get_document_overview(before.document).in_force
 
-        assert self.stand(published, before) == (EditionState.ADOPTED, EditionState.IN_FORCE)
+        assert self.edition_states(published, before) == (EditionState.ADOPTED, EditionState.IN_FORCE)
         assert in_force == before
         assert [each.page.live for each in (edition_of(published), before)] == [False, True]
         assert integrity.verify().problems == ()
 
-    def test_not_valid_it_is_in_force_anew_from_the_same_day(self, executive, before, published, call_in):
+    def test_invalid_request_restores_original_effective_date(self, executive, before, published, call_in):
         with clock(may(11, 10)):
             call_in_actions.refuse_call_in(call_in=call_in, reason="One signed twice.", by=executive.clerk)
 
-        assert self.stand(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
+        assert self.edition_states(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
         assert edition_of(published).effective_on == may(9).date()
 
-    def test_upheld_it_is_in_force_from_the_day_on_which_it_was_heard(
-        self, executive, scrutiny, before, published, call_in
-    ):
+    def test_upheld_edition_is_in_force_from_hearing_date(self, executive, scrutiny, before, published, call_in):
         accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
 
-        answer(scrutiny, accepted, CallInState.UPHELD, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.UPHELD, may(18, 14))
 
-        assert self.stand(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
+        assert self.edition_states(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
         assert edition_of(published).effective_on == may(18).date()
 
-    def test_sent_back_it_is_before_its_decision_maker_again(self, executive, scrutiny, before, published, call_in):
+    def test_referred_back_edition_returns_to_decision_maker(self, executive, scrutiny, before, published, call_in):
         accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
 
-        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
 
-        assert self.stand(published, before) == (EditionState.IN_GOVERNANCE, EditionState.IN_FORCE)
+        assert self.edition_states(published, before) == (EditionState.IN_GOVERNANCE, EditionState.IN_FORCE)
 
 
 @pytest.mark.slow
-def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_another_document(executive, send_board, published):
+def test_suspension_does_not_restore_another_documents_edition(executive, send_board, published):
     other = editions.create_document(
         title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send_board.body, by=BY
     )
-    told = {"slug": "2019", "title": "2019", "source": "A paper", "by": BY}
+    kwargs = {"slug": "2019", "title": "2019", "source": "A paper", "by": BY}
     with clock(may(9, 1)):
-        ended = historic.import_edition(document=other, state=EditionState.SUPERSEDED, **told)
+        ended = historic.import_edition(document=other, state=EditionState.SUPERSEDED, **kwargs)
         with chain.write_transaction():
             chain.save_with_entry(ended, action="edition.superseded", by=BY)
         adopt.bring_due_into_force(by=BY)
@@ -711,8 +705,8 @@ def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_anothe
 
 
 @pytest.mark.slow
-class TestWhatHappenedMeanwhile:
-    """A call-in is answered weeks after it came, and the bodies go on until then."""
+class TestChangesBeforeHearing:
+    """A hearing comes weeks after the request, and other decisions can be taken meanwhile."""
 
     @pytest.fixture
     def call_in(self, executive, published):
@@ -733,26 +727,24 @@ class TestWhatHappenedMeanwhile:
                 record(executive, item(executive), kind=Decision.Kind.CORRECTION, concerns=decision, **WHY),
             )
 
-    def test_a_new_text_stays_before_its_bodies(self, executive, scrutiny, rescinded, call_in):
+    def test_resubmitted_text_is_unaffected(self, executive, scrutiny, rescinded, call_in):
         with clock(may(13, 14)):
             write(rescinded, "Every child and every parent is heard.", author=executive.lead)
-            anew = submit(rescinded, Route.objects.get(), executive)
+            resubmission = submit(rescinded, Route.objects.get(), executive)
 
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
-        assert pending_submission(rescinded) == anew
+        assert pending_submission(rescinded) == resubmission
 
-    def test_what_was_taken_back_or_given_up_does_not_come_back(self, executive, scrutiny, rescinded, call_in):
+    def test_withdrawn_edition_stays_withdrawn(self, executive, scrutiny, rescinded, call_in):
         submit_actions.withdraw_edition(edition=rescinded, reason="It is not wanted.", by=executive.lead)
 
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
         rescinded.refresh_from_db()
         assert rescinded.state == EditionState.WITHDRAWN
 
-    def test_a_correction_of_its_minutes_lets_no_decision_past_its_call_in(
-        self, executive, scrutiny, published, call_in
-    ):
+    def test_correction_does_not_bypass_call_in(self, executive, scrutiny, published, call_in):
         correction = self.corrected(executive, published, may(12, 14))
         with clock(may(13)):
             assert adopt.effective_date(edition_of(published).passages.get()) is None
@@ -767,20 +759,18 @@ class TestWhatHappenedMeanwhile:
                 by=executive.clerk,
             )
 
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
         edition = edition_of(published)
         assert edition.state == EditionState.IN_GOVERNANCE
         assert pending_submission(edition).body == executive.body
 
     @pytest.mark.parametrize("first", [Outcome.REJECTED, Outcome.NOTED, Outcome.AGREED_IN_PRINCIPLE])
-    def test_what_the_minutes_first_called_less_can_be_called_in_once_they_say_that_it_was_approved(
-        self, executive, scrutiny, first
-    ):
+    def test_outcome_corrected_to_approval_gets_own_call_in_period(self, executive, scrutiny, first):
         with clock(THURSDAY):
-            said = settle(executive, record(executive, another_edition(executive), outcome=first, **WHY))
-            publish.publish_notice(decision=said, by=executive.clerk)
-        correction = self.corrected(executive, said, may(5, 14))
+            original = settle(executive, record(executive, another_edition(executive), outcome=first, **WHY))
+            publish.publish_notice(decision=original, by=executive.clerk)
+        correction = self.corrected(executive, original, may(5, 14))
         assert edition_of(correction).effective_on is None
         assert effective_dates.unpublished_decisions([executive.body]) == [correction]
 
@@ -789,13 +779,11 @@ class TestWhatHappenedMeanwhile:
         assert edition_of(correction).effective_on == may(14).date()
         call_in = accepted_call_in(executive, correction)
         assert edition_of(correction).effective_on is None
-        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
 
         assert pending_submission(edition_of(correction)).body == executive.body
 
-    def test_a_notice_of_what_was_decided_on_an_older_text_brings_the_newer_one_into_force_no_earlier(
-        self, executive, send_board
-    ):
+    def test_notice_for_older_text_does_not_change_effective_date(self, executive, send_board):
         with clock(THURSDAY):
             edition, along = draft(executive, slug="2027"), route(send_board, executive)
             submit(edition, along, executive)
@@ -813,7 +801,7 @@ class TestWhatHappenedMeanwhile:
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, may(9).date())
 
-    def test_what_was_corrected_before_it_was_published_is_still_to_be_published(self, executive, decision):
+    def test_corrected_decision_still_needs_notice(self, executive, decision):
         self.corrected(executive, decision, may(5, 14))
         assert edition_of(decision).effective_on is None
         assert effective_dates.unpublished_decisions([executive.body]) == [decision]
@@ -825,8 +813,8 @@ class TestWhatHappenedMeanwhile:
         assert effective_dates.unpublished_decisions([executive.body]) == []
 
 
-def test_clocks_going_forward_move_no_hour(executive):
-    """The clocks go forward on Sunday, 29 March 2026: the time ends at four o’clock of the people, all the same."""
+def test_deadline_is_local_time_across_dst_change(executive):
+    """The clocks go forward on Sunday 29 March 2026. The period still ends at 16:00 local time."""
     with clock(datetime(2026, 3, 26, 11, tzinfo=UTC)):
         decided = settle(executive, record(executive, item(executive), **WHY))
         publish.publish_notice(decision=decided, by=executive.clerk)
