@@ -29,7 +29,7 @@ SECONDS = 60
 
 def main(sizes: list[int]) -> None:
     if "TEST_SEARCH_URL" not in os.environ:
-        print("No search cluster here: install Java 17 and Maven, or name one in TEST_SEARCH_URL.")
+        print("No search cluster found: install Java 17 and Maven, or set TEST_SEARCH_URL.")
         return
     baseline: dict[bool, float] = {}
     for documents in sizes:

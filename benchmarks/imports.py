@@ -168,12 +168,12 @@ def measure_ratio(number: int) -> None:
         pairs.append([a / b for a, b in zip(importing, inserting, strict=True)])
         count = sum(map(len, rows.values()))
         print(
-            f"{number} services, {count} rows: import {importing[0]:.1f} s of the processor, {importing[1]:.1f} s by "
-            f"the clock; bare bulk inserts {inserting[0]:.1f} s and {inserting[1]:.1f} s",
+            f"{number} services, {count} rows: import {importing[0]:.1f} s CPU, {importing[1]:.1f} s "
+            f"elapsed; bare bulk inserts {inserting[0]:.1f} s and {inserting[1]:.1f} s",
             flush=True,
         )
-    for name, ratios in zip(("processor", "clock"), zip(*pairs, strict=True), strict=True):
-        print(f"ratio by the {name}: {median(ratios):.2f} (each pair: {', '.join(f'{value:.2f}' for value in ratios)})")
+    for name, ratios in zip(("CPU time", "elapsed time"), zip(*pairs, strict=True), strict=True):
+        print(f"ratio of {name}: {median(ratios):.2f} (each pair: {', '.join(f'{value:.2f}' for value in ratios)})")
 
 
 def timed(work: Callable[[], None]) -> tuple[float, float]:

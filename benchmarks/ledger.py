@@ -137,7 +137,7 @@ def main(entries: int) -> None:
     assert root == tree.root()
     proof_seconds, _ = timed(lambda: [tree.inclusion(index) for index in range(0, entries, max(1, entries // 1000))])
     print(
-        f"a checkpoint: {entries / build_seconds:,.0f} entries a second to grow its tree, {entries / root_seconds:,.0f} to compare "
+        f"a checkpoint: {entries / build_seconds:,.0f} entries a second to build its tree, {entries / root_seconds:,.0f} to compare "
         f"it with an export; a proof of one decision in {proof_seconds / min(entries, 1000) * 1e6:.0f} microseconds"
     )
 

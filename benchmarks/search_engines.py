@@ -180,13 +180,13 @@ def build_full_pipeline() -> Engine:
             relaxations(parsed, result)
         return result.total
 
-    return Engine("ours, as a family asks", ask)
+    return Engine("ours, full pipeline", ask)
 
 
 def build_cluster(listings: list[Listing]) -> Engine:
     """Build a separate index on the cluster at TEST_SEARCH_URL."""
     from search.backends.elasticsearch.backend import ClusterEngine  # noqa: PLC0415 only where a cluster is named
-    from search.backends.elasticsearch.client import connect  # noqa: PLC0415 likewise
+    from search.backends.elasticsearch.client import connect  # noqa: PLC0415 (as above)
 
     engine = ClusterEngine(connect(CLUSTER.split(",")), "signpost-benchmark")
     engine.replace_all(("listing", listing.as_document()) for listing in listings)
@@ -373,7 +373,7 @@ def measure_memory(path: str) -> None:
         engine.search(SearchRequest(" ".join(rng.sample(words[5:400], k=2))))
         engine.search(SearchRequest(filters={"need": ("need-1",)}))
     private, shared = (after - baseline for after, baseline in zip(resident_memory(), before, strict=True))
-    print(f"  memory above the same worker without an index: {private:.0f} MB its own, and {shared:.0f} MB of the file, shared by all workers", flush=True)  # fmt: skip
+    print(f"  memory above the same worker without an index: {private:.0f} MB private, and {shared:.0f} MB of the file, shared by all workers", flush=True)  # fmt: skip
 
 
 def resident_memory() -> tuple[float, float]:

@@ -76,31 +76,31 @@ def main(documents: int) -> None:
 
     started = time.perf_counter()
     thesaurus = Thesaurus(groups)
-    print(f"making {SYNONYMS} synonyms ready, once a version: {(time.perf_counter() - started) * 1000:.0f} ms")
-    report("looking a question up in them", thesaurus.concepts, queries)
+    print(f"compiling {SYNONYMS} synonyms, once per version: {(time.perf_counter() - started) * 1000:.0f} ms")
+    report("synonym lookup", thesaurus.concepts, queries)
     with lexicon_thesaurus.override_synonyms(()):
         prefixes = [random_prefix(query, rng) for query in queries]
         report("suggestions, from two letters on", suggestions, prefixes)
-        report("suggestions for one slip", suggestions, [add_typo(query, rng) for query in queries])
+        report("suggestions for one typo", suggestions, [add_typo(query, rng) for query in queries])
         compare(
             "suggestions, against raw FTS5, best eight titles",
             suggestions,
             build_raw_prefix_search(documents),
             prefixes,
         )
-        report("a question without slips", spelling.corrected, queries)
-        report("a question with one slip", spelling.corrected, [add_typo(query, rng) for query in queries])
+        report("a query without typos", spelling.corrected, queries)
+        report("a query with one typo", spelling.corrected, [add_typo(query, rng) for query in queries])
         report("a search", lambda text: engine().search(SearchRequest(text)), queries)
     report("the same with synonyms", lambda text: search_with_synonyms(thesaurus, text), queries)
-    report("hearing danger", crisis_detection.detect_themes, queries)
+    report("crisis detection", crisis_detection.detect_themes, queries)
 
 
 def search_with_synonyms(thesaurus: Thesaurus, text: str) -> object:
     return engine().search(SearchRequest(text, concepts=thesaurus.concepts(text)))
 
 
-def random_prefix(question: str, rng: random.Random) -> str:
-    return question[: rng.randint(2, max(2, min(len(question), 8)))]
+def random_prefix(query: str, rng: random.Random) -> str:
+    return query[: rng.randint(2, max(2, min(len(query), 8)))]
 
 
 def add_typo(query: str, rng: random.Random) -> str:
@@ -134,15 +134,15 @@ def compare(label: str, ours: Callable[[str], object], peer: Callable[[str], obj
     print(f"{label}: {statistics.median(ratios):.1f} times its time, median of {len(ratios)} pairs")
 
 
-def time_query(work: Callable[[str], object], question: str) -> float:
+def time_query(work: Callable[[str], object], query: str) -> float:
     started = time.perf_counter()
-    work(question)
+    work(query)
     return (time.perf_counter() - started) * 1000
 
 
-def report(what: str, work: Callable[[str], object], queries: Iterable[str]) -> None:
+def report(label: str, work: Callable[[str], object], queries: Iterable[str]) -> None:
     times = sorted(time_query(work, query) for query in queries)
-    print(f"{what}: {times[len(times) // 2]:.2f} ms, 95th percentile {times[int(0.95 * (len(times) - 1))]:.2f}")
+    print(f"{label}: {times[len(times) // 2]:.2f} ms, 95th percentile {times[int(0.95 * (len(times) - 1))]:.2f}")
 
 
 if __name__ == "__main__":

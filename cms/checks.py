@@ -30,7 +30,7 @@ def _describe_problems() -> str:
 def _check_crisis_contacts() -> Iterator[str]:
     errors = list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=dates.today()))
     if errors:
-        yield "People in danger would be sent to numbers that may be wrong."
+        yield "The crisis contacts may be out of date."
         yield from errors
         yield "Compare each number with the organisation's own website, then run: manage.py crisis_contacts --confirmed-by EMAIL"
 
@@ -38,7 +38,7 @@ def _check_crisis_contacts() -> Iterator[str]:
 def _check_mail_sender() -> Iterator[str]:
     """Most mail servers reject mail without a real sender, or treat it as spam."""
     if settings.EMAIL_HOST and "@" not in settings.MAIL_FROM:
-        yield "Mail would leave without a sender. Set MAIL_FROM to an address of yours, such as local-offer@council.gov.uk."
+        yield "Email has no sender address. Set MAIL_FROM to a council address, such as local-offer@council.gov.uk."
 
 
 def check() -> None:

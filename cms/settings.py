@@ -47,7 +47,7 @@ CSRF_TRUSTED_ORIGINS = [f"{_site.scheme}://{_site.netloc}"]
 # Overrides the date for search and freshness checks. The ledger always uses the real date.
 TODAY = date.fromisoformat(env("TODAY")) if env("TODAY", default="") else None
 if TODAY and IS_HTTPS:
-    raise ImproperlyConfigured("TODAY is for tests and demonstrations. Remove it, or serve SITE_URL without https.")
+    raise ImproperlyConfigured("TODAY is only for tests and demos. Unset it, or use an http SITE_URL.")
 
 # Applications
 
@@ -151,7 +151,7 @@ else:
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
 SEARCH_URL = env.list("SEARCH_URL", default=[])
 if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
-    raise ImproperlyConfigured("Each address of SEARCH_URL has to begin with http:// or https://.")
+    raise ImproperlyConfigured("Each URL in SEARCH_URL must start with http:// or https://.")
 # Unique per site, because sites may share a cluster. All of a site's web servers use the same index.
 SEARCH_INDEX = env("SEARCH_INDEX", default="") or re.sub(r"[^a-z0-9.]+", "-", f"signpost-{_site.netloc}".lower())
 SEARCH_API_KEY = env("SEARCH_API_KEY", default="")

@@ -1,7 +1,7 @@
 import java.util.concurrent.CountDownLatch;
 import org.codelibs.opensearch.runner.OpenSearchRunner;
 
-/** One node of a search cluster on this machine: name, folder, its HTTP and transport port, and all transport ports. */
+/** A local cluster node. Arguments: name, folder, HTTP port, transport port, all transport addresses, all node names. */
 public class SearchNode {
     public static void main(String[] arguments) throws Exception {
         String name = arguments[0], folder = arguments[1], http = arguments[2], transport = arguments[3];

@@ -63,7 +63,7 @@ def cluster(nodes: int = 1) -> Iterator[list[Node]]:
             ]  # fmt: skip
             with (folder / f"{name}.log").open("wb") as log:
                 # Use a new process session, so that Ctrl-C reaches only this process, which stops the nodes cleanly.
-                process = subprocess.Popen(command, stdout=log, stderr=log, cwd=folder, start_new_session=True)  # noqa: S603 our own words
+                process = subprocess.Popen(command, stdout=log, stderr=log, cwd=folder, start_new_session=True)  # noqa: S603 (trusted arguments)
             started.append(Node(name, f"http://127.0.0.1:{http}", process))
         _wait_for(started, folder)
         yield started
@@ -86,9 +86,9 @@ def _wait_for(nodes: list[Node], folder: Path) -> None:
         for node in nodes:
             if node.process.poll() is not None:
                 log_tail = (folder / f"{node.name}.log").read_text(errors="replace")[-2000:]
-                raise RuntimeError(f"{node.name} of the search cluster ended:\n{log_tail}")
+                raise RuntimeError(f"{node.name} of the search cluster exited:\n{log_tail}")
         try:
-            with urllib.request.urlopen(health, timeout=10) as response:  # noqa: S310 our own address
+            with urllib.request.urlopen(health, timeout=10) as response:  # noqa: S310 (a local URL)
                 if response.status == 200:
                     return
         except (urllib.error.URLError, TimeoutError, ConnectionError):
@@ -120,7 +120,7 @@ def _jars() -> Path:
         shutil.rmtree(jars, ignore_errors=True)
         command = [maven, "-q", "-B", "-f", str(HERE / "pom.xml"), "dependency:copy-dependencies"]
         chosen = [f"-Dopensearch={version}"] if version else []
-        subprocess.run([*command, *chosen, f"-DoutputDirectory={jars}"], check=True, stdout=sys.stderr)  # noqa: S603 our own words
+        subprocess.run([*command, *chosen, f"-DoutputDirectory={jars}"], check=True, stdout=sys.stderr)  # noqa: S603 (trusted arguments)
         marker.write_bytes(pom)
     return jars
 
@@ -143,8 +143,8 @@ def main(nodes: int, command: list[str]) -> int:
         with cluster(nodes) as started:
             urls = ",".join(node.url for node in started)
             if command:
-                return subprocess.call(command, env=os.environ | {"TEST_SEARCH_URL": urls})  # noqa: S603 as asked
-            print(f"A search cluster ({nodes} nodes) runs here until you press Ctrl-C. In another terminal:\n")  # noqa: T201
+                return subprocess.call(command, env=os.environ | {"TEST_SEARCH_URL": urls})  # noqa: S603 (the user's own command)
+            print(f"A search cluster ({nodes} nodes) is running until you press Ctrl-C. In another terminal:\n")  # noqa: T201
             print(f"  export SEARCH_URL={urls}\n  make run\n", flush=True)  # noqa: T201
             signal.pause()
     except KeyboardInterrupt:

@@ -18,33 +18,33 @@ class Account:
     first_name: str
     last_name: str
     group: str
-    does: str
+    description: str
 
 
 ACCOUNTS = (
-    Account("editor@example.org", "Edie", "Ashworth", "Editor", "keeps listings and guides true"),
-    Account("moderator@example.org", "Mo", "Calloway", "Moderator", "answers comments, reads what may speak of danger"),
+    Account("editor@example.org", "Edie", "Ashworth", "Editor", "maintains listings and guides"),
+    Account("moderator@example.org", "Mo", "Calloway", "Moderator", "responds to comments and safeguarding alerts"),
     Account("lead@example.org", "Leo", "Hartnell", "Lead officer", "writes the strategy and submits it"),
-    Account("clerk@example.org", "Clare", "Okafor", "Governance officer", "clerk of both boards: records decisions"),
-    Account("chair@example.org", "Priya", "Dunmore", "Chair", "chairs the SEND and AP Partnership Board: confirms"),
-    Account("hwb-chair@example.org", "Martin", "Sayle", "Chair", "chairs the Health and Wellbeing Board: confirms"),
-    Account("cabinet@example.org", "Nkechi", "Frost", "Chair", "Cabinet Member: decides alone, and confirms it"),
-    Account("scrutiny@example.org", "Sunniva", "Aldous", "Scrutiny officer", "looks after scrutiny and its call-ins"),
-    Account("monitoring@example.org", "Mona", "Tressider", "Monitoring officer", "takes private words from the public"),
-    Account("dpo@example.org", "Dipo", "Farrow", "Data protection officer", "agrees to erasures, exports for requests"),
+    Account("clerk@example.org", "Clare", "Okafor", "Governance officer", "clerk to both boards; records decisions"),
+    Account("chair@example.org", "Priya", "Dunmore", "Chair", "confirms SEND and AP Partnership Board decisions"),
+    Account("hwb-chair@example.org", "Martin", "Sayle", "Chair", "confirms Health and Wellbeing Board decisions"),
+    Account("cabinet@example.org", "Nkechi", "Frost", "Chair", "Cabinet Member; confirms individual decisions"),
+    Account("scrutiny@example.org", "Sunniva", "Aldous", "Scrutiny officer", "manages scrutiny and call-ins"),
+    Account("monitoring@example.org", "Mona", "Tressider", "Monitoring officer", "redacts published text"),
+    Account(
+        "dpo@example.org", "Dipo", "Farrow", "Data protection officer", "handles erasures and subject access requests"
+    ),
     Account(
         "member@example.org",
         "Rosa",
         "Lindqvist",
         "Board member",
-        "reads the papers of her board, says how far her actions are",
+        "reads board papers and updates actions",
     ),
-    Account(
-        "owner@example.org", "Olu", "Merridew", "Action owner", "was asked to do something, and says how far it is"
-    ),
-    Account("responder@example.org", "Rhys", "Tolland", "Responder", "answers scrutiny for the Cabinet Member"),
-    Account("auditor@example.org", "Aude", "Kessler", "Auditor", "sees all, changes nothing"),
-    Account("admin@example.org", "Adam", "Birchall", "Administrator", "accounts and settings"),
+    Account("owner@example.org", "Olu", "Merridew", "Action owner", "updates progress on assigned actions"),
+    Account("responder@example.org", "Rhys", "Tolland", "Responder", "responds to scrutiny for the Cabinet Member"),
+    Account("auditor@example.org", "Aude", "Kessler", "Auditor", "has read-only access to everything"),
+    Account("admin@example.org", "Adam", "Birchall", "Administrator", "manages accounts and settings"),
 )
 
 

@@ -20,9 +20,10 @@ from governance.exports.registry import FORMATS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
-from localoffer.lib.outline import Bullets, Heading, Report, Paragraph, Part, CommentExtract, Table
+from localoffer.exceptions import ActionError as LocalOfferError
+from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paragraph, Part, Report, Table
 from localoffer.reports import governance_port
-from localoffer.reports.governance_port import NotPlacedError, ApprovalStatus
+from localoffer.reports.governance_port import ApprovalStatus
 
 # The system creates the draft, and the document's lead officer submits it.
 BY = System("local-offer")
@@ -37,8 +38,10 @@ class GovernanceBoards:
     """Implements `localoffer.reports.governance_port.Boards`."""
 
     @transaction.atomic
-    def place(self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
-        """Create a draft edition, with its page, for the document of this kind. Raises NotPlacedError.
+    def place(
+        self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None
+    ) -> Page:
+        """Create a draft edition, with its page, for the document of this kind. Raises the Local Offer's ActionError.
 
         Once adopted, it supersedes the edition whose page is `follows`.
         """
@@ -46,8 +49,9 @@ class GovernanceBoards:
         index_page = StrategiesPage.objects.first()
         if document is None or index_page is None:
             name = Document.Kind(kind).label
-            raise NotPlacedError(
-                f"There is no “{name}” document yet. Ask a lead officer to add one in the Governance menu."
+            raise LocalOfferError(
+                f"There is no “{name}” document yet. Ask a lead officer to add one in the Governance menu.",
+                code="draft_not_created",
             )
         model = editions.page_model_for(document)
         slug = slugify(period.replace("/", "-"))
@@ -55,7 +59,7 @@ class GovernanceBoards:
         assert isinstance(page, EditionPage)
         page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.parts)))
         if errors := editions.validate_create_edition(document=document, slug=slug):
-            raise NotPlacedError(" ".join(errors))
+            raise LocalOfferError(" ".join(errors), code="draft_not_created")
         index_page.add_child(instance=page)
         page.save_revision(user=by)
         try:
@@ -69,7 +73,7 @@ class GovernanceBoards:
                 predecessor=document.editions.filter(page=follows).first() if follows else None,
             )
         except ActionError as error:
-            raise NotPlacedError(str(error)) from error
+            raise LocalOfferError(str(error), code="draft_not_created") from error
         return page
 
     def standing(self, page: Page) -> ApprovalStatus:
@@ -86,7 +90,9 @@ class GovernanceBoards:
         if not PDF.is_available():
             return None
         parts = tuple(element for part in paper.parts for element in _to_outline(part))
-        return PDF.render(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request))
+        return PDF.render(
+            outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request)
+        )
 
     def can_print(self) -> bool:
         return PDF.is_available()

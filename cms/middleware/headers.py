@@ -47,7 +47,7 @@ class HeadersMiddleware:
         response = self.get_response(request)
         response.headers.setdefault("Permissions-Policy", PERMISSIONS_POLICY)
         if request.path.startswith("/admin/"):
-            response._csp_update = ADMIN_POLICY  # type: ignore[attr-defined]  # django-csp's own way in
+            response._csp_update = ADMIN_POLICY  # type: ignore[attr-defined]  # the attribute that django-csp reads
         if {settings.SESSION_COOKIE_NAME, cookie.COOKIE} & request.COOKIES.keys():
             # Stop proxies and shared computers from showing one user's pages to another.
             response.headers.setdefault("Cache-Control", "private, no-cache")

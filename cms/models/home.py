@@ -11,9 +11,9 @@ from wagtail.admin.panels import FieldPanel
 from wagtail.models import Page
 
 from localoffer.feedback.selectors import get_latest_change
-from localoffer.listings.sessions import group_by_day, first_per_listing, get_week, get_weekend_sessions
+from localoffer.listings.sessions import first_per_listing, get_week, get_weekend_sessions, group_by_day
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.search.browse import get_age_links, get_need_area_links, get_common_need_links
+from localoffer.search.browse import get_age_links, get_common_need_links, get_need_area_links
 from search.crisis import detection as crisis_detection
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
@@ -28,7 +28,7 @@ class NavigationLink:
 
     text: str
     href: str
-    says: str = ""
+    description: str = ""
     count: int | None = None
 
 

@@ -26,7 +26,7 @@ def linkify_contacts(html: str) -> SafeString:
         else:
             parts.append(_linkify_text(part, previous_text))
             previous_text = part if part.strip() else previous_text
-    return mark_safe("".join(parts))  # noqa: S308 (it was safe before; only links to its own figures are added)
+    return mark_safe("".join(parts))  # noqa: S308 (the input is safe, and links contain only matched text)
 
 
 def _linkify_text(text: str, previous_text: str) -> str:

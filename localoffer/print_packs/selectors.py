@@ -59,24 +59,24 @@ class Pack:
     parts: tuple[SearchLink, ...]
 
 
-def build_pack(asked: PackFilters, *, today: date) -> Pack:
+def build_pack(filters: PackFilters, *, today: date) -> Pack:
     """Return the pack as of `today`. Listings that are not tied to a place appear in every area's pack."""
     services = Service.objects.published().not_over(today)
-    for vocabulary, code in (("need", asked.need), ("topic", asked.topic)):
+    for vocabulary, code in (("need", filters.need), ("topic", filters.topic)):
         if code:
             services = services.about(vocabulary, [code])
-    if asked.age is not None:
-        services = services.for_age(asked.age)
-    if asked.area:
-        in_area = Q(places__location__postal_code__iregex=rf"^\s*{re.escape(asked.area)}\s*([0-9][A-Za-z]{{2}})?\s*$")
+    if filters.age is not None:
+        services = services.for_age(filters.age)
+    if filters.area:
+        in_area = Q(places__location__postal_code__iregex=rf"^\s*{re.escape(filters.area)}\s*([0-9][A-Za-z]{{2}})?\s*$")
         services = services.filter(in_area | Q(places=None) | ~Q(reach=Reach.PLACE))
     parts = Paginator(services.order_by("name", "pk").distinct().with_parts(), MAX_LISTINGS)
-    page = parts.get_page(asked.part)
+    page = parts.get_page(filters.part)
     review_rules = load_rules()
     steps = (
         SearchLink(
             f"{part.start_index()} to {part.end_index()}",
-            replace(asked, part=str(part.number)).href,
+            replace(filters, part=str(part.number)).href,
             is_here=part.number == page.number,
         )
         for part in parts

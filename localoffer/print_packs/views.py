@@ -43,7 +43,7 @@ class PackForm(forms.Form):
             data[name] = merged.get(str(code), code)  # a bookmarked URL may use a merged term's code
         super().__init__(data)
         for name, empty_label in CHOICES.items():
-            self.fields[name].choices = [  # type: ignore[attr-defined]  # a choice field's
+            self.fields[name].choices = [  # type: ignore[attr-defined]  # it is a ChoiceField
                 ("", empty_label),
                 *((term.code, term.name) for term in terms[name]),
             ]

@@ -14,7 +14,7 @@ from localoffer.lib.outline import serialize_report
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import build_annual_report
-from localoffer.reports.governance_port import NotPlacedError, get_boards
+from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import ShortBreaks, build_statement_paper, get_short_breaks
 from search.lib import dates
 from search.lib.dates import AcademicYear
@@ -108,19 +108,16 @@ def create_report_draft(report: AnnualReport, *, by: AbstractBaseUser) -> None:
     locked = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
     if errors := validate_report_draft(locked):
         raise ActionError.from_errors(errors)
-    try:
-        period = str(locked.year) if locked.version == 1 else f"{locked.year}, version {locked.version}"
-        follows = locked.before.page if locked.before else None
-        locked.page = get_boards().place(REPORT, period, locked.paper, by, follows=follows)
-    except NotPlacedError as error:
-        raise ActionError(str(error), code="draft_not_created") from error
+    period = str(locked.year) if locked.version == 1 else f"{locked.year}, version {locked.version}"
+    follows = locked.before.page if locked.before else None
+    locked.page = get_boards().place(REPORT, period, locked.paper, by, follows=follows)
     locked.save(update_fields=["page"])
     log(instance=locked, action="localoffer.report.place", user=by)
 
 
-def validate_statement_draft(held: ShortBreaks) -> list[str]:
+def validate_statement_draft(breaks: ShortBreaks) -> list[str]:
     """Return the errors that prevent creating a draft of the short breaks statement for approval."""
-    if held.statement.is_written():
+    if breaks.statement.is_written():
         return []
     return [
         ErrorDetail(
@@ -140,10 +137,7 @@ def create_statement_draft(*, by: AbstractBaseUser) -> None:
     breaks = get_short_breaks()
     if errors := validate_statement_draft(breaks):
         raise ActionError.from_errors(errors)
-    try:
-        period = f"{breaks.statement.reviewed_on:%B %Y}"
-        breaks.statement.page = get_boards().place(STATEMENT, period, build_statement_paper(breaks), by)
-    except NotPlacedError as error:
-        raise ActionError(str(error), code="draft_not_created") from error
+    period = f"{breaks.statement.reviewed_on:%B %Y}"
+    breaks.statement.page = get_boards().place(STATEMENT, period, build_statement_paper(breaks), by)
     breaks.statement.save()
     log(instance=breaks.statement, action="localoffer.report.place", user=by)

@@ -26,9 +26,9 @@ def csv_response(paper: Report) -> HttpResponse:
     return _attachment_response(paper, as_csv(paper).encode("utf-8-sig"), "csv", "text/csv; charset=utf-8")
 
 
-def pdf_response(paper: Report, worth: str, request: HttpRequest) -> HttpResponse:
+def pdf_response(paper: Report, status_note: str, request: HttpRequest) -> HttpResponse:
     """Return the report as a PDF download. Raises Http404 if PDF rendering is unavailable."""
-    content = get_boards().pdf(paper, worth, request)
+    content = get_boards().pdf(paper, status_note, request)
     if content is None:
         raise Http404
     return _attachment_response(paper, content, "pdf", "application/pdf")

@@ -13,10 +13,6 @@ from wagtail.models import Page
 from localoffer.lib.outline import Report
 
 
-class NotPlacedError(ValueError):
-    """The draft could not be created. The message gives the reason and the fix."""
-
-
 @dataclass(frozen=True, slots=True)
 class ApprovalStatus:
     """A draft's approval status as a sentence, and its public URL if it has one."""
@@ -26,8 +22,10 @@ class ApprovalStatus:
 
 
 class Boards(Protocol):
-    def place(self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
-        """Create a draft of `paper` for approval. `follows` is the version that it corrects. Raises NotPlacedError."""
+    def place(
+        self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None
+    ) -> Page:
+        """Create a draft of `paper` for approval. `follows` is the version that it corrects. Raises ActionError."""
 
     def standing(self, page: Page) -> ApprovalStatus:
         """Return the approval status of a draft."""
@@ -50,5 +48,5 @@ def register(boards: Boards) -> None:
 def get_boards() -> Boards:
     """Return the registered implementation. Raises LookupError if there is none."""
     if not _registered:
-        raise LookupError("No app has said where boards decide.")
+        raise LookupError("No Boards implementation is registered.")
     return _registered[-1]

@@ -22,7 +22,7 @@ class PublicReport:
     after: AnnualReport | None
 
     @property
-    def worth(self) -> str:
+    def status_note(self) -> str:
         """A status note shown above the report: publication date, corrections, omissions and approval status."""
         sentences = [f"Frozen on {self.report.frozen_on:%-d %B %Y}: it says what was true then."]
         if self.before:

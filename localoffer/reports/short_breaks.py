@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, time
 
-from localoffer.lib.outline import Bullets, Heading, Report, Paragraph, Part
+from localoffer.lib.outline import Bullets, Heading, Paragraph, Part, Report
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from localoffer.privacy.masking import masked
 from search.lib import dates
@@ -70,7 +70,7 @@ class ShortBreaks:
         return tuple(group.name for group in self.by_kind if not group.breaks)
 
     @property
-    def said(self) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    def sections(self) -> tuple[tuple[str, tuple[str, ...]], ...]:
         """The council's text as (heading, lines) pairs, omitting empty sections."""
         statement = self.statement
         parts = (
@@ -139,15 +139,15 @@ def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
         yield ShortBreakKind.DAY
 
 
-def build_statement_paper(held: ShortBreaks) -> Report:
+def build_statement_paper(short_breaks: ShortBreaks) -> Report:
     """Return the statement as a document for approval or printing."""
-    statement = held.statement
+    statement = short_breaks.statement
     day = f"{statement.reviewed_on:%-d %B %Y}" if statement.reviewed_on else ""
     return Report(
         title="Short breaks statement",
         subtitle=f"Looked at on {day}" if day else "",
         summary="What short breaks there are for disabled children and their carers, who can have them and how to ask.",
-        parts=tuple(_parts(held)),
+        parts=tuple(_parts(short_breaks)),
     )
 
 
@@ -159,7 +159,7 @@ def _parts(breaks: ShortBreaks) -> Iterator[Part]:
     yield Heading("Who can come")
     for group in breaks.by_tier:
         yield from _group_parts(group)
-    for title, paragraphs in breaks.said:
+    for title, paragraphs in breaks.sections:
         yield Heading(title)
         yield from map(Paragraph, paragraphs)
 
@@ -173,9 +173,9 @@ def _group_parts(group: BreakGroup) -> Iterator[Part]:
         yield Paragraph("We have nothing here yet.")
 
 
-def split_lines(words: str) -> tuple[str, ...]:
+def split_lines(text: str) -> tuple[str, ...]:
     """Return the non-empty lines, stripped."""
-    return tuple(line.strip() for line in words.splitlines() if line.strip())
+    return tuple(line.strip() for line in text.splitlines() if line.strip())
 
 
 def _build_break(service: Service) -> Break:

@@ -37,7 +37,7 @@ def annual_report_csv(request: HttpRequest, slug: str) -> HttpResponse:
 @require_safe
 def annual_report_pdf(request: HttpRequest, slug: str) -> HttpResponse:
     report = _get_report_or_404(slug)
-    return pdf_response(report.paper, report.worth, request)
+    return pdf_response(report.paper, report.status_note, request)
 
 
 def _get_report_or_404(slug: str) -> PublicReport:

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values
 from search import registry
-from search.documents import FACETS, CONJUNCTIVE_FACETS
+from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.parser import NAMES_OF_OURS, REFUSED
 from search.pipeline.filters import OLDEST, WORDS
 from search.pipeline.parameters import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
@@ -12,8 +12,8 @@ from search.query import PAGE_SIZE, SORTS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 ABOUT = (
-    "Nothing that is asked is an error: what cannot be used is left out, and `problems` says so in words. Keys without a value "
-    "are left out. Whoever shows these results elsewhere must show `urgent` above them, unaltered."
+    "Invalid parameters never cause an error: they are ignored and explained in `problems`. Keys without a value "
+    "are omitted. Clients that display these results must show `urgent` above them, unaltered."
 )
 URL = TEXT | {"format": "uri-reference"}
 
@@ -22,7 +22,7 @@ def build_description(server: str) -> Values:
     """Return the OpenAPI document. `server` is the site's base URL."""
     parameters = _parameters()
     references = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
-    query = {"name": "q", "in": "query", "schema": TEXT, "description": "What was typed so far."}
+    query = {"name": "q", "in": "query", "schema": TEXT, "description": "The text typed so far."}
     slug = {"name": "slug", "in": "path", "required": True, "schema": TEXT | {"pattern": "^[A-Za-z0-9_-]+$"}}
     like = reverse("localoffer:like-json", args=["slug"]).replace("/slug/", "/{slug}/")
     return {
@@ -37,14 +37,14 @@ def build_description(server: str) -> Values:
         "servers": [{"url": server}],
         "paths": {
             reverse("localoffer:search"): _get("Results as a page", references, "text/html"),
-            reverse("localoffer:search-json"): _get("What the page shows", references, "application/json", "Answer"),
+            reverse("localoffer:search-json"): _get("Results as JSON", references, "application/json", "Answer"),
             reverse("localoffer:search-atom"): _get(
-                "All that fits, what was added last first", references, "application/atom+xml"
+                "All full matches, newest first", references, "application/atom+xml"
             ),
             reverse("localoffer:suggestions"): _get(
-                "What may be meant by what is being typed", [query], "application/json", "Suggestions"
+                "Autocomplete suggestions", [query], "application/json", "Suggestions"
             ),
-            like: _get("Listings like this one", [slug], "application/json", "Alike", missing=True),
+            like: _get("Similar listings", [slug], "application/json", "Alike", missing=True),
         },
         "components": {"parameters": parameters, "schemas": SCHEMAS},
     }
@@ -53,28 +53,31 @@ def build_description(server: str) -> Values:
 def _parameters() -> dict[str, Values]:
     """Return the search parameters by name."""
     single: dict[str, tuple[Values, str]] = {
-        "q": (TEXT, f"What a family types. The first {LONGEST_QUESTION} letters are looked for."),
-        "near": (TEXT, "A postcode, the first half of one, or a place that is known here."),
-        "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": FARTHEST}, "At most so far from there."),
+        "q": (TEXT, f"The search query. Only the first {LONGEST_QUESTION} characters are searched."),
+        "near": (TEXT, "A postcode, postcode district or local place name."),
+        "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": FARTHEST}, "The maximum distance from `near`."),
         "age": (
             {"anyOf": [NUMBER | {"minimum": 0, "maximum": OLDEST}, TEXT | {"pattern": "^[0-9.]{1,5}-[0-9.]{1,5}$"}]},
-            "Is for somebody of this age in years (1.5 is eighteen months), or between two (13-18).",
+            "An age in years (1.5 is eighteen months), or a range (13-18).",
         ),
-        "literal": (TEXT | {"enum": ["1"]}, "Take q word for word: no understanding, no spelling."),
-        "sort": (TEXT | {"enum": [*SORTS], "default": SORTS[0]}, "near needs a place."),
+        "literal": (TEXT | {"enum": ["1"]}, "Search for q literally, without query parsing or spelling correction."),
+        "sort": (
+            TEXT | {"enum": [*SORTS], "default": SORTS[0]},
+            "The sort order. Sorting by near requires the `near` parameter.",
+        ),
         "page": (
             INTEGER | {"minimum": 1, "maximum": LAST_PAGE, "default": 1},
             f"{PAGE_SIZE} results a page. An urgent query adds support services to page 1.",
         ),
-        HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Somebody is in danger: `urgent` comes whatever q says."),
+        HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Always include `urgent`, whatever the query."),
     }
     repeated = {facet: (_codes(facet), _describe_combination(facet)) for facet in FACETS} | {
         **{
             name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {label}' for code, label in names.items())}.")
             for name, names in NAMES_OF_OURS.items()
         },
-        WORDS: (TEXT | {"pattern": f"^{REFUSED}.+"}, f"Does not name this: {REFUSED}swimming."),
-        "without": (TEXT, "A part understood from q that is switched off: `filter:value`, such as day:saturday."),
+        WORDS: (TEXT | {"pattern": f"^{REFUSED}.+"}, f"Exclude results that mention a word: {REFUSED}swimming."),
+        "without": (TEXT, "Disable a filter that was parsed from q: `filter:value`, such as day:saturday."),
     }
     lists = {
         name: ({"type": "array", "items": item, "maxItems": CHOICES_READ}, text)
@@ -93,15 +96,19 @@ def _codes(facet: str) -> Values:
 
 
 def _describe_combination(facet: str) -> str:
-    joined = "All of them" if facet in CONJUNCTIVE_FACETS else "Any of them"
-    return f"{joined}; with {REFUSED} before it, a code is not wanted."
+    joined = (
+        "Results must match all of these codes"
+        if facet in CONJUNCTIVE_FACETS
+        else "Results must match any of these codes"
+    )
+    return f"{joined}; prefix a code with {REFUSED} to exclude it."
 
 
 def _get(summary: str, parameters: list[Values], media_type: str, schema: str = "", *, missing: bool = False) -> Values:
     media = {"schema": {"$ref": f"#/components/schemas/{schema}"}} if schema else {}
     responses: Values = {"200": {"description": summary, "content": {media_type: media}}}
     if missing:
-        responses["404"] = {"description": "There is none of this name", "content": {"text/html": {}}}
+        responses["404"] = {"description": "No listing has this slug", "content": {"text/html": {}}}
     return {"get": {"summary": summary, "parameters": parameters, "responses": responses}}
 
 
@@ -118,7 +125,7 @@ SCHEMAS: dict[str, Values] = {
     "Answer": _object(
         {
             "query": TEXT,
-            "total": INTEGER | {"description": "How many fit all that was asked; results may go on with what comes close."},
+            "total": INTEGER | {"description": "The number of full matches. `results` may continue with partial matches."},
             "page": INTEGER,
             "pages": INTEGER,
             "results": _RESULTS,
@@ -127,7 +134,7 @@ SCHEMAS: dict[str, Values] = {
             ),
         },
         understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": URL})),
-        corrected=TEXT | {"description": "q as it was taken, where its spelling was mended."},
+        corrected=TEXT | {"description": "The query after spelling correction, if it changed."},
         urgent=_object(
             {"title": TEXT, "contacts": _list(_object({"name": TEXT}, phone=TEXT, text=TEXT, url=TEXT, hours=TEXT))}
         ),

@@ -341,7 +341,7 @@ def _choices(query_string: QueryString, answer: Answer, facet: str, terms: Terms
         term = terms[facet].get(code)
         yield Choice(
             text=_term_name(terms, facet, code),
-            href=(query_string.without(facet, code) if code in chosen else query_string.having(facet, code)).href,
+            href=(query_string.without(facet, code) if code in chosen else query_string.with_value(facet, code)).href,
             count=counts.get(code, 0),
             selected=code in chosen,
             is_part=bool(term and term.parent),

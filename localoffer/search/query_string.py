@@ -37,13 +37,13 @@ class QueryString:
         remaining = ((n, v) for n, v in self.parameters if n != name or (value is not None and v != value))
         return replace(self, parameters=tuple(remaining))
 
-    def having(self, name: str, value: str) -> "QueryString":
+    def with_value(self, name: str, value: str) -> "QueryString":
         """Add a value, keeping the parameter's other values."""
         return replace(self, parameters=(*self.parameters, (name, value)))
 
     def changed(self, name: str, value: str) -> "QueryString":
         """Replace the parameter's values with this one."""
-        return self.without(name).having(name, value)
+        return self.without(name).with_value(name, value)
 
     def page(self, number: int) -> str:
         """Return the URL of a page of results."""

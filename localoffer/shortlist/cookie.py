@@ -42,7 +42,7 @@ class MyList:
     def __len__(self) -> int:
         return len(self.ids)
 
-    def holds(self, listing: str) -> bool:
+    def contains(self, listing: str) -> bool:
         """Return whether the list contains this ID, given as a string."""
         return any(str(pk) == listing for pk in self.ids)
 
@@ -50,7 +50,7 @@ class MyList:
     def is_full(self) -> bool:
         return len(self) >= MAX_ITEMS
 
-    def having(self, ids: Iterable[UUID]) -> "MyList":
+    def with_ids(self, ids: Iterable[UUID]) -> "MyList":
         return MyList.of((*self.ids, *ids))
 
     def without(self, ids: Iterable[UUID]) -> "MyList":
@@ -67,7 +67,7 @@ class MyList:
         return f"{reverse('localoffer:my-list')}?ids={self.text}"
 
     @property
-    def letter(self) -> str:
+    def mailto_url(self) -> str:
         """A `mailto:` URL for emailing the list's link (RFC 6068)."""
         return f"mailto:?subject={quote('My Local Offer list')}&body={quote(settings.SITE_URL + self.href)}"
 
@@ -77,9 +77,11 @@ def my_list(request: HttpRequest | None) -> MyList:
     return MyList.read(request.COOKIES.get(COOKIE, "")) if request is not None else MyList()
 
 
-def set_cookie(response: HttpResponseBase, kept: MyList) -> None:
+def set_cookie(response: HttpResponseBase, shortlist: MyList) -> None:
     """Save the list in the cookie, or delete the cookie if the list is empty."""
-    if not kept.ids:
+    if not shortlist.ids:
         response.delete_cookie(COOKIE, samesite="Lax")
         return
-    response.set_cookie(COOKIE, kept.text, max_age=MAX_AGE, secure=settings.IS_HTTPS, httponly=True, samesite="Lax")
+    response.set_cookie(
+        COOKIE, shortlist.text, max_age=MAX_AGE, secure=settings.IS_HTTPS, httponly=True, samesite="Lax"
+    )

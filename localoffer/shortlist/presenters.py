@@ -29,7 +29,7 @@ class SavedListing:
     is_about_danger: bool
     is_closed: bool
     notice: str
-    said: Mapping[str, str]
+    facts: Mapping[str, str]
     cancelled: tuple[Cancellation, ...]
     places: tuple[str, ...]
     ways: tuple[ContactMethod, ...]
@@ -45,26 +45,26 @@ class MyListPage:
     that are no longer public, whose pages suggest alternatives; a deleted listing has an empty slug.
     """
 
-    kept: MyList
+    shortlist: MyList
     is_copy: bool
     saved: tuple[SavedListing, ...]
     gone: tuple[str, ...]
     gone_ids: MyList
 
 
-def build_my_list_page(kept: MyList, *, is_copy: bool, today: date) -> MyListPage:
+def build_my_list_page(shortlist: MyList, *, is_copy: bool, today: date) -> MyListPage:
     """Return the page for a list. IDs that never belonged to a listing are ignored."""
     services = {
-        service.pk: masked(service) for service in Service.objects.published().with_parts().filter(pk__in=kept.ids)
+        service.pk: masked(service) for service in Service.objects.published().with_parts().filter(pk__in=shortlist.ids)
     }
     review_rules = load_rules()
-    listed = tuple(build_saved_listing(services[key], review_rules, today) for key in kept.ids if key in services)
-    gone = _get_former_slugs([key for key in kept.ids if key not in services])
-    known = MyList(tuple(key for key in kept.ids if key in services or key in gone))
+    listed = tuple(build_saved_listing(services[key], review_rules, today) for key in shortlist.ids if key in services)
+    gone = _get_former_slugs([key for key in shortlist.ids if key not in services])
+    known = MyList(tuple(key for key in shortlist.ids if key in services or key in gone))
     return MyListPage(known, is_copy, listed, tuple(gone.values()), MyList(tuple(gone)))
 
 
-def build_saved_listing(service: Service, held: Rules, today: date) -> SavedListing:
+def build_saved_listing(service: Service, review_rules: Rules, today: date) -> SavedListing:
     """Present a listing that has been fetched with `with_parts()` and masked."""
     return SavedListing(
         id=str(service.pk),
@@ -76,11 +76,11 @@ def build_saved_listing(service: Service, held: Rules, today: date) -> SavedList
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
         notice=service.alert,
-        said=build_card(service, on=today),
+        facts=build_card(service, on=today),
         cancelled=get_cancellations(service, today),
         places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),
-        freshness=held.freshness(service, today=today),
+        freshness=review_rules.freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
     )
 

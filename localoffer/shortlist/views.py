@@ -51,7 +51,7 @@ def worker(request: HttpRequest) -> HttpResponse:
 def add(request: HttpRequest) -> HttpResponse:
     requested = MyList.read(request.POST.get("ids", ""))
     known = set(Service.objects.published().filter(pk__in=requested.ids).values_list("pk", flat=True))
-    changed = list_of(request).having(pk for pk in requested.ids if pk in known)
+    changed = list_of(request).with_ids(pk for pk in requested.ids if pk in known)
     if known <= set(changed.ids):
         return _save_and_redirect(request, changed, "added")
     response = HttpResponseRedirect(reverse("localoffer:my-list"))  # the page explains that the list is full

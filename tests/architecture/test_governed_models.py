@@ -19,7 +19,7 @@ APPS = ("cms", "governance", "localoffer", "search")
 WRITES = {"save", "create", "update", "delete", "get_or_create", "update_or_create", "bulk_create", "bulk_update"}
 # The one module that saves governed rows. Every action calls it.
 LEDGER = GOVERNANCE / "ledger" / "chain.py"
-LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(keep|append|writing)\(")
+LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_transaction)\(")
 
 
 def is_action_module(path):
@@ -131,7 +131,9 @@ def test_actions_are_keyword_only_and_take_an_actor(name):
         parameters = inspect.signature(function).parameters
         assert all(parameter.kind is parameter.KEYWORD_ONLY for parameter in parameters.values()), function
         assert "by" in parameters, function
-        assert not {"recorded_at", "confirmed_at", "pinned_at", "at"} & set(parameters), "the clock says when"
+        assert not {"recorded_at", "confirmed_at", "pinned_at", "at"} & set(parameters), (
+            "timestamps come from the clock"
+        )
 
 
 @pytest.mark.parametrize("name", action_modules())

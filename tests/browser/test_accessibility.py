@@ -20,23 +20,23 @@ def reader(open_shared_page):
     return open_shared_page("phone")
 
 
-@pytest.mark.parametrize("address", [*PUBLIC, *VARIANTS])
-def test_public_page_is_accessible(live_demonstration, reader, address):
-    response = reader.goto(live_demonstration + address)
+@pytest.mark.parametrize("url", [*PUBLIC, *VARIANTS])
+def test_public_page_is_accessible(live_demonstration, reader, url):
+    response = reader.goto(live_demonstration + url)
 
     assert response.status == 200
     assert reader.locator("h1").count() == 1
     assert_marked_as_demo(reader)
-    if address in PUBLIC:
+    if url in PUBLIC:
         reader.set_viewport_size(SIZES["desktop"])
         checks.assert_accessible(reader)
     reader.set_viewport_size(SIZES["phone"])
     checks.assert_usable(reader)
 
 
-@pytest.mark.parametrize(("address", "status"), ERROR_PAGES.items())
-def test_error_page_has_working_links(live_demonstration, reader, address, status):
-    response = reader.goto(live_demonstration + address)
+@pytest.mark.parametrize(("url", "status"), ERROR_PAGES.items())
+def test_error_page_has_working_links(live_demonstration, reader, url, status):
+    response = reader.goto(live_demonstration + url)
 
     assert response.status == status
     assert_marked_as_demo(reader)

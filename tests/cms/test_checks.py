@@ -52,7 +52,7 @@ def test_first_launch_requires_a_mail_sender(settings, monkeypatch):
     settings.EMAIL_HOST = "mail.council.example"
     monkeypatch.setattr("cms.checks.crisis_checks.refusals", lambda contacts, on: [])
 
-    with pytest.raises(ImproperlyConfigured, match="Mail would leave without a sender"):
+    with pytest.raises(ImproperlyConfigured, match="Email has no sender address"):
         start()
 
     settings.MAIL_FROM = "Local Offer <local-offer@council.example>"
@@ -83,7 +83,7 @@ def test_search_url_without_a_scheme_is_rejected(tmp_path):
         check=False,
     )
 
-    assert "SEARCH_URL has to begin with http:// or https://" in result.stderr
+    assert "SEARCH_URL must start with http:// or https://" in result.stderr
 
 
 def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):

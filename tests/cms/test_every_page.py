@@ -21,21 +21,21 @@ def test_every_linked_page(demonstration, client):
 
 def _find_problems(response, text, queries):
     if response.status_code != 200:
-        return [f"answers {response.status_code}"]
+        return [f"returned {response.status_code}"]
     if not text:
         return []
     problems = []
     if BANNER not in text:
-        problems.append("does not say that it is a demonstration")
+        problems.append("has no demo banner")
     if len(re.findall("<h1[ >]", text)) != 1:
-        problems.append("has not exactly one heading of the first level")
+        problems.append("does not have exactly one h1")
     if not re.search(r"<title>\s*\S.* - Coventry SEND</title>", text):
         problems.append("has no title of its own")
     problems += [
         f"has the id {name} twice" for name, times in Counter(re.findall(r' id="([^"]+)"', text)).items() if times > 1
     ]
     if re.search(r'<script(?![^>]* src=)(?![^>]*application/json)|<style| style="| on[a-z]+="', text):
-        problems.append("has something inline")
+        problems.append("has an inline script or style")
     if queries > MAX_QUERIES:
-        problems.append(f"asks the database {queries} times")
+        problems.append(f"makes {queries} queries")
     return problems

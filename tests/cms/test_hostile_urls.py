@@ -80,11 +80,11 @@ def visitor(db, home, tmp_path, settings) -> Client:
     return Client(raise_request_exception=False)
 
 
-@pytest.mark.parametrize("address", PARAMETERS_BY_URL)
+@pytest.mark.parametrize("url", PARAMETERS_BY_URL)
 @PROPERTY_SETTINGS
 @given(data=st.data())
-def test_any_query_string_is_handled(visitor, address, data):
-    response = visitor.get(f"{address}?{data.draw(query_strings(PARAMETERS_BY_URL[address]))}")
+def test_any_query_string_is_handled(visitor, url, data):
+    response = visitor.get(f"{url}?{data.draw(query_strings(PARAMETERS_BY_URL[url]))}")
 
     assert response.status_code in {200, 301, 302, 304, 400, 404}
     body = body_of(response)
@@ -94,21 +94,21 @@ def test_any_query_string_is_handled(visitor, address, data):
 
 
 @pytest.mark.parametrize(
-    "address", ["/local-offer/services/{}/", "/local-offer/services/{}/like.json", "/local-offer/comments/{}/",
+    "url", ["/local-offer/services/{}/", "/local-offer/services/{}/like.json", "/local-offer/comments/{}/",
                 "/decisions/{}/", "/decisions/{}.json", "/strategies/{}/", "/meetings/{}/", "/bodies/{}/",
                 "/api/oruk/v3/services/{}"]
 )  # fmt: skip
 @PROPERTY_SETTINGS
 @given(value=VALUES)
-def test_any_path_argument_is_handled(visitor, address, value):
-    response = visitor.get(address.format(quote_from_bytes(value, safe="") or "x"))
+def test_any_path_argument_is_handled(visitor, url, value):
+    response = visitor.get(url.format(quote_from_bytes(value, safe="") or "x"))
 
     assert response.status_code in {200, 301, 302, 400, 404}
     assert len(body_of(response)) < MAX_BYTES
 
 
 @pytest.mark.parametrize(
-    ("address", "names"),
+    ("url", "names"),
     [
         ("/local-offer/comments/send/", ("service", "guide", *CommentForm.base_fields)),
         ("/local-offer/my-list/add/", ("ids", "then")),
@@ -118,9 +118,9 @@ def test_any_path_argument_is_handled(visitor, address, value):
 )
 @PROPERTY_SETTINGS
 @given(data=st.data())
-def test_any_form_data_is_handled(visitor, address, names, data):
+def test_any_form_data_is_handled(visitor, url, names, data):
     response = visitor.post(
-        address,
+        url,
         data.draw(query_strings(names)),
         content_type="application/x-www-form-urlencoded",
         HTTP_ORIGIN="http://testserver",

@@ -25,6 +25,7 @@ from localoffer.models import ImportPlan, Organization, ReviewRule, Sector, Serv
 from localoffer.reviews.actions import hide
 from localoffer.reviews.actions import request as request_actions
 from signpost import transactions
+from tests.errors import raises_code
 from tests.factories.governance import BY
 from tests.localoffer.support.feeds import a_service
 
@@ -68,7 +69,9 @@ def counts_in_pauses(monkeypatch):
 
 @pytest.fixture
 def body():
-    return registers.save_record(row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY)
+    return registers.save_record(
+        row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY
+    )
 
 
 def clubs(**values):
@@ -141,13 +144,13 @@ def test_importing_decisions(counts_in_pauses, body):
 
 def test_importing_a_long_meeting(counts_in_pauses, body):
     assert counts_in_pauses(lambda: import_long_meeting(body), AgendaItem) == [0, 2, 4, 5]
-    with pytest.raises(ActionError, match="already"):
+    with raises_code(ActionError, "already_imported"):
         import_long_meeting(body)
 
 
 def test_a_long_meeting_that_is_only_tried_or_is_rejected_leaves_nothing(body):
     assert import_long_meeting(body, dry_run=True).decisions == 5
-    with pytest.raises(ActionError, match="minute number"):
+    with raises_code(ActionError, "too_long"):
         import_long_meeting(body, last_minute_number="5" * 300)
 
     assert not Meeting.objects.exists()

@@ -19,7 +19,7 @@ from localoffer.models import (
     Service,
     Way,
 )
-from localoffer.reviews.actions.request import open_request, get_due_recipients
+from localoffer.reviews.actions.request import get_due_recipients, open_request
 from localoffer.reviews.tokens import new_link
 
 # Keywords in organisation names. The first match sets the sector; the default is charity.
@@ -86,7 +86,7 @@ def _add_confidential_details(day: date) -> None:
     """Add a confidential address to a description, and two personal contacts, one of whom agreed to publication."""
     service = Service.objects.filter(places__location__mask_exact_address=True).order_by("name").first()
     if service is None:
-        raise ValueError("No listing of the demonstration has a secret address.")
+        raise ValueError("No demo listing has a confidential address.")
     home = service.places.filter(location__mask_exact_address=True)[0].location
     service.description += f"\n\nThe house is easy to find: it is {home.address_1 or home.postal_code}."
     service.save()

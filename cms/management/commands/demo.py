@@ -15,7 +15,7 @@ from search.models import CouncilArea
 
 
 class Command(BaseCommand):
-    help = "Load the demonstration council once: listings, guides, boards, meetings, decisions, accounts."
+    help = "Load the demo council's listings, guides, boards, meetings, decisions and accounts. Safe to repeat."
 
     def handle(self, *args: Any, **options: Any) -> None:
         if (stored := CouncilArea.objects.first()) and stored.codes != [area.CODE]:
@@ -24,20 +24,18 @@ class Command(BaseCommand):
                 returncode=2,
             )
         with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
-            was_loaded = load(lambda step: bar.set_description_str(f"Loading the demonstration: {step}"))
+            was_loaded = load(lambda step: bar.set_description_str(f"Loading the demo: {step}"))
         self._print_accounts()
-        self.stdout.write("The demonstration is loaded." if was_loaded else "The demonstration was loaded before.")
+        self.stdout.write("The demo has been loaded." if was_loaded else "The demo was already loaded.")
 
     def _print_accounts(self) -> None:
         passwords = read_passwords()
-        self.stdout.write(f"\nThe site:  {settings.SITE_URL}/")
+        self.stdout.write(f"\nSite:      {settings.SITE_URL}/")
         self.stdout.write(f"Sign in:   {settings.SITE_URL}{reverse('account_login')}\n\n")
         for account in ACCOUNTS:
             password = passwords.get(account.email, "(changed)")
-            self.stdout.write(f"  {account.email:<24}{password:<20}{account.group}: {account.does}")
+            self.stdout.write(f"  {account.email:<24}{password:<20}{account.group}: {account.description}")
         providers_url = f"{settings.SITE_URL}{reverse('localoffer:providers')}"
-        self.stdout.write(
-            f"\n  {EMAIL:<24}{'(a link by e-mail)':<20}Provider: looks after two clubs at {providers_url}"
-        )
-        self.stdout.write(f"  {'':<24}{'':<20}The e-mail is printed here, unless EMAIL_URL sends it.")
+        self.stdout.write(f"\n  {EMAIL:<24}{'(emailed link)':<20}Provider: manages two listings at {providers_url}")
+        self.stdout.write(f"  {'':<24}{'':<20}Emails are printed to the console unless EMAIL_URL is set.")
         self.stdout.write("")

@@ -66,7 +66,7 @@ class Command(BaseCommand):
         elif admin_email:
             self.stdout.write(f"{admin_email} can already sign in at {settings.SITE_URL}{reverse('account_login')}")
         if blockers := checks.get_launch_blockers():
-            self.stdout.write(f"It does not start yet. {blockers}")
+            self.stdout.write(f"The site cannot start yet. {blockers}")
 
     def _configure_area(self, codes: list[str], name: str, places: Path | None) -> None:
         before = current.read_area()

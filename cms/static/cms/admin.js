@@ -1,16 +1,16 @@
-// What Wagtail's screens need of us.
+// Adjustments to the Wagtail admin.
 (() => {
-  // The calendar beside a field would turn a day that it cannot read, such as 12/07/2026, into today without a word.
-  // It stays as it was typed: the form reads it, or says that it cannot.
+  // The date picker silently replaces a date that it cannot parse, such as 12/07/2026, with today.
+  // Leave the input unchanged, so that the form can parse or reject it.
   window.jQuery.fn.datetimepicker.defaults.validateOnBlur = false;
 
-  // Wagtail starts some widgets with inline scripts, which our policy forbids: the templates of the same names
-  // in cms/templates/wagtailadmin say what to start, and this starts it, also when it comes later.
+  // Wagtail initialises some widgets with inline scripts, which the Content Security Policy forbids. The overrides
+  // in cms/templates/wagtailadmin use data attributes instead. This initialises them, including any added later.
 
-  // `new PageChooser("id", {...});` or `createTaskChooser("id");`: only functions so named can be called.
+  // `new PageChooser("id", {...});` or `createTaskChooser("id");`: only names ending in Chooser can be called.
   const chooser = (element) => {
-    const [, isNew, name, words] = element.dataset.call.match(/^(new )?(\w*Chooser)\((.*)\);?\s*$/s);
-    const values = JSON.parse(`[${words}]`);
+    const [, isNew, name, args] = element.dataset.call.match(/^(new )?(\w*Chooser)\((.*)\);?\s*$/s);
+    const values = JSON.parse(`[${args}]`);
     return isNew ? new window[name](...values) : window[name](...values);
   };
 
@@ -39,9 +39,9 @@
     }
   }).observe(document, { childList: true, subtree: true });
 
-  // The rich-text editor writes into its form field a quarter of a second after the last key. Whoever presses
-  // Save sooner would lose the last words, so they are written now. (While comments are on, the editor's own
-  // `saveState` writes nothing; where comments stand in the text is marked with styles that are not saved.)
+  // The rich text editor updates its form field 250 ms after the last key, so saving sooner would lose text.
+  // Update the field on submit instead. The editor's own `saveState` does nothing while comments are enabled.
+  // Comment positions are marked with inline styles, which must not be saved.
   const write = (field) => {
     const content = window.Draftail.serialiseEditorStateToRaw(field.draftailEditor.getEditorState());
     for (const block of content?.blocks ?? []) {

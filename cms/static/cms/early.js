@@ -1,2 +1,2 @@
-// Says, before anything is drawn, that scripts run here, so that nothing jumps later.
+// Mark JavaScript as enabled before the first paint, to avoid a layout shift.
 document.body.className += " js-enabled" + ("noModule" in HTMLScriptElement.prototype ? " govuk-frontend-supported" : "");

@@ -123,10 +123,10 @@ class BaseYearView(BaseReportView):
         return self.shown.paper if self.shown else build_annual_report(self.year, today=dates.today())
 
     @property
-    def worth(self) -> str:
-        return get_public_report(self.shown).worth if self.shown else DRAFT_NOTICE
+    def status_note(self) -> str:
+        return get_public_report(self.shown).status_note if self.shown else DRAFT_NOTICE
 
-    def address(self, name: str, *more: str) -> str:
+    def year_url(self, name: str, *more: str) -> str:
         return reverse(name, args=[self.year.slug, *more])
 
 
@@ -138,20 +138,20 @@ class ReportView(BaseYearView, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         review = OfferReview.objects.filter(begins=self.year.begins).first()
         acts = [
-            (action, self.address(self.act_url_name, code), action.refusals(self))
+            (action, self.year_url(self.act_url_name, code), action.refusals(self))
             for code, action in ACTIONS.items()
             if action.is_offered(self)
         ]
         return super().get_context_data(
             report=self.report,
-            here=self.address(self.year_url_name),
+            here=self.year_url(self.year_url_name),
             paper=self.paper,
-            worth=self.worth,
+            worth=self.status_note,
             acts=acts if self.may("add") else [],
             review_url=self._review_url(review),
             review=review,
-            files=[("CSV", self.address(self.file_url_name, "csv"))]
-            + ([("PDF", self.address(self.file_url_name, "pdf"))] if get_boards().can_print() else []),
+            files=[("CSV", self.year_url(self.file_url_name, "csv"))]
+            + ([("PDF", self.year_url(self.file_url_name, "pdf"))] if get_boards().can_print() else []),
             **kwargs,
         )
 
@@ -173,7 +173,7 @@ class ReportFileView(BaseYearView, TemplateView):
         if kwargs["ending"] == "csv":
             return csv_response(self.paper)
         if kwargs["ending"] == "pdf":
-            return pdf_response(self.paper, self.worth, request)
+            return pdf_response(self.paper, self.status_note, request)
         raise Http404
 
 
@@ -184,7 +184,7 @@ class ReportAction(AdminAction):
     is_offered: Callable[[BaseYearView], bool]
     refusals: Callable[[BaseYearView], list[str]]
     # The label of the text field, if the action needs one.
-    asks: str = ""
+    input_label: str = ""
 
 
 def _get_report(view: BaseYearView) -> AnnualReport:
@@ -206,26 +206,26 @@ ACTIONS = {
     "freeze": ReportAction(
         "Publish report",
         "The report has been published.",
-        lambda screen, by: freeze_report(screen.year, by=by),
+        lambda view, by: freeze_report(view.year, by=by),
         help_text="Check the report below first. It will be public immediately and cannot be edited afterwards.",
-        is_offered=lambda screen: screen.report is None,
-        refusals=lambda screen: validate_freeze(screen.year),
+        is_offered=lambda view: view.report is None,
+        refusals=lambda view: validate_freeze(view.year),
     ),
     "place": ReportAction(
         "Create draft for approval",
         "Draft created under Strategies. The lead officer can now submit it for approval.",
-        lambda screen, by: create_report_draft(_get_report(screen), by=by),
+        lambda view, by: create_report_draft(_get_report(view), by=by),
         help_text="Copies the report to a draft under Strategies, for the lead officer to submit for approval.",
-        is_offered=lambda screen: screen.report is not None and screen.report.page is None,
-        refusals=lambda screen: validate_report_draft(_get_report(screen)),
+        is_offered=lambda view: view.report is not None and view.report.page is None,
+        refusals=lambda view: validate_report_draft(_get_report(view)),
     ),
     "correct": ReportAction(
         "Publish a corrected version",
         "The corrected version has been published. The previous version links to it.",
-        lambda screen, by: correct_report(
-            _get_submitted_version(screen),
-            wrong=screen.request.POST.get("said", ""),
-            withholds="withholds" in screen.request.POST,
+        lambda view, by: correct_report(
+            _get_submitted_version(view),
+            wrong=view.request.POST.get("said", ""),
+            withholds="withholds" in view.request.POST,
             by=by,
         ),
         help_text=(
@@ -233,9 +233,9 @@ ACTIONS = {
             "comment. The corrected version uses the current records. This version keeps its URL, with a "
             "notice and a link to the correction."
         ),
-        is_offered=lambda screen: screen.report is not None,
-        refusals=lambda screen: validate_correction(_get_report(screen)),
-        asks="Reason for correction (this will be published)",
+        is_offered=lambda view: view.report is not None,
+        refusals=lambda view: validate_correction(_get_report(view)),
+        input_label="Reason for correction (this will be published)",
     ),
 }
 
@@ -257,11 +257,11 @@ class ReportActionView(ReportView):
             messages.success(request, action.success_message)
         except ActionError as error:
             messages.error(request, str(error))
-            if action.asks:
+            if action.input_label:
                 return self.render_to_response(
                     self.get_context_data(said=request.POST.get("said", ""), withholds="withholds" in request.POST)
                 )
-        return redirect(self.address(self.year_url_name))
+        return redirect(self.year_url(self.year_url_name))
 
 
 class AnnualReportViewSet(WorkListViewSet):

@@ -192,10 +192,10 @@ def approve_erasure(monitoring: Page, work_item: WorkItem) -> None:
     checks.assert_accessible_after_animation(monitoring)
 
 
-def submit_form(page: Page, button: str, said: str) -> None:
+def submit_form(page: Page, button: str, message: str) -> None:
     """Submit the form and wait for its success message."""
     open_by_tab(page.get_by_role("button", name=button))
-    page.get_by_text(said).first.wait_for()
+    page.get_by_text(message).first.wait_for()
 
 
 def fill_today(field: Locator) -> None:

@@ -82,7 +82,7 @@ def text_of(page: Page) -> dict[str, object]:
     return StrategyPage.objects.get(pk=page.pk).get_latest_revision_as_object().pinned_content()
 
 
-def form_payloads(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, str]]:
+def form_payloads(method: str, url: str, page: StrategyPage) -> Iterator[dict[str, str]]:
     """Yield the data to send to a URL: the page editor's form with each button, plus the fields of other forms."""
     if method != "post":
         yield {}
@@ -93,7 +93,7 @@ def form_payloads(method: str, address: str, page: StrategyPage) -> Iterator[dic
         "copy_subpages": "1",
         "alias": "1",
     }
-    if address.endswith("/edit/"):
+    if url.endswith("/edit/"):
         for intent in ("publish", "unpublish", "submit", "restart-workflow", "cancel-workflow"):
             yield governed_page.editor_form(page) | {f"action-{intent}": "1"}
 
@@ -166,9 +166,9 @@ def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
             assert response.status_code == 403 or response.url == reverse("wagtailadmin_home"), f"{method} {name}"
 
 
-@pytest.mark.parametrize("address", ["/admin/", "/admin/reports/site-history/", "/admin/reports/locked/"])
-def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, address):
-    text = signed_in("editor").get(address).content.decode()
+@pytest.mark.parametrize("url", ["/admin/", "/admin/reports/site-history/", "/admin/reports/locked/"])
+def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, url):
+    text = signed_in("editor").get(url).content.decode()
 
     assert "/admin/governance/" not in text
     assert "/admin/reports/workflow" not in text

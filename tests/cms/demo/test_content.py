@@ -71,17 +71,17 @@ def test_school_listing_answers_all_standard_questions(demonstration, client):
 
 
 @pytest.mark.parametrize(
-    ("name", "said"),
+    ("name", "expected"),
     [
         ("Plumstone Nursery", "Number at Ofsted: EY000000."),
         ("Sit-In: a trained sitter in your own home", "Number at the Care Quality Commission: 1-000000000."),
         ("Warm water sessions at Otterlade", "Charity number 0000000"),
     ],
 )
-def test_listing_shows_regulator_registration_number(name, said, demonstration, client):
+def test_listing_shows_regulator_registration_number(name, expected, demonstration, client):
     text = officers.text(client.get(Service.objects.get(name=name).get_absolute_url()))
 
-    assert said in text
+    assert expected in text
 
 
 def test_meetings_are_on_weekdays(demonstration):

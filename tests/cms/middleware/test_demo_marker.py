@@ -6,9 +6,9 @@ from cms.models import SiteSettings
 pytestmark = pytest.mark.usefixtures("demonstration")
 
 
-@pytest.mark.parametrize("address", ["/decisions.json", "/decisions/1.json", "/local-offer/search.json"])
-def test_demo_json_is_marked(client, address):
-    assert client.get(address).json()["demonstration"].startswith("Demonstration, not Coventry City Council.")
+@pytest.mark.parametrize("url", ["/decisions.json", "/decisions/1.json", "/local-offer/search.json"])
+def test_demo_json_is_marked(client, url):
+    assert client.get(url).json()["demonstration"].startswith("Demonstration, not Coventry City Council.")
 
 
 def test_demo_csv_is_marked_once(client):

@@ -13,9 +13,9 @@ def _policy(response):
     return {name: sources.split() for name, sources in parts}
 
 
-@pytest.mark.parametrize("address", PUBLIC)
-def test_public_csp_forbids_inline_and_third_party_content(client, home, address):
-    policy = _policy(client.get(address))
+@pytest.mark.parametrize("url", PUBLIC)
+def test_public_csp_forbids_inline_and_third_party_content(client, home, url):
+    policy = _policy(client.get(url))
 
     assert policy["default-src"] == ["'self'"]
     assert policy.pop("frame-src") == ["'self'", "https://www.youtube-nocookie.com", "https://player.vimeo.com"]
@@ -37,9 +37,9 @@ def test_the_admin_allows_inline_style_for_its_editor_and_no_inline_script(clien
     assert "script-src" not in policy
 
 
-@pytest.mark.parametrize("address", PUBLIC)
-def test_permissions_and_referrer_policies(client, home, address):
-    response = client.get(address)
+@pytest.mark.parametrize("url", PUBLIC)
+def test_permissions_and_referrer_policies(client, home, url):
+    response = client.get(url)
 
     assert "geolocation=()" in response.headers["Permissions-Policy"]
     assert response.headers["Referrer-Policy"] == "same-origin"
@@ -54,13 +54,13 @@ def test_signed_in_responses_are_private(client, administrator):
 
 
 @pytest.mark.parametrize(
-    ("address", "host"),
+    ("url", "host"),
     [("/no-such-page/?q=my+son+in+CV6+1AA", "testserver"), ("/?q=my+son+in+CV6+1AA", "evil.example")],
 )
-def test_query_string_is_not_logged(client, home, caplog, address, host):
+def test_query_string_is_not_logged(client, home, caplog, url, host):
     caplog.set_level(logging.DEBUG)
 
-    client.get(address, headers={"host": host})
+    client.get(url, headers={"host": host})
 
     assert "CV6" not in caplog.text
     assert "my+son" not in caplog.text

@@ -19,7 +19,7 @@ def test_datetimes_use_local_time():
 
 
 @pytest.mark.parametrize(
-    ("moment", "said"),
+    ("moment", "expected"),
     [
         (time(10), "10am"),
         (time(14, 30), "2:30pm"),
@@ -29,12 +29,12 @@ def test_datetimes_use_local_time():
         (time(0, 15), "12:15am"),
     ],
 )
-def test_clock(moment, said):
-    assert filters.clock(moment) == said
+def test_clock(moment, expected):
+    assert filters.clock(moment) == expected
 
 
 @pytest.mark.parametrize(
-    ("days", "said"),
+    ("days", "expected"),
     [
         (0, "today"),
         (1, "yesterday"),
@@ -47,10 +47,10 @@ def test_clock(moment, said):
         (800, "2 years ago"),
     ],
 )
-def test_ago_chooses_the_unit(days, said):
+def test_ago_chooses_the_unit(days, expected):
     today = date(2026, 11, 24)
 
-    assert filters.ago(date.fromordinal(today.toordinal() - days), today) == said
+    assert filters.ago(date.fromordinal(today.toordinal() - days), today) == expected
 
 
 def test_ago_formats_a_future_date():
@@ -58,11 +58,11 @@ def test_ago_formats_a_future_date():
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "expected"),
     [(0.04, "less than 0.1 miles"), (0.84, "0.8 miles"), (1.0, "1 mile"), (9.97, "10 miles"), (12.3, "12 miles")],
 )
-def test_miles_are_rounded(value, said):
-    assert filters.miles(value) == said
+def test_miles_are_rounded(value, expected):
+    assert filters.miles(value) == expected
 
 
 def test_text_number():

@@ -377,7 +377,7 @@ def test_editor_adds_a_schedule_for_one_venue(editor: Client, sunbeams: Service)
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("given", "held"),
+    ("given", "expected"),
     [
         ({"byday": "SU"}, ("WEEKLY", None)),
         ({"byday": "2SA"}, ("MONTHLY", None)),
@@ -387,7 +387,7 @@ def test_editor_adds_a_schedule_for_one_venue(editor: Client, sunbeams: Service)
     ],
 )
 def test_schedule_frequency_and_end_date_are_inferred(
-    editor: Client, sunbeams: Service, given: dict[str, str], held: tuple[str, date | None]
+    editor: Client, sunbeams: Service, given: dict[str, str], expected: tuple[str, date | None]
 ) -> None:
     place = sunbeams.places.get()
     url = reverse("serviceatlocation:edit", args=[place.pk])
@@ -396,7 +396,7 @@ def test_schedule_frequency_and_end_date_are_inferred(
 
     editor.post(url, values | {f"schedules-0-{name}": value for name, value in time.items()})
 
-    assert place.schedules.values_list("freq", "valid_to").get() == held
+    assert place.schedules.values_list("freq", "valid_to").get() == expected
 
 
 def test_unreadable_schedule_days_are_rejected(editor: Client, sunbeams: Service) -> None:
@@ -509,10 +509,10 @@ def test_auditor_cannot_confirm_a_listing(editor: Client, sunbeams: Service) -> 
 
 @pytest.mark.parametrize("chooser", ["choose_listing", "choose_place", "choose_organisation"])
 @pytest.mark.parametrize(
-    "asked", ["chosen/1/", "chosen/00000000-0000-0000-0000-000000000000/", "chosen-multiple/?id=1", "chosen/%00/"]
+    "path", ["chosen/1/", "chosen/00000000-0000-0000-0000-000000000000/", "chosen-multiple/?id=1", "chosen/%00/"]
 )
-def test_chooser_returns_404_for_unknown_ids(editor: Client, chooser: str, asked: str):
-    response = editor.get(f"/admin/{chooser}/{asked}")
+def test_chooser_returns_404_for_unknown_ids(editor: Client, chooser: str, path: str):
+    response = editor.get(f"/admin/{chooser}/{path}")
 
     assert response.status_code == 404
 
@@ -524,9 +524,9 @@ def test_chooser_finds_a_listing_by_id(editor: Client, sunbeams: Service):
         assert "Saturday Sunbeams" in response.content.decode()
 
 
-def save_view_url(url_name: str, **asked: Any) -> str:
+def save_view_url(url_name: str, **parameters: Any) -> str:
     """Return the URL of a list's “Save this view” button."""
-    return f"{reverse('saved_views:index', args=[url_name])}?{urlencode(asked)}"
+    return f"{reverse('saved_views:index', args=[url_name])}?{urlencode(parameters)}"
 
 
 def saved_views(client: Client, url: str = "/admin/service/") -> dict[str, str]:

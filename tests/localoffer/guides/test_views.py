@@ -105,8 +105,8 @@ def test_front_page_and_guides_take_a_bounded_number_of_queries(client, django_a
 def test_adding_and_removing_a_parameter_restores_the_query():
     question = QueryString((("q", "swim"), ("need", "autism"), ("need", "adhd")))
 
-    assert question.having("day", "monday").without("day", "monday") == question
-    assert question.without("need", "adhd").having("need", "adhd") == question
+    assert question.with_value("day", "monday").without("day", "monday") == question
+    assert question.without("need", "adhd").with_value("need", "adhd") == question
     assert question.changed("sort", "az").changed("sort", "near").without("sort") == question
     assert QueryString().href == "/local-offer/search/"
 

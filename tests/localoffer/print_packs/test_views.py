@@ -17,8 +17,8 @@ pytestmark = pytest.mark.usefixtures("council")
 PRINT = "/local-offer/print/"
 
 
-def names(**asked: object) -> set[str]:
-    return {listing.name for listing in build_pack(PackFilters(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
+def names(**filters: object) -> set[str]:
+    return {listing.name for listing in build_pack(PackFilters(**filters), today=TODAY).saved}  # type: ignore[arg-type]  # loosely typed test helper
 
 
 def test_pack_filters_by_need_age_and_area() -> None:

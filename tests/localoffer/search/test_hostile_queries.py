@@ -44,16 +44,16 @@ HOSTILE = (
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("address", URLS)
-def test_hostile_input_returns_200(client, address):
+@pytest.mark.parametrize("url", URLS)
+def test_hostile_input_returns_200(client, url):
     for value in HOSTILE:
         for parameters in ({"q": value}, dict.fromkeys(PARAMETERS, value)):
             query = urlencode(parameters, errors="surrogatepass")
-            assert client.get(f"{address}?{query}").status_code == 200, parameters
+            assert client.get(f"{url}?{query}").status_code == 200, parameters
 
 
 @pytest.mark.parametrize(
-    ("asked", "says"),
+    ("parameters", "message"),
     [
         ({"q": "club age 400"}, "We could not use the age “400”"),
         ({"age": "400"}, "The age has to be a number of years"),
@@ -70,9 +70,9 @@ def test_hostile_input_returns_200(client, address):
         ({"page": "1000000000"}, "There is no page “1000000000”"),
     ],
 )
-def test_invalid_parameters_are_explained(client, asked, says):
-    assert says in client.get(PAGE, asked).content.decode()
-    assert any(says in problem for problem in client.get(JSON, asked).json()["problems"])
+def test_invalid_parameters_are_explained(client, parameters, message):
+    assert message in client.get(PAGE, parameters).content.decode()
+    assert any(message in problem for problem in client.get(JSON, parameters).json()["problems"])
 
 
 @pytest.mark.parametrize("page", ["0", "-3", "1000000000", "9" * 400, "two", ""])
@@ -85,15 +85,15 @@ def test_invalid_page_number_returns_a_valid_page(client, page):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("address", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
+    ("url", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
 )
-def test_query_count_is_bounded_with_every_filter(client, django_assert_max_num_queries, address, queries):
+def test_query_count_is_bounded_with_every_filter(client, django_assert_max_num_queries, url, queries):
     codes = [(facet, term.code) for facet in FACETS for term in registry.vocabulary(facet)]
     negated = [(facet, f"not-{code}") for facet, code in codes]
     unwanted = [("words", f"not-{number}") for number in range(CHOICES_READ)]
 
     with django_assert_max_num_queries(queries):
-        response = client.get(f"{address}?{urlencode([*codes, *negated, *unwanted])}")
+        response = client.get(f"{url}?{urlencode([*codes, *negated, *unwanted])}")
 
     assert response.status_code == 200
 
@@ -107,7 +107,7 @@ def test_json_handles_any_parameters(client, pairs):
     assert {"query", "total", "page", "pages", "results", "facets"} <= response.json().keys()
 
 
-@pytest.mark.parametrize("address", URLS)
+@pytest.mark.parametrize("url", URLS)
 @settings(max_examples=examples(10), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
     pairs=st.lists(
@@ -115,8 +115,8 @@ def test_json_handles_any_parameters(client, pairs):
         max_size=5,
     )
 )
-def test_search_urls_handle_any_parameters(client, address, pairs):
-    assert client.get(f"{address}?{urlencode(pairs)}").status_code == 200
+def test_search_urls_handle_any_parameters(client, url, pairs):
+    assert client.get(f"{url}?{urlencode(pairs)}").status_code == 200
 
 
 @settings(max_examples=examples(12), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])

@@ -53,12 +53,12 @@ def api_schema(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("address", URLS)
+@pytest.mark.parametrize("url", URLS)
 @pytest.mark.parametrize("mode", GenerationMode)
 @settings(max_examples=examples(12), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(data=st.data())
-def test_responses_conform_to_the_description(api_schema, address, mode, data):
-    case = data.draw(api_schema[address]["GET"].as_strategy(generation_mode=mode))
+def test_responses_conform_to_the_description(api_schema, url, mode, data):
+    case = data.draw(api_schema[url]["GET"].as_strategy(generation_mode=mode))
 
     case.call_and_validate(checks=CONFORMANCE_CHECKS)
 

@@ -180,7 +180,7 @@ def test_card_shows_cancelled_dates_for_its_venue(client):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("asked", "counted"),
+    ("query", "counted"),
     [
         ("yoga today", {"Yoga at noon", "Yoga at dusk"}),
         ("yoga open now", {"Yoga at noon"}),
@@ -192,7 +192,7 @@ def test_card_shows_cancelled_dates_for_its_venue(client):
         ("yoga after 6pm", {"Yoga at dawn", "Yoga at noon"}),
     ],
 )
-def test_finished_or_wrong_time_sessions_are_not_counted(client, monkeypatch, asked, counted):
+def test_finished_or_wrong_time_sessions_are_not_counted(client, monkeypatch, query, counted):
     def yoga(when, *times):
         weekly = [
             {"freq": "WEEKLY", "byday": day, "opens_at": opens, "closes_at": closes} for day, opens, closes in times
@@ -210,7 +210,7 @@ def test_finished_or_wrong_time_sessions_are_not_counted(client, monkeypatch, as
     noon = dates.now().replace(hour=12)
     monkeypatch.setattr(dates, "now", lambda: noon)
 
-    data = client.get(JSON, {"q": asked}).json()
+    data = client.get(JSON, {"q": query}).json()
 
     assert {each["title"] for each in data["results"] if "lacks" not in each} == counted
     assert data["total"] == len(counted)
@@ -243,9 +243,9 @@ def test_session_under_way_shows_its_times(client, monkeypatch):
     assert client.get(JSON, {"q": "yoga today"}).json()["results"][0]["next"] == "2026-11-24T10:00:00+00:00"
 
 
-@pytest.mark.parametrize(("asked", "chip"), [("tomorrow", "day:wednesday"), ("saturday", "day:saturday")])
-def test_removing_the_only_parsed_filter_finds_everything(client, asked, chip):
-    assert client.get(JSON, {"q": asked, "without": chip}).json()["total"] == client.get(JSON).json()["total"]
+@pytest.mark.parametrize(("query", "chip"), [("tomorrow", "day:wednesday"), ("saturday", "day:saturday")])
+def test_removing_the_only_parsed_filter_finds_everything(client, query, chip):
+    assert client.get(JSON, {"q": query, "without": chip}).json()["total"] == client.get(JSON).json()["total"]
 
 
 def test_synonym_match_shows_the_listings_own_word(client):
@@ -393,10 +393,10 @@ def test_the_words_can_be_searched_for_exactly(client):
     assert not page(client, exactly).select("[aria-labelledby=understood]")
 
 
-def form_data(soup, **typed):
+def form_data(soup, **changes):
     """Return the data that the search form would submit with these changes."""
     fields = soup.select("form.search-box input[name]")
-    return {field["name"]: field.get("value", "") for field in fields} | typed
+    return {field["name"]: field.get("value", "") for field in fields} | changes
 
 
 def test_literal_mode_applies_to_one_query_and_can_be_removed(client):
@@ -441,7 +441,7 @@ def test_card_explains_matches_and_mismatches(client):
 
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Why it is here: swimming, Saturday" in cards["Saturday swimming"]
-    assert "It may not fit. You asked for: Saturday" in cards["Swimming teachers"]
+    assert "It may not fit. You query for: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
@@ -552,16 +552,16 @@ def test_partial_matches_have_their_own_heading(client):
 
 
 @pytest.mark.parametrize(
-    ("asked", "heading", "first_line"),
+    ("query", "heading", "first_line"),
     [
         ("swimming teachers", "1 result, and more that come close", "More that may help"),
         ("swimming lessons on sunday", "0 results, but some come close", "These come closest"),
     ],
 )
-def test_heading_count_matches_json_total(client, asked, heading, first_line):
-    soup, total = page(client, q=asked), client.get(JSON, {"q": asked}).json()["total"]
+def test_heading_count_matches_json_total(client, query, heading, first_line):
+    soup, total = page(client, q=query), client.get(JSON, {"q": query}).json()["total"]
 
-    assert soup.h1.get_text().startswith(f"{asked}: {heading}")
+    assert soup.h1.get_text().startswith(f"{query}: {heading}")
     assert heading.startswith(f"{total} result")
     assert text(soup.select_one(".results-group")) == first_line
 

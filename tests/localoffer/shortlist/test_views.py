@@ -25,9 +25,11 @@ def listing(name: str) -> str:
     return str(Service.objects.get(name=name).pk)
 
 
-def press(client: Client, what: str, ids: str = "", back: str = SEARCH, **data: str):
+def press(client: Client, action: str, ids: str = "", back: str = SEARCH, **data: str):
     """Submit a My list button from the page `back`."""
-    return client.post(f"{MY_LIST}{what}/", {"ids": ids} | data, HTTP_REFERER=f"http://testserver{back}", **SAME_ORIGIN)
+    return client.post(
+        f"{MY_LIST}{action}/", {"ids": ids} | data, HTTP_REFERER=f"http://testserver{back}", **SAME_ORIGIN
+    )
 
 
 def names(soup) -> list[str]:
@@ -105,12 +107,12 @@ def test_saved_listing_has_a_remove_button(client: Client) -> None:
         {"HTTP_ORIGIN": "https://elsewhere.example", "HTTP_REFERER": "http://testserver/"},
     ],
 )
-@pytest.mark.parametrize("what", ["add", "remove", "forget"])
-def test_cross_origin_post_is_rejected(headers: dict[str, str], what: str) -> None:
+@pytest.mark.parametrize("action", ["add", "remove", "forget"])
+def test_cross_origin_post_is_rejected(headers: dict[str, str], action: str) -> None:
     client = Client(enforce_csrf_checks=True)
     press(client, "add", listing("Sleep clinic"))
 
-    response = client.post(f"{MY_LIST}{what}/", {"ids": listing("Sleep clinic")}, **headers)
+    response = client.post(f"{MY_LIST}{action}/", {"ids": listing("Sleep clinic")}, **headers)
 
     assert response.status_code == 403
     assert names(page(client, MY_LIST)) == ["Sleep clinic"]
@@ -132,9 +134,9 @@ def test_double_slash_path_stays_on_this_site(client: Client) -> None:
     assert response.headers["Location"].startswith("http://testserver//elsewhere.example/")
 
 
-@pytest.mark.parametrize("what", ["add", "remove", "forget"])
-def test_get_is_not_allowed(client: Client, what: str) -> None:
-    assert client.get(f"{MY_LIST}{what}/").status_code == 405
+@pytest.mark.parametrize("action", ["add", "remove", "forget"])
+def test_get_is_not_allowed(client: Client, action: str) -> None:
+    assert client.get(f"{MY_LIST}{action}/").status_code == 405
 
 
 def test_clearing_deletes_the_cookie(client: Client) -> None:

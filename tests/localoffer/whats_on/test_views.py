@@ -87,7 +87,7 @@ def test_flagged_listing_has_a_warning(client: Client) -> None:
 
 
 @pytest.mark.parametrize(
-    ("asked", "found"),
+    ("query", "expected"),
     [
         ({"when": "today"}, []),
         ({"when": "weekend"}, ["Saturday swimming"]),
@@ -102,7 +102,7 @@ def test_flagged_listing_has_a_warning(client: Client) -> None:
         ({"near": "CV6 1AA"}, ["Friday club", "Saturday swimming"]),
     ],
 )
-def test_date_and_search_filters(client: Client, asked: dict[str, str], found: list[str]) -> None:
+def test_date_and_search_filters(client: Client, query: dict[str, str], expected: list[str]) -> None:
     place = at("CV4 7AL", 52.384, -1.56, "Far hall")
     place["schedules"] = [{"id": key("fridays"), "freq": "WEEKLY", "byday": "FR", "opens_at": "10:00"}]
     import_services(
@@ -110,7 +110,7 @@ def test_date_and_search_filters(client: Client, asked: dict[str, str], found: l
         source="clubs",
     )
 
-    assert sessions(page(client, WHATS_ON, **asked)) == found
+    assert sessions(page(client, WHATS_ON, **query)) == expected
 
 
 def test_access_filter(client: Client) -> None:
@@ -137,7 +137,7 @@ def test_half_term_can_be_selected_by_name(client: Client) -> None:
 
 
 @pytest.mark.parametrize(
-    ("asked", "said"),
+    ("query", "message"),
     [
         ({"when": "yesterday"}, "We do not know when that is"),
         ({"from": "2026-13-99"}, "We could not read the day “2026-13-99”"),
@@ -151,10 +151,10 @@ def test_half_term_can_be_selected_by_name(client: Client) -> None:
         ({"need": "rubbish"}, "We do not know the need"),
     ],
 )
-def test_invalid_parameters_are_explained(client: Client, asked: dict[str, str], said: str) -> None:
-    soup = page(client, WHATS_ON, **asked)
+def test_invalid_parameters_are_explained(client: Client, query: dict[str, str], message: str) -> None:
+    soup = page(client, WHATS_ON, **query)
 
-    assert said in text(soup.select_one(".search-problems"))
+    assert message in text(soup.select_one(".search-problems"))
     assert soup.select(".session") or "We know of nothing" in text(soup.main)
 
 
@@ -162,9 +162,9 @@ def test_invalid_parameters_are_explained(client: Client, asked: dict[str, str],
     st.dictionaries(st.sampled_from(["when", "from", "to", "page"]), st.text(max_size=12) | st.dates().map(str)),
     st.dates(date(2020, 1, 1), date(2040, 1, 1)),
 )
-def test_date_range_is_always_future_ordered_and_bounded(asked: dict[str, str], today: date) -> None:
+def test_date_range_is_always_future_ordered_and_bounded(query: dict[str, str], today: date) -> None:
     parameters = QueryDict(mutable=True)
-    parameters.update(asked)
+    parameters.update(query)
 
     with patch("localoffer.whats_on.filters.read_parameters", return_value=Asked(SearchRequest())):
         parsed = parse_selection(parameters, today=today, breaks=())
