@@ -15,5 +15,5 @@ def _get_letterhead(request: HttpRequest | None) -> Letterhead:
     site = (
         SiteSettings.for_request(request) if request else SiteSettings.for_site(Site.objects.get(is_default_site=True))
     )
-    mark = site.demonstration_words if site.demonstration else ""
+    mark = site.demo_banner_text if site.demonstration else ""
     return Letterhead(site.site_name, mark)

@@ -25,7 +25,7 @@ class MarkingMiddleware:
         site = SiteSettings.for_request(request)
         if not site.demonstration:
             return response
-        notice = site.demonstration_words
+        notice = site.demo_banner_text
         if isinstance(response, HttpResponse):
             response.content = _add_notice(response.content, notice)
         elif isinstance(response, StreamingHttpResponse) and content_type == NDJSON:

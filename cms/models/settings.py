@@ -112,7 +112,7 @@ class SiteSettings(BaseSiteSetting):
         return self.site_name
 
     @property
-    def demonstration_words(self) -> str:
+    def demo_banner_text(self) -> str:
         """The text of the demo banner, which exports repeat."""
         return self.demonstration_notice or DEFAULT_DEMO_NOTICE
 

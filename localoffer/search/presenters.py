@@ -57,7 +57,7 @@ class Choice:
     href: str
     count: int | None
     selected: bool
-    is_part: bool = False  # a child of the preceding choice
+    is_child: bool = False  # a child of the preceding choice
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,7 @@ class Card:
     lacks_words: bool = False
     is_public_holiday: bool = False  # the next session is on a public holiday
     has_begun: bool = False  # on the requested day, so show its times instead of its next date
-    like_it: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
+    near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
 
     @property
     def can_be_confirmed(self) -> bool:
@@ -105,7 +105,7 @@ class Results:
     query: str
     heading: str
     total: int
-    is_filled: bool  # padded with partial matches that `total` does not count
+    is_padded: bool  # padded with partial matches that `total` does not count
     page: int
     pages: int
     near: str
@@ -126,12 +126,12 @@ class Results:
     support: tuple[Card, ...]  # listed first under the urgent panel
     cards: tuple[Card, ...]
     anywhere: tuple[Card, ...]
-    anywhere_number: int  # includes grouped near-duplicates
+    anywhere_count: int  # includes grouped near-duplicates
     unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
-    partly: tuple[Card, ...]
+    partial_matches: tuple[Card, ...]
     decisions: tuple[Card, ...]
     wider: tuple[SearchLink, ...]
-    widest: tuple[SearchLink, ...]  # with no results: the first relaxed searches that have some
+    top_relaxed_links: tuple[SearchLink, ...]  # with no results: the first relaxed searches that have some
     needs: tuple[BrowseLink, ...]  # with no results: needs to browse instead
     start_again: str
     could_not_find: str  # signed token for the "could not find" form; contains no typed text
@@ -162,7 +162,7 @@ def build_results(asked: Asked, answer: Answer, *, today: date, calendar: School
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
-        is_filled=any(card.hit.only_fills for card in cards) or bool(support and not result.total),
+        is_padded=any(card.hit.only_fills for card in cards) or bool(support and not result.total),
         page=result.page,
         pages=result.pages,
         near=asked.near,
@@ -185,12 +185,14 @@ def build_results(asked: Asked, answer: Answer, *, today: date, calendar: School
         support=support,
         cards=tuple(card for card in grouped if card.hit.id in full_match_ids and not _lacks_distance(card, answer)),
         anywhere=anywhere,
-        anywhere_number=sum(_lacks_distance(member, answer) for card in anywhere for member in (card, *card.like_it)),
+        anywhere_count=sum(
+            _lacks_distance(member, answer) for card in anywhere for member in (card, *card.near_duplicates)
+        ),
         unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
-        partly=tuple(card for card in grouped if card.hit.id not in full_match_ids),
+        partial_matches=tuple(card for card in grouped if card.hit.id not in full_match_ids),
         decisions=tuple(_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.decisions),
         wider=wider,
-        widest=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
+        top_relaxed_links=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
         needs=() if result.total else get_common_need_links(),
         start_again=QueryString().href,
         could_not_find="" if answer.urgent else sealed(come_down(asked)),
@@ -239,7 +241,7 @@ def _group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool
 
 
 def _with_duplicates(top: Card, group: Iterable[Card]) -> Card:
-    return replace(top, like_it=tuple(card for card in group if card is not top))
+    return replace(top, near_duplicates=tuple(card for card in group if card is not top))
 
 
 def _about_parameter(asked: Asked) -> tuple[tuple[str, str], ...]:
@@ -344,7 +346,7 @@ def _choices(query_string: QueryString, answer: Answer, facet: str, terms: Terms
             href=(query_string.without(facet, code) if code in chosen else query_string.with_value(facet, code)).href,
             count=counts.get(code, 0),
             selected=code in chosen,
-            is_part=bool(term and term.parent),
+            is_child=bool(term and term.parent),
         )
 
 

@@ -43,7 +43,7 @@ class WhatsOnPage:
     problems: tuple[str, ...]
     first: date
     last: date
-    are_typed: bool
+    has_custom_dates: bool
     near: str
     miles: str
     age: str
@@ -72,7 +72,7 @@ def build_whats_on_page(
         problems=tuple(problem.text for problem in parsed.problems),
         first=parsed.span.first,
         last=parsed.span.last,
-        are_typed=not parsed.span.code,
+        has_custom_dates=not parsed.span.code,
         near=asked.near,
         miles=asked.miles,
         age=asked.age,

@@ -107,7 +107,7 @@ def test_every_row_is_unchanged(upgraded):
 
 def test_the_site_keeps_its_area_and_its_banner(upgraded, coventry):
     assert coventry() == current.area()
-    assert "not Coventry City Council" in SiteSettings.objects.get().demonstration_words
+    assert "not Coventry City Council" in SiteSettings.objects.get().demo_banner_text
 
 
 def test_eligibility_criteria_become_a_duty(upgraded):
