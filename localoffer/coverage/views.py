@@ -1,4 +1,4 @@
-"""What the Local Offer covers, and what is missing."""
+"""The public coverage checklist page."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render

@@ -50,7 +50,7 @@ def test_first_launch_requires_confirmed_crisis_contacts(settings, django_user_m
 def test_first_launch_requires_a_mail_sender(settings, monkeypatch):
     settings.IS_HTTPS = True
     settings.EMAIL_HOST = "mail.council.example"
-    monkeypatch.setattr("cms.checks.crisis_checks.refusals", lambda contacts, on: [])
+    monkeypatch.setattr("cms.checks.crisis_checks.validate_contacts", lambda contacts, on: [])
 
     with pytest.raises(ImproperlyConfigured, match="Email has no sender address"):
         start()

@@ -84,7 +84,7 @@ def test_a_row_that_needs_nothing_is_refused() -> None:
         set_requirement("LO44")
 
 
-# What counts
+# Counting
 
 
 @pytest.mark.usefixtures("directory")
