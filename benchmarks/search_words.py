@@ -88,8 +88,8 @@ def main(documents: int) -> None:
             build_raw_prefix_search(documents),
             prefixes,
         )
-        report("a query without typos", spelling.corrected, queries)
-        report("a query with one typo", spelling.corrected, [add_typo(query, rng) for query in queries])
+        report("a query without typos", spelling.correct_spelling, queries)
+        report("a query with one typo", spelling.correct_spelling, [add_typo(query, rng) for query in queries])
         report("a search", lambda text: engine().search(SearchRequest(text)), queries)
     report("the same with synonyms", lambda text: search_with_synonyms(thesaurus, text), queries)
     report("crisis detection", crisis_detection.detect_themes, queries)

@@ -11,7 +11,7 @@ from search.lib.analysis import plain, stop_words
 from search.lib.data_files import lines, rows
 from search.models import KnownPlace, Postcode
 from search.parser.tokens import Span
-from search.parser.types import PlaceNamed
+from search.parser.types import PlaceMention
 from search.query import Near
 
 MAX_PLACE_LENGTH = 100
@@ -97,7 +97,7 @@ def _squared_distance(point: Point, place: KnownPlace) -> float:
     return (point.latitude - place.latitude) ** 2 + (0.6 * (point.longitude - place.longitude)) ** 2
 
 
-def places_in(typed: Sequence[str]) -> list[PlaceNamed]:
+def places_in(typed: Sequence[str]) -> list[PlaceMention]:
     """Return the postcodes, districts and landmarks in a query's normalised words, longest first.
 
     A name that is also a word ("Rugby") is not `certain`. An unknown postcode has no location, and is certain if it
@@ -123,19 +123,19 @@ def places_in(typed: Sequence[str]) -> list[PlaceNamed]:
     for span, name in named.items():
         if place := known.get(name):
             point, label = Point(place.latitude, place.longitude), place.name
-            places.append(PlaceNamed(span, Near(point, label), name not in _ambiguous_names()))
+            places.append(PlaceMention(span, Near(point, label), name not in _ambiguous_names()))
         elif postcode := postcodes.get(units.get(span, "")):
             places.append(
-                PlaceNamed(span, Near(Point(postcode.latitude, postcode.longitude), str(postcode)), certain=True)
+                PlaceMention(span, Near(Point(postcode.latitude, postcode.longitude), str(postcode)), certain=True)
             )
         # A known postcode may be split anywhere and may end like an age. An unknown one may not, or "near me 12yr
         # old" and "cv6 7yr girl" would be postcodes.
         elif (unit := units.get(span)) and len(typed[span.end - 1]) in (3, len(unit)) and not unit.endswith("YR"):
-            places.append(PlaceNamed(span, None, certain=postcode_letters(unit) in _postcode_areas()))
+            places.append(PlaceMention(span, None, certain=postcode_letters(unit) in _postcode_areas()))
         elif _OUTCODE.fullmatch(code := name.upper()) and postcode_letters(code) in area().postcodes and len(code) > 2:
-            places.append(PlaceNamed(span, None, certain=True))
+            places.append(PlaceMention(span, None, certain=True))
         elif code in _districts() and len(postcode_letters(code)) == 2:  # Not "y7" or "b12".
-            places.append(PlaceNamed(span, None, certain=False))
+            places.append(PlaceMention(span, None, certain=False))
     return places
 
 

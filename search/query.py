@@ -12,17 +12,18 @@ from typing import NamedTuple
 from search.documents import CONJUNCTIVE_FACETS, Point
 from search.lib import analysis
 
-# Nothing is called by more words than these.
-LONGEST_NAME = 6
-# They say nothing of what is wanted, and "online counselling" is not what "not online counselling" says.
-_DENYING = frozenset({"no", "not", "without"})
+# The longest query that is also matched as a phrase.
+MAX_VERBATIM_WORDS = 6
+# These stop words stay in a phrase, because "not online counselling" differs from "online counselling".
+_NEGATIONS = frozenset({"no", "not", "without"})
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
-    """One way of saying something: tokens that stand side by side, or with `apart` anywhere in the document.
-    `weight` is what it is worth beside the words that were typed. What says one that `is_loose` in its long text alone comes close, and
-    is no result."""
+class Variant:
+    """One phrasing of a concept: a phrase or, with `apart`, tokens anywhere in the document.
+
+    `weight` is relative to the typed words. If it `is_loose`, a match in the body alone is only a partial match.
+    """
 
     tokens: tuple[str, ...]
     apart: bool = False
@@ -32,54 +33,54 @@ class Way:
 
 @dataclass(frozen=True, slots=True)
 class Concept:
-    """One thing asked for. The first way is the typed one. `weight` is what it is worth beside the others."""
+    """A query term and its variants (`ways`), the typed one first. `weight` is relative to the other concepts."""
 
-    ways: tuple[Way, ...]
+    ways: tuple[Variant, ...]
     weight: float = 1.0
 
     @property
     def is_bare(self) -> bool:
-        """Whether it is a single word that is said in no other way."""
+        """Whether this is a single word with no synonyms."""
         return len(self.ways) == 1 and len(self.ways[0].tokens) == 1
 
 
-def bare(text: str) -> tuple[Concept, ...]:
-    """Each word of a question by itself, as typed."""
-    return tuple(Concept((Way((token,)),)) for token in analysis.query_terms(text))
+def literal_concepts(text: str) -> tuple[Concept, ...]:
+    """Return a concept for each query word, without synonyms."""
+    return tuple(Concept((Variant((token,)),)) for token in analysis.query_terms(text))
 
 
 def any_of(names: Iterable[str]) -> Concept:
-    """One thing that goes by several names, none of which was typed."""
-    return Concept(tuple(Way(tuple(analysis.tokens(name))) for name in names))
+    """Return one concept that matches any of the names."""
+    return Concept(tuple(Variant(tuple(analysis.tokens(name))) for name in names))
 
 
-def verbatim(text: str) -> Way | None:
-    """A question word for word, less the silent words around it; None where it is one word, or a tale."""
-    said = analysis.query_tokens(text)
-    telling = [at for at, token in enumerate(said) if token in _DENYING or analysis.remove_stop_words((token,))]
-    if len(telling) < 2 or telling[-1] - telling[0] >= LONGEST_NAME:
+def verbatim(text: str) -> Variant | None:
+    """Return the query as a phrase, trimmed of stop words. None if it is one word or too long."""
+    tokens = analysis.query_tokens(text)
+    content = [at for at, token in enumerate(tokens) if token in _NEGATIONS or analysis.remove_stop_words((token,))]
+    if len(content) < 2 or content[-1] - content[0] >= MAX_VERBATIM_WORDS:
         return None
-    return Way(tuple(said[telling[0] : telling[-1] + 1]))
+    return Variant(tuple(tokens[content[0] : content[-1] + 1]))
 
 
 PAGE_SIZE = 20
 SORTS = ("best", "near", "soonest", "az")
-FILL_BELOW = 10
-DECISIONS_BESIDE = 5
-WORDS_OF_A_NAME, WORDS_OF_A_TALE = 2, 8
+BACKFILL_THRESHOLD = 10
+MAX_RELATED_DECISIONS = 5
+MAX_TOPIC_CONCEPTS, NARRATIVE_WORDS = 2, 8
 
-# Stretches of days, each from its first to its last, both included.
+# Inclusive date ranges.
 Dates = tuple[tuple[date, date], ...]
 
 
 def days_of(any_of: Dates) -> list[date]:
-    """Every day of the stretches."""
+    """Return every date in the ranges."""
     return [first + timedelta(step) for first, last in any_of for step in range((last - first).days + 1)]
 
 
 @dataclass(frozen=True, slots=True)
 class Near:
-    """Where a family is, as found in our own tables; `label` is what they typed, tidied."""
+    """A geocoded search location and its display label."""
 
     point: Point
     label: str
@@ -87,19 +88,23 @@ class Near:
 
 @dataclass(frozen=True, slots=True)
 class Preference:
-    """Something understood from the question, which a result may lack. What fits is one of:
+    """A soft filter parsed from the query. In `SearchRequest.demands` it is a hard filter.
 
-    `codes`: it has one of these codes of the facet `filter`, or says all of `words` in its title, other names
-    or terms. `refused`: it has a code of the facet besides these, or none at all ("not Sundays");
-    where there are `concepts`, it names none of them in its title, other names or terms ("not swimming").
-    `ages`: it is for somebody between these two, both included. `dates`: a dated occurrence that is not over starts between
-    two days of one of the pairs, both included; `codes` count too for what is open and has no dates at all, and those of "time" for
-    what has none on these days. `hours`: it is on within one of these, each from when to when, as far as that is known.
-    `on_days`: where it is on on one of these days of the week, it is so in the parts of the day that are the `codes`.
+    A document matches according to the fields that are set:
 
-    `within`: it is so many miles from the request's place, or reaches the family anywhere.
+    - `codes`: it has one of these codes for the facet `filter`, or all of `words` in its title, other names or
+      terms.
+    - `refused`: it has another code for the facet, or none ("not Sundays"). With `concepts`, it has none of them in
+      its title, other names or terms ("not swimming").
+    - `ages`: its age range overlaps this inclusive range.
+    - `dates`: an unfinished occurrence falls in one of these inclusive ranges. `codes` still apply to open listings
+      with no dates, and "time" codes to listings with none on these days.
+    - `hours`: it runs in one of these time ranges, or its hours are unknown.
+    - `on_days`: if it runs on one of these weekdays, it does so in the parts of the day in `codes`.
+    - `within`: it is within this many miles, or available anywhere.
 
-    `weak` preferences order, and are never lacking. Where it is demanded, what does not fit is no result."""
+    A `weak` preference only affects the order, and is never reported as unmatched.
+    """
 
     filter: str
     codes: tuple[str, ...] = ()
@@ -113,13 +118,16 @@ class Preference:
     concepts: tuple[Concept, ...] = ()
     weak: bool = False
 
-    def gives_way_to(self, facet: str) -> bool:
-        """Whether choosing codes of `facet` settles this. What is also said in words ("club") stays: these words
-        are still asked for. Codes that add up stay too."""
+    def is_overridden_by_facet(self, facet: str) -> bool:
+        """Return whether selecting codes of `facet` replaces this. Preferences with words, and conjunctive facets,
+        stay.
+        """
         return self.filter == facet and not self.words and facet not in CONJUNCTIVE_FACETS
 
-    def is_said_by(self, demand: "Preference") -> bool:
-        """Whether what is demanded settles this: refuses all that this refuses, or asks for codes of the same name."""
+    def is_implied_by(self, demand: "Preference") -> bool:
+        """Return whether a hard filter replaces this: it negates at least as much, or selects codes of the same
+        facet.
+        """
         if self.filter != demand.filter or self.refused != demand.refused:
             return False
         if self.refused:
@@ -128,29 +136,40 @@ class Preference:
 
 
 def codes_of(preferences: Iterable[Preference], facet: str, *, refused: bool = False) -> list[str]:
-    """The codes of `facet` that the preferences wish for, or those that they have `refused`."""
-    return [code for wish in preferences if wish.filter == facet and wish.refused == refused for code in wish.codes]
+    """Return the preferred codes of `facet` or, with `refused`, the negated ones."""
+    return [
+        code
+        for preference in preferences
+        if preference.filter == facet and preference.refused == refused
+        for code in preference.codes
+    ]
 
 
 @dataclass(frozen=True, slots=True)
 class SearchRequest:
-    """What is asked of an engine. `filters` maps facet to chosen codes: alternatives within one
-    facet (all of them for access), all facets together. `age` is one age, which must overlap. What no code or one
-    age can say ("not Sundays") is in `demands`, each of which has to fit.
-    Decisions are looked at only with `with_decisions` or when the filter `kind` asks for them.
-    `concepts` are what `words` ask for, in every way it is said; left empty, it is each word as typed.
-    `verbatim` is the whole question word for word: what says that is what was meant, whatever was understood of it.
-    `question` is what was typed, which crisis words are looked for in, unless it is known already that somebody is `in_danger`.
-    `meant` is the same with its spelling mended: what is about the same in other words stands higher, and fills the page
-    where words find too little. Left empty, words alone count.
-    `hints` are words, and `asides` concepts, that count when they are there and are not missed when they are
-    not; `preferences`
-    are soft: what fits them all stands first. `themes` are words for what all of it is about: they order, and fill the page
-    where too little has the words."""
+    """A request to a search backend.
+
+    Text:
+
+    - `words`: the required terms. `concepts` are the same with synonyms, and default to the words as typed.
+    - `verbatim`: the whole query as a phrase. A document that contains it matches every soft filter.
+    - `hints` (words) and `asides` (concepts): optional terms that add to the score.
+    - `themes`: topic words, which affect the order and supply partial matches.
+    - `question`: the original query, for crisis detection unless `in_danger` is already set.
+    - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
+
+    Filters:
+
+    - `filters`: facet -> codes, with OR within a facet (AND for access) and AND between facets.
+    - `age`: one age, which must be in the document's range.
+    - `demands`: other hard filters, such as "not Sundays".
+    - `preferences`: soft filters. Documents that match them all rank first.
+    - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
+    """
 
     words: str = ""
     concepts: tuple[Concept, ...] = ()
-    verbatim: Way | None = None
+    verbatim: Variant | None = None
     hints: str = ""
     asides: tuple[Concept, ...] = ()
     themes: tuple[Concept, ...] = ()
@@ -169,33 +188,42 @@ class SearchRequest:
 
     @property
     def puts_mentions_last(self) -> bool:
-        """Whether what has a word in its long text alone stands below what is about the words. Where words decide the
-        order, their scores see to it; a wish would put a mere mention first. Any other order than the best is just what it says."""
+        """Whether body-only matches rank in a lower tier.
+
+        Text scores normally ensure this, but a soft filter's boost could lift them. It applies only to the "best"
+        sort.
+        """
         return bool(self.preferences) and self.sort == "best"
 
     @property
     def may_be_filled(self) -> bool:
-        """Whether what comes close to it, and is no result, may stand on its page: only where the best stand first."""
+        """Whether partial matches may be shown, which needs the "best" sort."""
         is_loose = any(way.is_loose for concept in self.concepts for way in concept.ways)
-        has_parts = self.preferences or self.themes or is_loose or len(self.concepts or bare(self.words)) > 1
+        has_parts = (
+            self.preferences or self.themes or is_loose or len(self.concepts or literal_concepts(self.words)) > 1
+        )
         return self.sort == "best" and bool(has_parts)
 
     @property
-    def names_a_thing(self) -> bool:
-        """Whether its words are so few that they are the name of what is wanted: a tale has many that say little."""
-        return 0 < len(self.concepts) <= WORDS_OF_A_NAME and len(self.question.split()) < WORDS_OF_A_TALE
+    def names_a_topic(self) -> bool:
+        """Whether the query is short enough to name what is wanted, as opposed to a long narrative."""
+        return 0 < len(self.concepts) <= MAX_TOPIC_CONCEPTS and len(self.question.split()) < NARRATIVE_WORDS
 
     @property
-    def goes_by_distance(self) -> bool:
-        """Whether it is by its nearest place that a result stands where it does, or is one at all."""
-        return self.sort == "near" or self.miles is not None or any(wish.within for wish in self.preferences)
+    def uses_distance(self) -> bool:
+        """Whether distance affects the order or the filtering."""
+        return (
+            self.sort == "near" or self.miles is not None or any(preference.within for preference in self.preferences)
+        )
 
 
 class Hit(NamedTuple):
-    """One result, as a tuple: twenty of them are made for each page, in a third of the time. `distance_miles` is to the nearest
-    place, when the family said where it is and the distance matters (not for what reaches it anywhere); `next` is the next
-    dated occurrence; `fits` and `lacks` are the preferences it has and has not. What `only_fills` the page is not counted in its
-    total. Near duplicates share a number of `alike`."""
+    """One search result. It is a named tuple because that is three times faster to build.
+
+    `distance_miles` is to the nearest venue, and None without a location or for a service available anywhere. `next`
+    is the next occurrence. `fits` and `lacks` are the matched and unmatched preferences. `only_fills` marks a
+    partial match, which is not counted in the total. Near-duplicates share a key in `alike`.
+    """
 
     id: str
     kind: str
@@ -222,7 +250,7 @@ class Hit(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class FacetCount:
-    """How many results carry a code, its facet's own selection left aside (but not for access)."""
+    """The number of results with a code, ignoring its own facet's selection (except for access)."""
 
     value: str
     count: int
@@ -230,15 +258,15 @@ class FacetCount:
 
 @dataclass(frozen=True, slots=True)
 class SearchResult:
-    """What an engine answers: `total` counts every result, `hits` holds one page of them.
+    """One page of `hits`, and the `total` number of results.
 
-    Results fit all preferences and have all the words; where nothing in the whole directory has them all, they say one of them in
-    what they are called or about. So a facet's count is the total that choosing this code would give: with the preferences that it leaves.
+    Results match every preference and all the words. If no document has all the words, one of them in the title,
+    other names or terms is enough. A facet count is the total that selecting that code would give.
 
-    When fewer than FILL_BELOW have everything, the first page of the best matches goes on with what has some of the words, or fits some of the
-    preferences. `decisions` are the best
-    few decisions with all the words, outside `total`; empty when decisions are among the results. `stood_in` says
-    that another engine than the site's own had to answer."""
+    With fewer than BACKFILL_THRESHOLD full matches, the first page of the "best" sort adds partial matches.
+    `decisions` holds the best decisions with all the words. They are outside `total`, and empty when the results
+    include decisions. `stood_in` means that the fallback backend answered.
+    """
 
     total: int
     page: int

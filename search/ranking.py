@@ -1,5 +1,6 @@
-"""What counts in the order of results and how much: one table, `data/ranking.csv`, with the reason of each
-number. `tests/search/test_ranking.py` asks judged questions of it."""
+"""Ranking weights. `data/ranking.csv` gives each value and its reason, and `tests/search/test_ranking.py` tests
+them.
+"""
 
 import csv
 from dataclasses import dataclass, fields
@@ -14,7 +15,7 @@ OVERDUE_DAYS = 365
 
 @dataclass(frozen=True, slots=True)
 class Weights:
-    """The numbers of the table. Words of a text count by where they stand; the others multiply a score."""
+    """The weights of the four text fields, and the other scoring factors."""
 
     title: float
     other_names: float
@@ -34,13 +35,13 @@ class Weights:
 
     @property
     def texts(self) -> tuple[float, float, float, float]:
-        """Of a document's four texts, in their order."""
+        """The text field weights, in field order."""
         return self.title, self.other_names, self.terms, self.body
 
 
 @cache
 def weights() -> Weights:
-    """The weights of this installation. Raises when a line of the table is missing, unknown or no number."""
+    """Load the weights. Raises ValueError if one is missing, unknown or not a number."""
     with (DATA / "ranking.csv").open(newline="", encoding="utf-8") as file:
         table = {row["name"]: float(row["weight"]) for row in csv.DictReader(file)}
     if set(table) != {field.name for field in fields(Weights)}:

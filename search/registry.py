@@ -1,5 +1,7 @@
-"""What the apps above give to search: the vocabularies of facets and the sources of documents. They
-fill these in AppConfig.ready(); search itself imports none of them."""
+"""Registries of facet vocabularies, document sources and school holidays.
+
+Other apps fill them in AppConfig.ready(), so that search imports none of those apps.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
@@ -11,8 +13,10 @@ from search.lib.request_cache import cache_per_request
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """One choice of a facet: its stable code, its name in plain words, the code of its parent, what else families
-    call it, and the codes of terms that were merged into it, which still stand in saved addresses."""
+    """A facet value: its stable code, display name, parent code and aliases.
+
+    `formerly` holds the codes of terms merged into it, which may still be in saved URLs.
+    """
 
     code: str
     name: str
@@ -23,11 +27,11 @@ class Term:
 
 @dataclass(frozen=True, slots=True)
 class DocumentSource:
-    """Where documents of one sort come from. An id is the `id` of the SearchDocument itself.
+    """A source of documents, identified by `SearchDocument.id`.
 
-    `documents` goes through all that the public may find; `document` gives one, or None when there is
-    no such thing (any more). `documents_of`, where given, gives those of many ids with fewer queries:
-    ids it does not give are gone."""
+    `documents` yields all the public ones. `document` returns one, or None if it does not exist. The optional
+    `documents_of` fetches many with fewer queries, and omits deleted ones.
+    """
 
     key: str
     documents: Callable[[], Iterable[SearchDocument]]
@@ -40,7 +44,7 @@ _sources: dict[str, DocumentSource] = {}
 
 
 def register_vocabulary(facet: str, terms: Callable[[], Iterable[Term]]) -> None:
-    """`terms` gives the facet's choices in the order to show them; it is called once an answer."""
+    """Register a function that returns the facet's terms in display order. It is called once per request."""
     _vocabularies[facet] = terms
 
 
@@ -50,7 +54,7 @@ def register_source(source: DocumentSource) -> None:
 
 @cache_per_request
 def vocabulary(facet: str) -> tuple[Term, ...]:
-    """The facet's choices in order; none when nobody registered any."""
+    """Return the facet's terms in order, or none if it has no vocabulary."""
     return tuple(_vocabularies[facet]()) if facet in _vocabularies else ()
 
 
@@ -67,15 +71,15 @@ def source(key: str) -> DocumentSource | None:
 
 
 def all_documents() -> Iterator[tuple[str, SearchDocument]]:
-    """Every document of every source, with the source's key."""
-    for each in sources():
-        for document in each.documents():
-            yield each.key, document
+    """Yield (source key, document) for every document."""
+    for document_source in sources():
+        for document in document_source.documents():
+            yield document_source.key, document
 
 
 @dataclass(frozen=True, slots=True)
 class SchoolBreak:
-    """Days without school between two terms or halves of one, from the first to the last."""
+    """A school holiday or half term, with inclusive dates."""
 
     first: date
     last: date
@@ -85,11 +89,11 @@ _calendar: list[Callable[[], Iterable[SchoolBreak]]] = []
 
 
 def register_school_breaks(breaks: Callable[[], Iterable[SchoolBreak]]) -> None:
-    """`breaks` gives the school holidays that are known, in order."""
+    """Register a function that returns the known school holidays in order."""
     _calendar[:] = [breaks]
 
 
 @cache_per_request
 def school_breaks() -> tuple[SchoolBreak, ...]:
-    """The school holidays, in order; none when nobody registered any."""
-    return tuple(each for breaks in _calendar for each in breaks())
+    """Return the school holidays in order, or none if no calendar is registered."""
+    return tuple(school_break for breaks in _calendar for school_break in breaks())

@@ -1,4 +1,4 @@
-"""What search adds to the editors' admin. Only registers."""
+"""Register the search admin views."""
 
 from wagtail import hooks
 
@@ -8,5 +8,5 @@ from search.unmet_needs.admin import UnmetNeedViewSet
 
 
 @hooks.register("register_admin_viewset")
-def register_screens() -> list[object]:
+def register_viewsets() -> list[object]:
     return [CrisisContactViewSet(), SearchWordsViewSetGroup(), UnmetNeedViewSet()]

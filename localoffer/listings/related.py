@@ -2,7 +2,7 @@
 
 from localoffer.models import GuidePage, Service, Term
 from search import registry
-from search.pipeline.more_like_this import like
+from search.pipeline.more_like_this import find_similar
 from search.query import Hit, Near
 
 # Result types that are pages to read, as opposed to services.
@@ -17,7 +17,7 @@ def get_listings_for_guide(guide: GuidePage) -> tuple[Hit, ...]:
     needs = [term.code for term in guide.needs()]
     if not topics or not _get_service_kinds():
         return ()
-    return like(guide.title, codes={"need": needs}, filters={"kind": _get_service_kinds(), "topic": tuple(topics)})
+    return find_similar(guide.title, codes={"need": needs}, filters={"kind": _get_service_kinds(), "topic": tuple(topics)})
 
 
 def get_similar_listings(service: Service) -> tuple[Hit, ...]:
@@ -28,7 +28,7 @@ def get_similar_listings(service: Service) -> tuple[Hit, ...]:
     shared = {facet: codes[facet] for facet in ("topic", "need")}
     if not any(shared.values()) or not _get_service_kinds():
         return ()
-    return like(
+    return find_similar(
         service.name,
         codes=shared,
         filters={"kind": _get_service_kinds()},
@@ -40,7 +40,7 @@ def get_similar_listings(service: Service) -> tuple[Hit, ...]:
 def listings_about(topic: Term) -> tuple[Hit, ...]:
     """Return the best few open listings in a topic or its subtopics."""
     kinds = _get_service_kinds()
-    return like(topic.public_name, codes={}, filters={"kind": kinds, "topic": (topic.code,)}) if kinds else ()
+    return find_similar(topic.public_name, codes={}, filters={"kind": kinds, "topic": (topic.code,)}) if kinds else ()
 
 
 def _get_service_kinds() -> tuple[str, ...]:

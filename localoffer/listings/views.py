@@ -13,7 +13,7 @@ from localoffer.models import Service, ServiceSlug
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
-from search.pipeline.parameters import Asked
+from search.pipeline.parameters import SearchParameters
 from search.pipeline.serializers import hit_as_json
 from search.query import SearchRequest
 
@@ -38,7 +38,7 @@ def similar_listings_json(request: HttpRequest, slug: str) -> JsonResponse:
     slug_record = get_object_or_404(ServiceSlug, slug=slug)
     instance = get_object_or_404(Service.objects.with_parts(), pk=slug_record.service_id)
     hits = get_similar_listings(instance) if instance.is_public else ()
-    return JsonResponse({"results": [hit_as_json(hit, Asked(SearchRequest())) for hit in hits]})
+    return JsonResponse({"results": [hit_as_json(hit, SearchParameters(SearchRequest())) for hit in hits]})
 
 
 @require_safe

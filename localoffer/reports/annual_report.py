@@ -17,13 +17,13 @@ from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, Off
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import summarise_freshness
 from search.lib.dates import AcademicYear
-from search.unmet_needs.disclosure_control import SMALLEST_TOLD
-from search.unmet_needs.report import FACETS, HELD_BACK, unmet_needs
+from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
+from search.unmet_needs.report import FACETS, SUPPRESSED, unmet_needs
 from signpost.dates import format_date
 
 REPORTED_FACETS = ("need", "topic")
 YOU_SAID = "You said"
-SUPPRESSED_LABEL = f"fewer than {SMALLEST_TOLD}, or held back"
+SUPPRESSED_LABEL = f"fewer than {MIN_PUBLISHED_COUNT}, or held back"
 
 
 def build_annual_report(year: AcademicYear, *, today: date) -> Report:
@@ -146,7 +146,7 @@ def _unmet_need(year: AcademicYear) -> Iterator[Part]:
         return
     yield Paragraph(
         f"Families pressed “I could not find what I needed” this often: {_format_count(tables['need'].lines[0].numbers[column])}. We count what was asked for, "
-        f"never words or people. Numbers under {SMALLEST_TOLD}, and those that would give one away, are not told."
+        f"never words or people. Numbers under {MIN_PUBLISHED_COUNT}, and those that would give one away, are not told."
     )
     for facet, table in tables.items():
         counts = ((line.name, line.numbers[column]) for line in table.lines[1:] if line.numbers[column])
@@ -162,7 +162,7 @@ def _sort_key(row: tuple[str, int | str]) -> tuple[int, str]:
 
 
 def _format_count(number: int | str) -> str:
-    return SUPPRESSED_LABEL if number == HELD_BACK else str(number)
+    return SUPPRESSED_LABEL if number == SUPPRESSED else str(number)
 
 
 def _review(year: AcademicYear) -> Iterator[Part]:

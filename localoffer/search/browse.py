@@ -13,7 +13,7 @@ from localoffer.search.query_string import QueryString
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
-from search.pipeline.more_like_this import explaining
+from search.pipeline.more_like_this import find_related
 from search.query import Hit, SearchRequest
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
@@ -98,7 +98,7 @@ def get_common_guides() -> tuple[Hit, ...]:
 @lru_cache(maxsize=1)
 def _get_common_guides(version: Hashable) -> tuple[Hit, ...]:
     """Cached per index version, because the results are the same for everyone."""
-    results = [explaining(SearchRequest(query), kinds=GUIDE_KINDS)[:1] for query in COMMON_QUERIES]
+    results = [find_related(SearchRequest(query), kinds=GUIDE_KINDS)[:1] for query in COMMON_QUERIES]
     return tuple({hit.id: hit for hits in results for hit in hits}.values())
 
 

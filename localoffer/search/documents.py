@@ -33,7 +33,7 @@ from search.documents import HORIZON_DAYS, DocumentPlace, Point, SearchDocument
 from search.lib import dates
 from search.lib.request_cache import cache_per_request
 from search.parser.listing_text import infer_codes
-from search.parser.vocabulary import NAMED
+from search.parser.vocabulary import NAMED_FACETS
 from search.semantic import listing_kind
 
 SERVICE, GUIDE = "service", "guide"
@@ -206,14 +206,14 @@ def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str
     if service.kind != Kind.SERVICE:
         return result
     return result | {
-        "kind": listing_kind.told(_join_lines((service.name, *service.also_called, summarise(service.description))))
+        "kind": listing_kind.infer_kinds(_join_lines((service.name, *service.also_called, summarise(service.description))))
     }
 
 
 def _named_terms() -> NamedTerms:
     """Return the terms whose names are matched against a listing's text."""
     stored = _load_stored_terms()
-    return {facet: tuple(stored[facet]) for facet in NAMED}
+    return {facet: tuple(stored[facet]) for facet in NAMED_FACETS}
 
 
 def _join_lines(texts: Iterable[str]) -> str:

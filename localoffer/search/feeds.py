@@ -12,8 +12,8 @@ from localoffer.models import GuidePage, Kind, Service
 from localoffer.search.query_string import QueryString, without_postcodes
 from search.crisis.detection import Urgent
 from search.lib.dates import LONDON
-from search.pipeline.parameters import Asked
-from search.pipeline.run import Answer, all_that_fits
+from search.pipeline.parameters import SearchParameters
+from search.pipeline.run import SearchResponse, iter_full_matches
 from search.query import Hit
 
 AUTHOR = "The Local Offer"  # required by Atom
@@ -33,7 +33,7 @@ class Feed(Atom1Feed):
         handler.addQuickElement("summary", item["description"], {"type": "text"})
 
 
-def render_feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
+def render_feed(asked: SearchParameters, answer: SearchResponse, *, site: str, today: date) -> str:
     """Return all full matches as Atom, newest first. Crisis contacts come first and unaltered, as on the page."""
     query_string = QueryString.of(asked).shared
     atom = Feed(
@@ -52,7 +52,7 @@ def render_feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
             unique_id=get_tag_uri(site + query_string.href, None) + ":urgent",
             updateddate=_start_of_day(today),
         )
-    hits = list(all_that_fits(answer))
+    hits = list(iter_full_matches(answer))
     added = _get_creation_dates(hits)
     for hit in sorted(hits, key=lambda hit: added.get(hit.id, FALLBACK_DATE), reverse=True):
         atom.add_item(
@@ -75,7 +75,7 @@ def _get_creation_dates(hits: Sequence[Hit]) -> Mapping[str, datetime]:
     }
 
 
-def _heading(asked: Asked, answer: Answer) -> str:
+def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
     """Return the feed's title. Anyone may see it in a feed reader, so it never repeats a crisis query."""
     return "search" if answer.urgent else without_postcodes(asked.query) or "everything"
 

@@ -5,9 +5,9 @@ from django.urls import reverse
 from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values
 from search import registry
 from search.documents import CONJUNCTIVE_FACETS, FACETS
-from search.parser import NAMES_OF_OURS, REFUSED
-from search.pipeline.filters import OLDEST, WORDS
-from search.pipeline.parameters import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
+from search.parser import BUILT_IN_NAMES, NEGATION_PREFIX
+from search.pipeline.filters import MAX_AGE, WORDS
+from search.pipeline.parameters import MAX_CHOICES, MAX_MILES, HELP_NOW, MAX_PAGE, MAX_QUERY_LENGTH
 from search.query import PAGE_SIZE, SORTS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
@@ -53,11 +53,11 @@ def build_description(server: str) -> Values:
 def _parameters() -> dict[str, Values]:
     """Return the search parameters by name."""
     single: dict[str, tuple[Values, str]] = {
-        "q": (TEXT, f"The search query. Only the first {LONGEST_QUESTION} characters are searched."),
+        "q": (TEXT, f"The search query. Only the first {MAX_QUERY_LENGTH} characters are searched."),
         "near": (TEXT, "A postcode, postcode district or local place name."),
-        "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": FARTHEST}, "The maximum distance from `near`."),
+        "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": MAX_MILES}, "The maximum distance from `near`."),
         "age": (
-            {"anyOf": [NUMBER | {"minimum": 0, "maximum": OLDEST}, TEXT | {"pattern": "^[0-9.]{1,5}-[0-9.]{1,5}$"}]},
+            {"anyOf": [NUMBER | {"minimum": 0, "maximum": MAX_AGE}, TEXT | {"pattern": "^[0-9.]{1,5}-[0-9.]{1,5}$"}]},
             "An age in years (1.5 is eighteen months), or a range (13-18).",
         ),
         "literal": (TEXT | {"enum": ["1"]}, "Search for q literally, without query parsing or spelling correction."),
@@ -66,7 +66,7 @@ def _parameters() -> dict[str, Values]:
             "The sort order. Sorting by near requires the `near` parameter.",
         ),
         "page": (
-            INTEGER | {"minimum": 1, "maximum": LAST_PAGE, "default": 1},
+            INTEGER | {"minimum": 1, "maximum": MAX_PAGE, "default": 1},
             f"{PAGE_SIZE} results a page. An urgent query adds support services to page 1.",
         ),
         HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Always include `urgent`, whatever the query."),
@@ -74,13 +74,13 @@ def _parameters() -> dict[str, Values]:
     repeated = {facet: (_codes(facet), _describe_combination(facet)) for facet in FACETS} | {
         **{
             name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {label}' for code, label in names.items())}.")
-            for name, names in NAMES_OF_OURS.items()
+            for name, names in BUILT_IN_NAMES.items()
         },
-        WORDS: (TEXT | {"pattern": f"^{REFUSED}.+"}, f"Exclude results that mention a word: {REFUSED}swimming."),
+        WORDS: (TEXT | {"pattern": f"^{NEGATION_PREFIX}.+"}, f"Exclude results that mention a word: {NEGATION_PREFIX}swimming."),
         "without": (TEXT, "Disable a filter that was parsed from q: `filter:value`, such as day:saturday."),
     }
     lists = {
-        name: ({"type": "array", "items": item, "maxItems": CHOICES_READ}, text)
+        name: ({"type": "array", "items": item, "maxItems": MAX_CHOICES}, text)
         for name, (item, text) in repeated.items()
     }
     return {
@@ -92,7 +92,7 @@ def _parameters() -> dict[str, Values]:
 def _codes(facet: str) -> Values:
     """Return a schema that accepts each of the facet's codes and its negation."""
     codes = [term.code for term in registry.vocabulary(facet)]
-    return TEXT | {"enum": [*codes, *(REFUSED + code for code in codes)]} if codes else TEXT
+    return TEXT | {"enum": [*codes, *(NEGATION_PREFIX + code for code in codes)]} if codes else TEXT
 
 
 def _describe_combination(facet: str) -> str:
@@ -101,7 +101,7 @@ def _describe_combination(facet: str) -> str:
         if facet in CONJUNCTIVE_FACETS
         else "Results must match any of these codes"
     )
-    return f"{joined}; prefix a code with {REFUSED} to exclude it."
+    return f"{joined}; prefix a code with {NEGATION_PREFIX} to exclude it."
 
 
 def _get(summary: str, parameters: list[Values], media_type: str, schema: str = "", *, missing: bool = False) -> Values:

@@ -17,13 +17,13 @@ from search import registry
 from search.crisis.detection import Urgent
 from search.lib import dates
 from search.parser import Part
-from search.pipeline.explanations import lacking, lacks_words, reasons
-from search.pipeline.more_like_this import explaining
-from search.pipeline.parameters import HELP_NOW, LONGEST_QUESTION, Asked
+from search.pipeline.explanations import unmatched_filters, lacks_words, reasons
+from search.pipeline.more_like_this import find_related
+from search.pipeline.parameters import HELP_NOW, MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.relaxations import Relaxation, relaxations
-from search.pipeline.run import Answer
+from search.pipeline.run import SearchResponse
 from search.query import Hit
-from search.unmet_needs.summary import come_down, sealed
+from search.unmet_needs.summary import summarize_search, sign_summary
 
 # Facet headings, in the order of the filters column: the most important to families first.
 FACET_NAMES = {
@@ -139,7 +139,7 @@ class Results:
     question: QueryString
 
 
-def build_results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalendar) -> Results:
+def build_results(asked: SearchParameters, answer: SearchResponse, *, today: date, calendar: SchoolCalendar) -> Results:
     """Return the results page for a parsed query and its search result."""
     query_string, request, result = QueryString.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
@@ -195,21 +195,21 @@ def build_results(asked: Asked, answer: Answer, *, today: date, calendar: School
         top_relaxed_links=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
         needs=() if result.total else get_common_need_links(),
         start_again=QueryString().href,
-        could_not_find="" if answer.urgent else sealed(come_down(asked)),
-        guides=() if result.total else explaining(request, kinds=GUIDE_KINDS) or get_common_guides(),
+        could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
+        guides=() if result.total else find_related(request, kinds=GUIDE_KINDS) or get_common_guides(),
         question=query_string,
     )
 
 
 def _build_card(
-    hit: Hit, asked: Asked, terms: Terms, review_rules: Rules, today: date, calendar: SchoolCalendar
+    hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date, calendar: SchoolCalendar
 ) -> Card:
     return Card(
         hit,
         _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         why=reasons(hit, asked) if asked.query else (),
-        lacks=lacking(hit, asked),
+        lacks=unmatched_filters(hit, asked),
         lacks_words=lacks_words(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
         has_begun=_has_begun(hit, today),
@@ -244,23 +244,23 @@ def _with_duplicates(top: Card, group: Iterable[Card]) -> Card:
     return replace(top, near_duplicates=tuple(card for card in group if card is not top))
 
 
-def _about_parameter(asked: Asked) -> tuple[tuple[str, str], ...]:
+def _about_parameter(asked: SearchParameters) -> tuple[tuple[str, str], ...]:
     """Return the hidden field that detects a changed query, so that the parsing overrides can be dropped."""
     has_overrides = asked.literal or asked.without or asked.request.in_danger
-    return (("about", asked.query[:LONGEST_QUESTION]),) if has_overrides else ()
+    return (("about", asked.query[:MAX_QUERY_LENGTH]),) if has_overrides else ()
 
 
-def _corrected(asked: Asked) -> tuple[tuple[str, bool], ...]:
+def _corrected(asked: SearchParameters) -> tuple[tuple[str, bool], ...]:
     original = set(asked.query.split())
     return tuple((word, word not in original) for word in asked.corrected.text.split()) if asked.corrected else ()
 
 
-def _unique_parts(asked: Asked) -> Iterable[Part]:
+def _unique_parts(asked: SearchParameters) -> Iterable[Part]:
     """Return the parsed filters without duplicates."""
     return {part.key: part for part in asked.understood}.values()
 
 
-def _heading(asked: Asked, answer: Answer) -> str:
+def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
     """Return the query, truncated so that the results stay in view.
 
     Titles remain in the browser's history, so this never includes a full postcode or a crisis query.
@@ -273,7 +273,7 @@ def _heading(asked: Asked, answer: Answer) -> str:
     return heading or "Everything in the Local Offer"
 
 
-def _lacks_distance(card: Card, answer: Answer) -> bool:
+def _lacks_distance(card: Card, answer: SearchResponse) -> bool:
     """Return whether the search has a location but the card has no distance.
 
     Guides are exempt: they keep their rank wherever the family is.
@@ -281,7 +281,7 @@ def _lacks_distance(card: Card, answer: Answer) -> bool:
     return bool(answer.request.near) and card.hit.distance_miles is None and card.hit.kind not in INFORMATION_KINDS
 
 
-def _sorts(query_string: QueryString, asked: Asked) -> tuple[SearchLink, ...]:
+def _sorts(query_string: QueryString, asked: SearchParameters) -> tuple[SearchLink, ...]:
     return tuple(
         SearchLink(
             name,
@@ -293,7 +293,7 @@ def _sorts(query_string: QueryString, asked: Asked) -> tuple[SearchLink, ...]:
     )
 
 
-def _distances(asked: Asked) -> tuple[tuple[str, str], ...]:
+def _distances(asked: SearchParameters) -> tuple[tuple[str, str], ...]:
     """Return the distance options, including a custom distance that is in use."""
     offered = {str(miles): f"within {miles} mile{'s' if miles > 1 else ''}" for miles in DISTANCES}
     if asked.request.miles is not None and asked.miles not in offered:
@@ -301,7 +301,7 @@ def _distances(asked: Asked) -> tuple[tuple[str, str], ...]:
     return (("", "any distance"), *offered.items())
 
 
-def _active_filters(query_string: QueryString, asked: Asked, terms: Terms) -> tuple[SearchLink, ...]:
+def _active_filters(query_string: QueryString, asked: SearchParameters, terms: Terms) -> tuple[SearchLink, ...]:
     """Return each active filter, with the URL that removes it."""
     request = asked.request
     links = []
@@ -320,7 +320,7 @@ def _active_filters(query_string: QueryString, asked: Asked, terms: Terms) -> tu
     return tuple(links)
 
 
-def _facets(query_string: QueryString, answer: Answer, terms: Terms) -> tuple[Facet, ...]:
+def _facets(query_string: QueryString, answer: SearchResponse, terms: Terms) -> tuple[Facet, ...]:
     facets = [
         Facet(
             name,
@@ -333,7 +333,7 @@ def _facets(query_string: QueryString, answer: Answer, terms: Terms) -> tuple[Fa
     return tuple(facet for facet in facets if facet.choices)
 
 
-def _choices(query_string: QueryString, answer: Answer, facet: str, terms: Terms) -> Iterable[Choice]:
+def _choices(query_string: QueryString, answer: SearchResponse, facet: str, terms: Terms) -> Iterable[Choice]:
     """Yield the facet's choices that have results or are selected, in vocabulary order."""
     counts = {item.value: item.count for item in answer.result.facets.get(facet, ())}
     chosen = answer.request.filters.get(facet, ())
@@ -351,7 +351,7 @@ def _choices(query_string: QueryString, answer: Answer, facet: str, terms: Terms
 
 
 def _relaxed_links(
-    query_string: QueryString, asked: Asked, relaxed: tuple[Relaxation, ...], terms: Terms
+    query_string: QueryString, asked: SearchParameters, relaxed: tuple[Relaxation, ...], terms: Terms
 ) -> tuple[SearchLink, ...]:
     """Return links to broader searches. Those in `relaxed` come first, with their result counts."""
     chosen = {step.href: step.text for step in _filter_removal_links(query_string, asked, terms)}
@@ -363,7 +363,7 @@ def _relaxed_links(
     return (*counted, *(SearchLink(text, href) for href, text in chosen.items()))
 
 
-def _filter_removal_links(query_string: QueryString, asked: Asked, terms: Terms) -> list[SearchLink]:
+def _filter_removal_links(query_string: QueryString, asked: SearchParameters, terms: Terms) -> list[SearchLink]:
     """Return links to searches that each drop or widen one filter."""
     request = asked.request
     links = []

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 
 from search.areas.directory import INWARD
-from search.pipeline.parameters import Asked
+from search.pipeline.parameters import SearchParameters
 
 # "CV6 7yr old" is a district and an age.
 _POSTCODE = re.compile(rf"\b([A-Z]{{1,2}}\d[A-Z\d]?)\s*{INWARD}\b(?!(?<=YR) OLDS?\b)", re.IGNORECASE)
@@ -23,7 +23,7 @@ class QueryString:
     parameters: tuple[tuple[str, str], ...] = ()
 
     @classmethod
-    def of(cls, asked: Asked) -> "QueryString":
+    def of(cls, asked: SearchParameters) -> "QueryString":
         """Return the valid parameters of a parsed query."""
         return cls(asked.parameters)
 

@@ -20,11 +20,11 @@ from search.lib import dates
 from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.autocomplete import suggestions
-from search.pipeline.parameters import of_this_question, read_parameters
+from search.pipeline.parameters import drop_stale_parameters, read_parameters
 from search.pipeline.run import answer
 from search.pipeline.serializers import as_json, suggestions_as_json
 from search.unmet_needs import summary as unmet_need_summary
-from search.unmet_needs.actions import TOO_MANY, count_unmet_need, refusals_to_count
+from search.unmet_needs.actions import RATE_LIMITED, count_unmet_need, claim_token
 
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000
@@ -33,7 +33,7 @@ MAX_REDIRECT_LENGTH = 2_000
 @require_safe
 @request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
-    parameters = of_this_question(request.GET)
+    parameters = drop_stale_parameters(request.GET)
     url = f"{request.path}?{parameters.urlencode()}"
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)
@@ -93,14 +93,14 @@ ANCHOR = "could-not-find"
 @require_POST
 @require_same_origin
 def could_not_find(request: HttpRequest) -> HttpResponse:
-    payload = unmet_need_summary.opened(request.POST.get("seal", ""))
+    payload = unmet_need_summary.unsign_summary(request.POST.get("seal", ""))
     if payload is None:
         return _redirect_back(request, TRY_AGAIN)
     asking, mark = payload
-    errors = refusals_to_count(mark)
+    errors = claim_token(mark)
     if not errors:
         count_unmet_need(asking=asking, month=dates.today())
-    return _redirect_back(request, TRY_LATER if TOO_MANY in errors else RECORDED)
+    return _redirect_back(request, TRY_LATER if RATE_LIMITED in errors else RECORDED)
 
 
 def _redirect_back(request: HttpRequest, outcome: str) -> HttpResponse:

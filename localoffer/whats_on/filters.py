@@ -11,7 +11,7 @@ from django.urls import reverse
 from localoffer.listings.sessions import DAYS_IN_WEEK, SessionFilters, get_weekend_dates
 from localoffer.search.query_string import QueryString, without_postcodes
 from search.parser.dates.school_holidays import named_break
-from search.pipeline.parameters import Asked, Problem, read_parameters
+from search.pipeline.parameters import SearchParameters, Problem, read_parameters
 from search.registry import SchoolBreak
 
 # Filters other than dates. They work as they do in search.
@@ -66,7 +66,7 @@ class ParsedSelection:
     """A parsed What's on request: date range, filters, URL parameters and page number."""
 
     span: DateRange
-    asked: Asked
+    asked: SearchParameters
     selection: Selection
     page: int
     problems: tuple[Problem, ...] = ()

@@ -10,7 +10,7 @@ from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.presenters import DISTANCES, SearchLink
 from localoffer.whats_on.filters import FILTERS, DateRange, ParsedSelection, Selection, get_named_ranges
 from search import registry
-from search.pipeline.relaxations import MOST_TRIED
+from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak, Term
 from signpost.dates import format_weekday_day_month
 
@@ -133,7 +133,7 @@ def _relaxed_links(
 ) -> Iterator[SearchLink]:
     """Yield links to broader selections that have results, with counts. Each attempt recalculates the sessions."""
     span = parsed.span
-    for text, selection, narrowed in islice(_active_filters(parsed, terms), MOST_TRIED):
+    for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
         count = len(get_sessions(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)

@@ -8,7 +8,7 @@ elsewhere.
 import math
 
 from search.semantic import shared_layers
-from search.semantic.encoder import ended, judged
+from search.semantic.encoder import run_final_layers, classification_head
 
 # The decision threshold, tuned on held-out messages.
 THRESHOLD = -2.5
@@ -20,7 +20,7 @@ def score(text: str) -> float:
     Raises FloatingPointError for a score that is not finite, because NaN would compare as "no danger".
     """
     _, weights = shared_layers.load_model()
-    highest = float(judged(ended(shared_layers.begun(text), weights), weights).max())
+    highest = float(classification_head(run_final_layers(shared_layers.encode_shared(text), weights), weights).max())
     if not math.isfinite(highest):
         raise FloatingPointError("The sentence classifier's score is not finite.")
     return highest

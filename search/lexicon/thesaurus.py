@@ -14,7 +14,7 @@ from functools import lru_cache
 from search.lib import analysis
 from search.lib.request_cache import cache_per_request
 from search.models import SynonymVersion
-from search.query import Concept, Way, bare
+from search.query import Concept, Variant, literal_concepts
 from search.ranking import weights
 
 MAX_TERM_TOKENS = 12
@@ -81,7 +81,7 @@ class Thesaurus:
         expanded = dict.fromkeys(
             _concept(span) for span in self._spans(text) if span.saying or analysis.remove_stop_words(span.tokens)
         )
-        return tuple(expanded)[: analysis.MAX_QUERY_WORDS] or bare(text)
+        return tuple(expanded)[: analysis.MAX_QUERY_WORDS] or literal_concepts(text)
 
     def related(self, text: str) -> tuple[str, ...]:
         """Return related searches."""
@@ -212,16 +212,16 @@ def _concept(span: Span) -> Concept:
     return Concept(
         weight=1.0 if known else weights().everyday,
         ways=(
-            Way(typed, apart=typed is content and len(typed) > 1),
+            Variant(typed, apart=typed is content and len(typed) > 1),
             *(_synonym_variant(tokens, weight) for tokens, weight in others if tokens != typed),
         ),
     )
 
 
-def _synonym_variant(tokens: tuple[str, ...], weight: float) -> Way:
+def _synonym_variant(tokens: tuple[str, ...], weight: float) -> Variant:
     """Build a variant. Indirect synonyms ("melatonin", "bedtime") and single common words ("pool") are loose."""
     is_everyday = len(tokens) == 1 and tokens[0] in analysis.common_stems()
-    return Way(tokens, weight=weight, is_loose=is_everyday or weight < weights().synonym)
+    return Variant(tokens, weight=weight, is_loose=is_everyday or weight < weights().synonym)
 
 
 def _add_expansion(entry: _Entry, tokens: tuple[str, ...], weight: float) -> None:

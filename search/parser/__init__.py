@@ -10,24 +10,24 @@ from search.parser import vocabulary
 from search.parser.dates import calendar_dates
 from search.parser.dates.times import clock_times
 from search.parser.recognisers import keywords, location, time, topic
-from search.parser.recognisers.age import ages, births, impossible
-from search.parser.recognisers.cost import costs
+from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
+from search.parser.recognisers.cost import find_costs
 from search.parser.recognisers.topic import HAPPENING, MEANING
-from search.parser.state import NAMES_OF_OURS, SoFar
-from search.parser.tokens import Reading
-from search.parser.types import REFUSED, Knowledge, Note, Part, PlaceNamed
+from search.parser.state import BUILT_IN_NAMES, ParserState
+from search.parser.tokens import TokenStream
+from search.parser.types import NEGATION_PREFIX, ParserContext, Note, Part, PlaceMention
 from search.query import Near, Preference
 
 __all__ = [
     "HAPPENING",
     "MEANING",
-    "NAMES_OF_OURS",
-    "REFUSED",
-    "Knowledge",
+    "BUILT_IN_NAMES",
+    "NEGATION_PREFIX",
+    "ParserContext",
     "Note",
     "ParsedQuery",
     "Part",
-    "PlaceNamed",
+    "PlaceMention",
     "parse_query",
 ]
 
@@ -63,14 +63,14 @@ class ParsedQuery:
     notes: tuple[Note, ...] = ()
 
 
-def parse_query(text: str, knowledge: Knowledge) -> ParsedQuery:
+def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     """Parse `text` using `knowledge`. Never raises, whatever the text."""
-    reading = Reading(text)
-    state = SoFar(reading, knowledge)
+    reading = TokenStream(text)
+    state = ParserState(reading, knowledge)
     is_how_to = any(vocabulary.how_to().find(reading))
     with reading.hiding(vocabulary.false_friends()):
         _recognise(state)
-    words = keywords.words_left(state)
+    words = keywords.extract_keywords(state)
     parts = time.with_hours(_merge_alternatives(state.parts), state)
     preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
     weak_preferences = [Preference("kind", INFORMATION_KINDS, weak=True)] if is_how_to else []
@@ -81,16 +81,16 @@ def parse_query(text: str, knowledge: Knowledge) -> ParsedQuery:
         hints=" ".join(dict.fromkeys(state.hints)),
         asides=tuple(dict.fromkeys(state.asides)),
         parts=tuple(sorted(parts, key=lambda part: (part.span.first, part.span.end))),
-        preferences=(*preferences, *weak_preferences, *time.leanings(preferences, reading)),
+        preferences=(*preferences, *weak_preferences, *time.weak_preferences(preferences, reading)),
         near=next((part.near for part in parts if part.near), None),
-        asks_where=state.asks_where and not location.is_told_where(state),
+        asks_where=state.asks_where and not location.has_location(state),
         notes=tuple(state.notes),
     )
 
 
-def _recognise(state: SoFar) -> None:
+def _recognise(state: ParserState) -> None:
     location.read_places(state)
-    state.long_sayings = [span for span in state.sayings() if span.end - span.first >= LONG_PHRASE_WORDS]
+    state.long_phrases = [span for span in state.thesaurus_phrases() if span.end - span.first >= LONG_PHRASE_WORDS]
     topic.read_phrases(state, before_names=True)
     _read_costs(state)
     time.note_waiting(state)
@@ -98,16 +98,16 @@ def _recognise(state: SoFar) -> None:
         state.reading.take(span)
     _read_ages(state)
     time.read_days(state)
-    topic.read_short_forms(state)
-    topic.read_refusals(state)
+    topic.read_abbreviations(state)
+    topic.read_negations(state)
     topic.read_names(state)
     topic.read_phrases(state, before_names=False)
     topic.read_whats_on(state)
     location.note_unknown_place(state)
 
 
-def _read_costs(state: SoFar) -> None:
-    for cost in costs(state.reading):
+def _read_costs(state: ParserState) -> None:
+    for cost in find_costs(state.reading):
         if not cost.code:
             typed = state.reading.typed(cost.span)
             state.notes.append(Note("cost", f"We can only look for prices up to £10, so we left out “{typed}”."))
@@ -116,12 +116,12 @@ def _read_costs(state: SoFar) -> None:
         state.prefer("cost", (cost.code,), cost.span, words=words, name=COST_NAMES[cost.code])
 
 
-def _read_ages(state: SoFar) -> None:
+def _read_ages(state: ParserState) -> None:
     reading = state.reading
-    mentions = list(births(reading, state.knowledge.today))
+    mentions = list(find_birth_dates(reading, state.knowledge.today))
     with reading.hiding(calendar_dates.NUMERIC_DATE):
-        state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in impossible(reading)]
-        mentions += ages(reading)
+        state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in find_invalid_ages(reading)]
+        mentions += find_ages(reading)
     for age in mentions:
         if age.counted:
             state.count(age.span)

@@ -11,7 +11,7 @@ from search.lib.analysis import common_stems, stem
 from search.parser import vocabulary
 from search.parser.dates.days import days_in_listing
 from search.parser.recognisers.cost import price
-from search.parser.tokens import Reading, Span
+from search.parser.tokens import TokenStream, Span
 from search.registry import Term
 
 MAX_SENTENCES = 12
@@ -28,12 +28,12 @@ def infer_codes(text: str, terms: Mapping[str, tuple[Term, ...]]) -> Mapping[str
     """Return the codes by facet that the first sentences of `text` mention, using `terms` and the parser phrases."""
     inferred: defaultdict[str, set[str]] = defaultdict(set)
     for sentence in _SENTENCE.split(text)[:MAX_SENTENCES]:
-        for facet, codes in _sentence_codes(Reading(sentence), terms):
+        for facet, codes in _sentence_codes(TokenStream(sentence), terms):
             inferred[facet].update(codes)
     return {facet: frozenset(codes) for facet, codes in inferred.items()}
 
 
-def _sentence_codes(reading: Reading, terms: Mapping[str, tuple[Term, ...]]) -> Iterator[tuple[str, tuple[str, ...]]]:
+def _sentence_codes(reading: TokenStream, terms: Mapping[str, tuple[Term, ...]]) -> Iterator[tuple[str, tuple[str, ...]]]:
     if codes := price(reading):
         yield "cost", codes
     if codes := days_in_listing(reading):
@@ -47,10 +47,10 @@ def _sentence_codes(reading: Reading, terms: Mapping[str, tuple[Term, ...]]) -> 
             yield match.meaning.filter, match.meaning.codes
 
 
-def _is_common_word(reading: Reading, span: Span) -> bool:
+def _is_common_word(reading: TokenStream, span: Span) -> bool:
     """Return whether the match is one common word: "Worried that he isn't talking?" is not about anxiety."""
     return span.end - span.first == 1 and stem(reading.words[span.first]) in common_stems()
 
 
-def _is_negated(reading: Reading, span: Span) -> bool:
+def _is_negated(reading: TokenStream, span: Span) -> bool:
     return bool(_NEGATION.search(reading.before(span.first)))

@@ -5,7 +5,7 @@
 
 import re
 
-from search.parser.tokens import Reading, Span
+from search.parser.tokens import TokenStream, Span
 
 # A clause with fewer other words is a request: "he is 7, mornings are best".
 MIN_NARRATIVE_WORDS = 3
@@ -21,7 +21,7 @@ _REQUEST_CUE = re.compile(
 )
 
 
-def is_narrative(reading: Reading, span: Span) -> bool:
+def is_narrative(reading: TokenStream, span: Span) -> bool:
     """Return whether `span` is in a clause that describes somebody and requests nothing. False for a one-clause
     query.
     """

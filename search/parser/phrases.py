@@ -1,5 +1,7 @@
-"""Finds phrases in a question, whatever the ending of their words: the longest that fits, from left to right.
-Words that say nothing may stand between: "refuses to go to school" is "refuses school"."""
+"""Match stemmed phrases in a query, longest first and from left to right.
+
+Stop words may intervene: "refuses to go to school" matches "refuses school".
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -8,25 +10,25 @@ from functools import cache
 from typing import Generic, TypeVar
 
 from search.lib.analysis import plain, stem, stop_words
-from search.parser.tokens import Reading, Span
+from search.parser.tokens import Span, TokenStream
 
 ANY = "_"
-MOST_BETWEEN = 3
-# What turns a phrase into its contrary never goes unsaid.
-_TELLING = frozenset({"no", "not", "without", "dont", "doesnt", "isnt", "cant", "never", "hasnt", "havent"})
+MAX_GAP = 3
+# Negations are never skipped, because they reverse a phrase's meaning.
+_NEGATIONS = frozenset({"no", "not", "without", "dont", "doesnt", "isnt", "cant", "never", "hasnt", "havent"})
 Meaning = TypeVar("Meaning")
 
 
 @dataclass(frozen=True, slots=True)
-class Found(Generic[Meaning]):
-    """A phrase that stands in the question, and what it means."""
+class PhraseMatch(Generic[Meaning]):
+    """A matched phrase and its meaning."""
 
     span: Span
     meaning: Meaning
 
 
 class Phrases(Generic[Meaning]):
-    """Phrases and their meanings. In a phrase `_` stands for any one word. Of two meanings the first stays."""
+    """A phrase matcher. `_` in a phrase matches any one word. If a phrase is repeated, its first meaning wins."""
 
     def __init__(self, phrases: Iterable[tuple[str, Meaning]]) -> None:
         self._by_first: dict[str, dict[tuple[str, ...], Meaning]] = defaultdict(dict)
@@ -35,22 +37,24 @@ class Phrases(Generic[Meaning]):
                 self._by_first[stems[0]].setdefault(stems, meaning)
         self._longest_first = {first: sorted(known, key=len, reverse=True) for first, known in self._by_first.items()}
 
-    def find(self, reading: Reading) -> Iterator[Found[Meaning]]:
-        """Each phrase in what is left of the question. They do not overlap; none is taken here."""
+    def find(self, reading: TokenStream) -> Iterator[PhraseMatch[Meaning]]:
+        """Yield non-overlapping matches among the unconsumed words, without consuming them."""
         stems = reading.stems()
         at = 0
         while at < len(stems):
             phrase, end = self._longest_at(reading, stems, at)
             if phrase:
-                yield Found(Span(at, end), self._by_first[phrase[0]][phrase])
+                yield PhraseMatch(Span(at, end), self._by_first[phrase[0]][phrase])
             at = end
 
     def whole(self, stems: tuple[str, ...]) -> Meaning | None:
-        """What these stems mean when they are nothing but a phrase."""
+        """Return the meaning of the phrase that is exactly these stems, or None."""
         return self._by_first.get(stems[0], {}).get(stems) if stems else None
 
-    def _longest_at(self, reading: Reading, stems: list[str], at: int) -> tuple[tuple[str, ...], int]:
-        """The longest phrase from there and where it ends; none, and the next word."""
+    def _longest_at(self, reading: TokenStream, stems: list[str], at: int) -> tuple[tuple[str, ...], int]:
+        """Return the longest phrase that starts at `at`, and its end. If there is none, return () and the next
+        position.
+        """
         for phrase in self._longest_first.get(stems[at], ()):
             if end := _end_of(phrase, reading.words, stems, at):
                 return phrase, end
@@ -58,11 +62,11 @@ class Phrases(Generic[Meaning]):
 
 
 def _end_of(phrase: tuple[str, ...], typed: list[str], stems: list[str], at: int) -> int:
-    """Where the phrase ends that begins there; 0 when it does not stand there."""
+    """Return where the phrase ends if it starts at `at`, or else 0."""
     between = 0
     for wanted in phrase:
-        while at < len(stems) and stems[at] and wanted not in (ANY, stems[at]) and between < MOST_BETWEEN:
-            if len(phrase) == 1 or typed[at] not in _silent():
+        while at < len(stems) and stems[at] and wanted not in (ANY, stems[at]) and between < MAX_GAP:
+            if len(phrase) == 1 or typed[at] not in _skippable_words():
                 return 0
             at, between = at + 1, between + 1
         if at >= len(stems) or not stems[at] or wanted not in (ANY, stems[at]):
@@ -72,8 +76,8 @@ def _end_of(phrase: tuple[str, ...], typed: list[str], stems: list[str], at: int
 
 
 @cache
-def _silent() -> frozenset[str]:
-    return (stop_words() | {"go", "going", "very", "really", "so"}) - _TELLING
+def _skippable_words() -> frozenset[str]:
+    return (stop_words() | {"go", "going", "very", "really", "so"}) - _NEGATIONS
 
 
 def _stems(phrase: str) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""A question as words that remember where they stood, so that whatever is understood can name what was typed."""
+"""Tokenise a query, keeping each word's position so that parsed filters can quote the original text."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -18,16 +18,16 @@ _TOKEN = re.compile(
     r"\d{1,2}:[0-5]\d(?!\d)|£ ?\d+(?:\.\d+)?|\d+(?:\.\d+)?\+|\d+\.\d+|[^\W_]+(?:['\u2018\u2019\u02bc`´][^\W_]+)*"
 )
 _DASH = re.compile(r"\s*[-\u2013]\s*")
-_WE_WOULD = re.compile(r"we\Wd", re.IGNORECASE)  # is no Wednesday
+_WE_WOULD = re.compile(r"we\Wd", re.IGNORECASE)  # Not "Wed".
 _STOP = re.compile(r"[.,;!?]")
-TAKEN = "\u00b7"
-_IN_FIGURES = re.compile(
+CONSUMED = "\u00b7"
+_NUMERIC_DATE = re.compile(
     r"(?:(?<![\d/.£-])|(?<=/\d-)|(?<=/\d\d-))(?P<day>\d{1,2})(?P<by>[/.-])(?P<month>\d{1,2})"
     r"(?:(?P=by)(?P<year>(?:20)?\d\d))?(?![\d/]|[.-]\d(?!\d?/))"
 )
 _DAY = re.compile(weekdays.ONE)
 _ORDINAL = re.compile(r"\d{1,2}(?:st|nd|rd|th)?")
-# Days with dashes between them are a list where they are more than two: "mon-wed-fri".
+# Three or more days joined by dashes are a list, not a range: "mon-wed-fri".
 _LISTED_DAYS = re.compile(rf"\b{weekdays.ONE}(?:{_DASH.pattern}{weekdays.ONE}\b){{2,}}", re.IGNORECASE)
 _BEFORE_A_DATE = re.compile(rf"\b(?:on|{weekdays.ONE}),? (?:the )?$", re.IGNORECASE)
 _BEFORE_AGES = re.compile(r"\b(?:ages?|aged|boys|girls|kids|children|twins|years?|yr),? $", re.IGNORECASE)
@@ -37,30 +37,31 @@ _LONGEST_BEFORE_A_DATE = len(" wednesday, the ")
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """Words `first` up to, but not including, `end` of a reading."""
+    """A half-open range of word positions."""
 
     first: int
     end: int
 
 
-class Reading:
-    """The folded words of a text, those that are texted as they are written. Words that somebody has understood are taken, and no longer read.
+class TokenStream:
+    """A text's normalised words, with text-speak expanded. Recognisers consume words with `take`.
 
-    `line` is all of them in a row with single spaces, the taken ones blotted out: what patterns look at.
-    `refused_before` are the words right before which something refused ends, so that "or" may go on with it."""
+    `line` joins the words with spaces and masks the consumed ones, for regular expressions to match.
+    `refused_before` holds the end positions of negated spans, so that a following "or" can continue the negation.
+    """
 
     def __init__(self, text: str) -> None:
         self.text = text
         self.words: list[str] = []
         self._where: list[tuple[int, int]] = []
-        self._lists = [range(*found.span()) for found in _LISTED_DAYS.finditer(text)]
+        self._lists = [range(*match.span()) for match in _LISTED_DAYS.finditer(text)]
         at = 0
-        for found in _IN_FIGURES.finditer(text):
-            if day := _date_in_words(found):
-                self._read(at, found.start())
+        for match in _NUMERIC_DATE.finditer(text):
+            if day := _date_in_words(match):
+                self._read(at, match.start())
                 for word in day:
-                    self._add(word, found.start(), found.end())
-                at = found.end()
+                    self._add(word, match.start(), match.end())
+                at = match.end()
         self._read(at, len(text))
         self._free = [True] * len(self.words)
         self.refused_before: set[int] = set()
@@ -68,17 +69,17 @@ class Reading:
         self._starts: list[int] = []
 
     def _read(self, start: int, end: int) -> None:
-        """Adds the words that stand in the text from `start` to `end`."""
-        for found in _TOKEN.finditer(self.text, start, end):
-            folded = "we" if _WE_WOULD.fullmatch(found[0]) else _folded(found[0])
+        """Tokenise the text from `start` to `end`."""
+        for match in _TOKEN.finditer(self.text, start, end):
+            folded = "we" if _WE_WOULD.fullmatch(match[0]) else _folded(match[0])
             if not folded:
                 continue
-            self._add(texted().get(folded, folded), found.start(), found.end())
+            self._add(text_speak().get(folded, folded), match.start(), match.end())
 
     def _add(self, word: str, start: int, end: int) -> None:
-        """Adds a word, and before it "to" where a sign says so."""
+        """Append a word, preceded by "to" if the punctuation before it means a range."""
         gap = self._where[-1][1] if self.words else start
-        is_listed = any(gap in each for each in self._lists)
+        is_listed = any(gap in day_list for day_list in self._lists)
         if gap < start and not is_listed and _is_to(self.words[-1], self.text[gap:start], word):
             self.words.append("to")
             self._where.append((gap, start))
@@ -88,8 +89,8 @@ class Reading:
     @property
     def line(self) -> str:
         if self._line is None:
-            # As long as the word, so that places in the line stay what they are while words are taken.
-            shown = [word if free else TAKEN * len(word) for word, free in zip(self.words, self._free, strict=True)]
+            # The mask is as long as the word, so offsets stay valid as words are consumed.
+            shown = [word if free else CONSUMED * len(word) for word, free in zip(self.words, self._free, strict=True)]
             self._starts = []
             at = 0
             for word in shown:
@@ -104,7 +105,7 @@ class Reading:
 
     @contextmanager
     def hiding(self, pattern: re.Pattern[str]) -> Iterator[None]:
-        """Until this ends, the words that match `pattern` are not read."""
+        """Hide the words that match `pattern` inside the block."""
         hidden = set()
         for _, span in self.find(pattern):
             hidden.update(self._where[span.first : span.end])
@@ -117,15 +118,15 @@ class Reading:
         return all(self._free[span.first : span.end])
 
     def before(self, at: int) -> str:
-        """The words that come before the one at `at`, each with a space after it: for patterns that end there."""
+        """Return the words before `at`, each followed by a space, for patterns anchored at the end."""
         return "".join(f"{word} " for word in self.words[:at])
 
     def after(self, at: int) -> str:
-        """The words from the one at `at` on, each with a space before it: for patterns that begin there."""
+        """Return the words from `at` onwards, each preceded by a space, for patterns anchored at the start."""
         return "".join(f" {word}" for word in self.words[at:])
 
     def clause(self, span: Span) -> Span:
-        """The words from the stop or comma before `span` to the one after it."""
+        """Return the clause that contains `span`, delimited by punctuation."""
         gaps = (self.text[before[1] : after[0]] for before, after in pairwise(self._where))
         begins = [at for at, gap in enumerate(gaps, start=1) if _STOP.search(gap)]
         return Span(
@@ -134,33 +135,35 @@ class Reading:
         )
 
     def typed(self, span: Span) -> str:
-        """What stood there, as it was typed."""
+        """Return the original text of a span."""
         return self.text[self._where[span.first][0] : self._where[span.end - 1][1]]
 
     def span_of(self, found: re.Match[str], group: int | str = 0) -> Span:
-        """The words that a match of a pattern in `line` covers."""
+        """Return the words covered by a match in `line`."""
         start, end = found.span(group)
-        held = [at for at, begins in enumerate(self._starts) if begins < end and start < begins + len(self.words[at])]
-        return Span(held[0], held[-1] + 1)
+        positions = [
+            at for at, begins in enumerate(self._starts) if begins < end and start < begins + len(self.words[at])
+        ]
+        return Span(positions[0], positions[-1] + 1)
 
     def find(self, pattern: re.Pattern[str]) -> Iterator[tuple[re.Match[str], Span]]:
-        """Each match of `pattern` in what is left, one after another; each is expected to be taken."""
+        """Yield each match in the unconsumed words. The caller may consume words between matches."""
         at = 0
-        while at <= len(self.line) and (found := pattern.search(self.line, at)):
-            at = found.end() + 1
-            if found[0]:
-                yield found, self.span_of(found)
+        while at <= len(self.line) and (match := pattern.search(self.line, at)):
+            at = match.end() + 1
+            if match[0]:
+                yield match, self.span_of(match)
 
     def left(self) -> list[int]:
-        """Which words nobody has taken."""
+        """Return the positions of the unconsumed words."""
         return [at for at, free in enumerate(self._free) if free]
 
     def stems(self) -> list[str]:
-        """The stem of each word; an empty one for those that are taken."""
+        """Return each word's stem, or "" if it is consumed."""
         return [stem(word) if free else "" for word, free in zip(self.words, self._free, strict=True)]
 
-    def stand_for(self, at: int, meaning: str) -> None:
-        """Reads the words of `meaning` in place of the one that stands there."""
+    def substitute(self, at: int, meaning: str) -> None:
+        """Replace the word at `at` with the words of `meaning`."""
         words = plain(meaning)
         self.words[at : at + 1] = words
         self._where[at : at + 1] = [self._where[at]] * len(words)
@@ -169,30 +172,33 @@ class Reading:
 
 
 @cache
-def texted() -> Mapping[str, str]:
-    """Words as they are texted ("nite"), and the one each stands for."""
+def text_speak() -> Mapping[str, str]:
+    """Return the standard spelling of each text-speak word, such as "nite"."""
     return {row["word"]: row["meant"] for row in rows("texted_words.csv")}
 
 
-def _date_in_words(found: re.Match[str]) -> tuple[str, ...]:
-    """A date in figures, day first, as it is said: "14/02/2027" is "14 february 2027". Nothing where it is none: "5/6 year
-    olds" are children, so without a year it has to look or be led to like a date, and "24/7" is always."""
-    day, by, month, year = found.group("day", "by", "month", "year")
+def _date_in_words(match: re.Match[str]) -> tuple[str, ...]:
+    """Convert a day-first numeric date to words: "14/02/2027" becomes "14 february 2027". Return () if it is not a
+    date.
+
+    Without a year it must look like a date or follow a cue, because "5/6 year olds" and "24/7" are not dates.
+    """
+    day, by, month, year = match.group("day", "by", "month", "year")
     if not (1 <= int(day) <= 31 and 1 <= int(month) <= 12):
         return ()
-    said = (str(int(day)), MONTHS[int(month) - 1])
+    words = (str(int(day)), MONTHS[int(month) - 1])
     if year:
         is_year = len(year) == 4 or ((by == "/" or month[0] == "0") and int(year) >= 20)
-        return (*said, f"20{year[-2:]}") if is_year else ()
-    before = found.string[max(0, found.start() - _LONGEST_BEFORE_A_DATE) : found.start()]
-    are_ages = _BEFORE_AGES.search(before) or _AFTER_AGES.match(found.string, found.end())
-    # Ages and fractions go upwards, and "2/1" is how many look after a child.
-    looks_so = "0" in (day[0], month[0]) or (int(day) > int(month) + 1 and not are_ages)
-    return said if by == "/" and found[0] != "24/7" and (looks_so or _BEFORE_A_DATE.search(before)) else ()
+        return (*words, f"20{year[-2:]}") if is_year else ()
+    before = match.string[max(0, match.start() - _LONGEST_BEFORE_A_DATE) : match.start()]
+    are_ages = _BEFORE_AGES.search(before) or _AFTER_AGES.match(match.string, match.end())
+    # Ages and fractions ascend, and "2/1" is a staffing ratio.
+    looks_like_date = "0" in (day[0], month[0]) or (int(day) > int(month) + 1 and not are_ages)
+    return words if by == "/" and match[0] != "24/7" and (looks_like_date or _BEFORE_A_DATE.search(before)) else ()
 
 
 def _folded(token: str) -> str:
-    """The token as patterns know it; a time of the clock with a point: "3.30"."""
+    """Normalise a token for matching. Clock times use a full stop: "3.30"."""
     token = token.replace(":", ".")
     if token[0] == "£":
         return "£" + token[1:].strip()
@@ -202,7 +208,7 @@ def _folded(token: str) -> str:
 
 
 def _is_to(before: str, between: str, after: str) -> bool:
-    """Whether what stands between two numbers, days or dates is read as "to": "5-7", "mon-fri", "15th-19th", and "1:1" with a carer."""
+    """Return whether the separator means "to": "5-7", "mon-fri", "15th-19th" or "1:1"."""
     if between.strip() == ":":
         return before in ("1", "2") and after == "1"
     are_numbers = (before[-1].isdecimal() or _ORDINAL.fullmatch(before) or _is_month(before)) and after[0].isdecimal()

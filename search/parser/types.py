@@ -1,4 +1,4 @@
-"""What can be understood: parts, each of which a family can take away again."""
+"""The parser's input and output types."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -6,18 +6,20 @@ from datetime import date, time
 from types import MappingProxyType
 
 from search.parser.tokens import Span
-from search.query import Concept, Near, Preference, bare
+from search.query import Concept, Near, Preference, literal_concepts
 from search.registry import SchoolBreak, Term
 
-# Begins the value of what is not wanted.
-REFUSED = "not-"
+# The prefix of a negated filter value.
+NEGATION_PREFIX = "not-"
 
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """Something understood. `filter` and `value` are as in an address (interchange 3), `text` is what was typed,
-    `name` is what a chip shows; `also` are other values that it stands for ("weekdays"). Parts of one `preference`
-    are alternatives; a place is `near`."""
+    """A parsed filter that the user can remove.
+
+    `filter` and `value` are as in the URL, `text` is the original wording and `name` is the chip's label. `also`
+    holds further values ("weekdays"). Parts that share a `preference` are alternatives. A location sets `near`.
+    """
 
     filter: str
     value: str
@@ -30,22 +32,21 @@ class Part:
 
     @property
     def key(self) -> str:
-        """Names the part in an address that switches it off."""
+        """The value of the `without` parameter that removes this part."""
         return f"{self.filter}:{self.value}"
 
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """Something in the question that we could not use: which parameter it is about, and a sentence."""
+    """A message about query input that could not be used, and the parameter it concerns."""
 
     parameter: str
     text: str
 
 
 @dataclass(frozen=True, slots=True)
-class PlaceNamed:
-    """A place that the words of `span` name. `certain` ones need no "near" before them. Without `near` it is a
-    postcode that we do not know."""
+class PlaceMention:
+    """A place in the query. A `certain` one needs no "near" before it. `near` is None for an unknown postcode."""
 
     span: Span
     near: Near | None
@@ -53,17 +54,20 @@ class PlaceNamed:
 
 
 @dataclass(frozen=True, slots=True)
-class Knowledge:
-    """What understanding may know of this directory on this day. `places` finds the places that folded words name;
-    `concepts` gives them all the ways they are said; `is_a_saying` tells what the synonyms know as a whole, such as "left out"; `without` are the keys of parts that the family has switched off."""
+class ParserContext:
+    """The directory's vocabularies and the current date, for the parser.
+
+    `places` finds locations in normalised words, and `concepts` expands synonyms. `is_a_saying` tests for a
+    thesaurus phrase such as "left out". `without` holds the keys of the parts that the user has removed.
+    """
 
     today: date
     time_of_day: time = time.min
     terms: Mapping[str, tuple[Term, ...]] = field(default_factory=lambda: MappingProxyType({}))
     breaks: Sequence[SchoolBreak] = ()
-    places: Callable[[Sequence[str]], Sequence[PlaceNamed]] = lambda words: ()
+    places: Callable[[Sequence[str]], Sequence[PlaceMention]] = lambda words: ()
     area: str = ""
-    concepts: Callable[[str], tuple[Concept, ...]] = bare
+    concepts: Callable[[str], tuple[Concept, ...]] = literal_concepts
     is_a_saying: Callable[[str], bool] = lambda words: False
     without: Collection[str] = ()
 

@@ -1,5 +1,4 @@
-"""What the directory's own vocabularies call things, and what families call them: needs, topics, access,
-languages by their names and other names; and phrases of ours for facets whose codes are the same everywhere."""
+"""The parser's vocabulary: taxonomy names and aliases, and built-in phrases for facets with fixed codes."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -9,19 +8,19 @@ from functools import cache, lru_cache
 from search.lib.analysis import plain, stem, stop_words
 from search.lib.data_files import lines, rows
 from search.parser.phrases import Phrases
-from search.parser.tokens import Reading, Span, texted
+from search.parser.tokens import Span, TokenStream, text_speak
 from search.registry import Term
 
-# Facets whose terms are told by their names.
-NAMED = ("need", "access", "language")
-# Everybody speaks it here, and "English" is more often a lesson.
-NOT_ASKED_FOR = frozenset({("language", "en")})
-LONGEST_NAME = 6
+# Facets that are recognised by their terms' names.
+NAMED_FACETS = ("need", "access", "language")
+# English is the default language, and in a query it usually means the school subject.
+IGNORED_TERMS = frozenset({("language", "en")})
+MAX_NAME_WORDS = 6
 
 
 @dataclass(frozen=True, slots=True)
 class Meaning:
-    """Codes of a facet, any of which is meant; `counted` when the words may stand in a result too."""
+    """Alternative codes of a facet. `counted` means that the phrase's words are also optional search terms."""
 
     filter: str
     codes: tuple[str, ...]
@@ -29,9 +28,10 @@ class Meaning:
 
 
 @dataclass(frozen=True, slots=True)
-class ShortForm:
-    """One meaning of a short form: it is meant from an age on, or beside one of the stems of `context`; always
-    without either."""
+class Abbreviation:
+    """One expansion of an abbreviation. It applies from an age, or with a `context` stem, or always if neither is
+    set.
+    """
 
     meaning: str
     from_age: float | None
@@ -39,7 +39,7 @@ class ShortForm:
 
 
 def phrase_meanings() -> Phrases[Meaning]:
-    """The phrases of our data file."""
+    """Return the built-in parser phrases."""
     return _phrase_meanings()
 
 
@@ -53,82 +53,80 @@ def _phrase_meanings() -> Phrases[Meaning]:
 
 @lru_cache(maxsize=16)
 def names(facet: str, terms: tuple[Term, ...]) -> Phrases[Meaning]:
-    """The names of a facet's terms. Neither a short form of more than one meaning nor a word that says nothing
-    ("disabled") is one of them."""
+    """Return a matcher for a facet's term names, excluding ambiguous abbreviations and generic words ("disabled")."""
     return Phrases(
         (name, Meaning(facet, (term.code,)))
         for term in terms
-        if (facet, term.code) not in NOT_ASKED_FOR
+        if (facet, term.code) not in IGNORED_TERMS
         for name in (term.name, *term.aliases)
-        if len(plain(name)) <= LONGEST_NAME and name.lower() not in short_forms() and not _says_nothing(name)
+        if len(plain(name)) <= MAX_NAME_WORDS and name.lower() not in abbreviations() and not _is_generic(name)
     )
 
 
-def _says_nothing(name: str) -> bool:
+def _is_generic(name: str) -> bool:
     return all(word in stop_words() or stem(word) in generic_words() for word in plain(name))
 
 
 @cache
-def short_forms() -> dict[str, tuple[ShortForm, ...]]:
-    """Each short form with its meanings in the order they are tried."""
-    found: dict[str, list[ShortForm]] = {}
+def abbreviations() -> dict[str, tuple[Abbreviation, ...]]:
+    """Return each abbreviation's expansions, in priority order."""
+    expansions_by_word: dict[str, list[Abbreviation]] = {}
     for row in rows("short_forms.csv"):
-        meaning = ShortForm(
+        meaning = Abbreviation(
             row["meaning"],
             float(row["from_age"]) if row["from_age"] else None,
             frozenset(map(stem, row["context"].split())),
         )
-        found.setdefault(row["short"], []).append(meaning)
-    return {short: tuple(meanings) for short, meanings in found.items()}
+        expansions_by_word.setdefault(row["short"], []).append(meaning)
+    return {short: tuple(meanings) for short, meanings in expansions_by_word.items()}
 
 
-def expansions(reading: Reading, ages: Sequence[float]) -> Iterator[tuple[Span, str]]:
-    """The short forms in what is left of the question and what they stand for, as far as the rest tells."""
+def expansions(reading: TokenStream, ages: Sequence[float]) -> Iterator[tuple[Span, str]]:
+    """Yield each unconsumed abbreviation with the expansion that its context supports."""
     around = set(reading.stems())
     for at in reading.left():
         word = reading.words[at]
-        for form in short_forms().get(word, ()):
-            told = form.from_age is not None and any(age >= form.from_age for age in ages)
+        for form in abbreviations().get(word, ()):
+            matches_age = form.from_age is not None and any(age >= form.from_age for age in ages)
             always = form.from_age is None and not form.context
-            if told or always or not form.context.isdisjoint(around - {stem(word)}):
+            if matches_age or always or not form.context.isdisjoint(around - {stem(word)}):
                 yield Span(at, at + 1), form.meaning
                 break
 
 
 @cache
 def false_friends() -> re.Pattern[str]:
-    """What has the words of a wish or a need, and is none: "seizure free", "melt downs"."""
+    """Return a pattern for phrases that only look like filters: "seizure free", "melt downs"."""
     return re.compile(rf"\b(?:{'|'.join(map(str.strip, lines('false_friends.txt')))})\b")
 
 
 @cache
 def stop_phrases() -> Phrases[None]:
-    """What people say around a question without asking anything by it."""
+    """Return a matcher for filler phrases."""
     return Phrases((line, None) for line in lines("stop_phrases.txt"))
 
 
 @cache
 def generic_words() -> frozenset[str]:
-    """The stems of words that are in too many questions to say anything."""
+    """Return the stems of words that are too common in queries to be useful."""
     return frozenset(stem(word) for line in lines("generic_words.txt") for word in line.split())
 
 
 @cache
 def form_words() -> frozenset[str]:
-    """The stems of words for what form a thing has, which is not missed where it is another."""
+    """Return the stems of words for a service's format, which are optional terms."""
     return frozenset(stem(word) for line in lines("form_words.txt") for word in line.split())
 
 
 @cache
 def how_to() -> Phrases[None]:
-    """What begins a question that a page of explanation answers best."""
+    """Return a matcher for the openings of queries that a guide answers best."""
     return Phrases((line, None) for line in lines("how_to_phrases.txt"))
 
 
 @cache
 def known_words() -> frozenset[str]:
-    """Folded words that are no slips of the pen, whatever the index holds: those of our phrases, short forms,
-    stages of life and everyday words."""
+    """Return the parser's own words, which spelling correction must leave alone even if they are not indexed."""
     texts = (
         *(row["phrase"] for row in rows("understood_phrases.csv")),
         *(text for row in rows("short_forms.csv") for text in (row["short"], row["meaning"], row["context"])),
@@ -143,6 +141,6 @@ def known_words() -> frozenset[str]:
             for line in lines(name)
         ),
         *lines("words_of_time_and_money.txt"),
-        *texted(),
+        *text_speak(),
     )
     return frozenset(word for text in texts for word in plain(text))

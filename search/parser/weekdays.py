@@ -1,4 +1,4 @@
-"""Days of the week by their names, one or several: "tues", "mon wed and fri", "monday to friday"."""
+"""Parse weekday names: "tues", "mon wed and fri", "monday to friday"."""
 
 import re
 
@@ -6,34 +6,34 @@ from search.documents import DAYS
 
 WEEKDAYS, WEEKEND = DAYS[:5], DAYS[5:]
 
-# Patterns of one day. `SURE` is nothing but a day; `ALSO_A_WORD` is one only where a day would stand.
+# Patterns for one day. `SURE` is unambiguous, and `ALSO_A_WORD` needs context.
 SURE = rf"(?:{'|'.join(DAYS)}|mon|tues?|weds|thu(?:rs?)?|fri)s?"
 ALSO_A_WORD = r"(?:sat|sun|wed)s?"
 ONE = rf"(?:{SURE}|{ALSO_A_WORD})"
-# What leads from the first day or date of a stretch to its last.
+# The words that join the ends of a range.
 UNTIL = r"(?:to|till|til|until|through)"
-# The days that go on with one: ", wed and fri".
+# Further days in a list: ", wed and fri".
 MORE = rf"(?: (?:(?:and|or|nor|{UNTIL}) )?{ONE}\b)*"
-# One day, or several that have a name together.
+# One day, or a named group of days.
 ONE_OR_MORE = rf"(?:{ONE}|week ?ends?|week ?days?)"
 
 _NAMED = re.compile(rf"\b(?:(?P<first>{ONE}) {UNTIL} (?P<last>{ONE})|{ONE_OR_MORE})\b")
 
 
 def named(said: str) -> tuple[str, ...]:
-    """The days that folded words name, each once: "mondays or tuesday" both, "monday to friday" all between."""
+    """Return the distinct days in normalised text, expanding ranges such as "monday to friday"."""
     days: list[str] = []
-    for found in _NAMED.finditer(said):
-        if found["first"]:
-            first = number(found["first"])
-            days += (2 * DAYS)[first : first + (number(found["last"]) - first) % 7 + 1]
-        elif found[0].startswith("week"):
-            days += WEEKEND if "end" in found[0] else WEEKDAYS
+    for match in _NAMED.finditer(said):
+        if match["first"]:
+            first = number(match["first"])
+            days += (2 * DAYS)[first : first + (number(match["last"]) - first) % 7 + 1]
+        elif match[0].startswith("week"):
+            days += WEEKEND if "end" in match[0] else WEEKDAYS
         else:
-            days.append(DAYS[number(found[0])])
+            days.append(DAYS[number(match[0])])
     return tuple(dict.fromkeys(days))
 
 
 def number(day: str) -> int:
-    """Which day of the week a word of `ONE` is; 0 is Monday."""
+    """Return the weekday number of a word that matches `ONE`. Monday is 0."""
     return next(at for at, name in enumerate(DAYS) if name.startswith(day[:3]))

@@ -1,6 +1,8 @@
-"""What a family may be about to type: needs and topics, what things are called, and words that many listings
-hold. Where nothing is called so, slips are mended, and the last word is completed beside what was typed before it. Made
-for every key that is pressed, so it reads the index and no record but the short lists of terms."""
+"""Suggest needs, topics, titles and frequent words as the user types.
+
+If nothing matches, correct typos and complete the last word. This runs on every keystroke, so it reads only the
+index and the short term lists.
+"""
 
 import re
 from bisect import bisect_left
@@ -16,23 +18,22 @@ from search.lib import analysis
 from search.parser import vocabulary
 from search.pipeline import parameters, spelling
 
-MOST = 8
-TITLES = 4
-TERMS = 4
-SHORTEST = 2
-LONGEST = 100
-WORDS_WEIGHED = 60
-COMPLETIONS = 3
-# A beginning of fewer letters may be that of anything.
-SHORTEST_HEARD = 4
-# Hyphens part words, as everywhere.
+MAX_SUGGESTIONS = 8
+MAX_TITLES = 4
+MAX_TERMS = 4
+MIN_LENGTH = 2
+MAX_LENGTH = 100
+MAX_CANDIDATES = 60
+MAX_COMPLETIONS = 3
+# Shorter prefixes are too ambiguous to match phonetically.
+MIN_PHONETIC_LENGTH = 4
+# Hyphens separate words, as in search.lib.analysis.
 _LAST_WORD = re.compile(r"[^\s/\u2010-\u2014-]*\s*$")
 
 
 @dataclass(frozen=True, slots=True)
 class Suggestion:
-    """Something to search for. `kind` is that of a listing or guide, which `url` leads to, or one of need, topic,
-    term and word."""
+    """A suggestion. `kind` is "need", "topic", "term" or "word", or the kind of the listing or guide at `url`."""
 
     text: str
     kind: str
@@ -40,118 +41,126 @@ class Suggestion:
 
 
 def suggestions(typed: str) -> tuple[Suggestion, ...]:
-    """The best few for what was typed so far; none for less than two letters. Never raises."""
-    typed = typed[:LONGEST]
-    begun = analysis.plain(typed)
-    if len("".join(begun)) < SHORTEST:
+    """Return the best suggestions for a partial query, or none for fewer than two letters. Never raises."""
+    typed = typed[:MAX_LENGTH]
+    words = analysis.plain(typed)
+    if len("".join(words)) < MIN_LENGTH:
         return ()
-    found = _called(begun)
-    if not found:
-        meant = _meant(typed)
-        found = (_called(analysis.plain(meant)) if meant != typed else []) or _gone_on(meant)
-    each_once: dict[tuple[str, ...], Suggestion] = {}
-    for each in found:
-        each_once.setdefault(tuple(analysis.tokens(each.text)), each)
-    return tuple(each_once.values())[:MOST]
+    matches = _prefix_matches(words)
+    if not matches:
+        corrected = _correct(typed)
+        matches = (_prefix_matches(analysis.plain(corrected)) if corrected != typed else []) or _fallback_suggestions(
+            corrected
+        )
+    unique: dict[tuple[str, ...], Suggestion] = {}
+    for match in matches:
+        unique.setdefault(tuple(analysis.tokens(match.text)), match)
+    return tuple(unique.values())[:MAX_SUGGESTIONS]
 
 
-def _called(begun: Sequence[str]) -> list[Suggestion]:
-    """What has all the words in its name, the last of which may be a beginning."""
-    return [*_terms(begun), *_word(begun), *_titles(begun)] if begun else []
+def _prefix_matches(words: Sequence[str]) -> list[Suggestion]:
+    """Return the names that contain all the words, matching the last as a prefix."""
+    return [*_terms(words), *_word(words), *_titles(words)] if words else []
 
 
-def _meant(typed: str) -> str:
-    """`typed` with its slips mended. The last word may be a beginning: one of a word that sounds so is completed."""
-    before, last = _last_parted(typed)
-    if not last or _starting(last):
-        mended = parameters.corrected(before)
-        return f"{mended.text if mended else before}{last}"
-    if heard := _sounding(last):
-        return _meant(f"{before}{heard}")
-    mended = parameters.corrected(typed)
-    return mended.text if mended else typed
+def _correct(typed: str) -> str:
+    """Correct typos in a partial query. An unknown last word is completed phonetically."""
+    before, last = _split_last_word(typed)
+    if not last or _words_with_prefix(last):
+        correction = parameters.correct_query(before)
+        return f"{correction.text if correction else before}{last}"
+    if sound_alike := _phonetic_completion(last):
+        return _correct(f"{before}{sound_alike}")
+    correction = parameters.correct_query(typed)
+    return correction.text if correction else typed
 
 
-def _gone_on(typed: str) -> list[Suggestion]:
-    """What has its words in another form ("plans"); or else what was typed with its last word completed. Where that says
-    nothing ("music for"), what is called as the rest is."""
+def _fallback_suggestions(typed: str) -> list[Suggestion]:
+    """Retry with the last word stemmed ("plans"), or else complete it. A trailing stop word ("music for") is
+    dropped.
+    """
     *rest, last = analysis.plain(typed)
-    telling = [word for word in rest if word not in analysis.stop_words()]
+    content_words = [word for word in rest if word not in analysis.stop_words()]
     if last in analysis.stop_words():
-        return _called(telling)
-    if last.startswith(analysis.stem(last)) and (found := _called([*rest, analysis.stem(last)])):
-        return found
-    before, _ = _last_parted(typed)
-    return [Suggestion(f"{before}{word}", "word") for word in _completing(last) if telling and word != last]
+        return _prefix_matches(content_words)
+    if last.startswith(analysis.stem(last)) and (matches := _prefix_matches([*rest, analysis.stem(last)])):
+        return matches
+    before, _ = _split_last_word(typed)
+    return [Suggestion(f"{before}{word}", "word") for word in _completions(last) if content_words and word != last]
 
 
-def _completing(beginning: str) -> list[str]:
-    """The words of most documents that start so, of those that families ask for things by: no "geese" for "ge"."""
-    asked_for = spelling.names() | vocabulary.known_words()
-    return [word for word in _starting(beginning) if word in asked_for][:COMPLETIONS]
+def _completions(prefix: str) -> list[str]:
+    """Return the most frequent completions in the search vocabulary, so that "ge" does not suggest "geese"."""
+    known_words = spelling.names() | vocabulary.known_words()
+    return [word for word in _words_with_prefix(prefix) if word in known_words][:MAX_COMPLETIONS]
 
 
-def _last_parted(typed: str) -> tuple[str, str]:
-    """All that was typed before the last word, and that word, folded."""
+def _split_last_word(typed: str) -> tuple[str, str]:
+    """Return the text before the last word, and that word normalised."""
     at = _LAST_WORD.search(typed).start()  # type: ignore[union-attr]  # it may be empty, and is always found
     return typed[:at], "".join(analysis.plain(typed[at:]))
 
 
-def _terms(begun: Sequence[str]) -> list[Suggestion]:
-    """Needs, topics and terms of the synonyms that are called so, or that are also called so."""
+def _terms(words: Sequence[str]) -> list[Suggestion]:
+    """Return the needs, topics and thesaurus terms whose name or alias matches."""
     facets = ("need", "topic")
     named = [(term.name, facet, (term.name, *term.aliases)) for facet in facets for term in registry.vocabulary(facet)]
-    fitting = [Suggestion(name, facet) for name, facet, called in named if _begins(called, begun)]
-    fitting += [Suggestion(term, "term") for term in thesaurus.active_thesaurus().terms if _begins([term], begun)]
-    return sorted(fitting, key=lambda each: (not analysis.plain(each.text)[0].startswith(begun[0]), len(each.text)))[
-        :TERMS
+    matches = [Suggestion(name, facet) for name, facet, names in named if _matches_prefix(names, words)]
+    matches += [
+        Suggestion(term, "term") for term in thesaurus.active_thesaurus().terms if _matches_prefix([term], words)
     ]
+    return sorted(
+        matches,
+        key=lambda suggestion: (not analysis.plain(suggestion.text)[0].startswith(words[0]), len(suggestion.text)),
+    )[:MAX_TERMS]
 
 
-def _word(begun: Sequence[str]) -> Iterator[Suggestion]:
-    """The word of most documents that starts like the only word typed."""
-    if len(begun) == 1:
-        yield from (Suggestion(word, "word") for word in _starting(begun[0])[:1])
+def _word(words: Sequence[str]) -> Iterator[Suggestion]:
+    """Yield the most frequent completion of a one-word query."""
+    if len(words) == 1:
+        yield from (Suggestion(word, "word") for word in _words_with_prefix(words[0])[:1])
 
 
-def _starting(beginning: str) -> list[str]:
-    """The words of the index that start so, those of most documents first; one of each stem."""
+def _words_with_prefix(prefix: str) -> list[str]:
+    """Return the indexed words with this prefix, one per stem, most frequent first."""
     ordered = _ordered(engine().lexicon())
-    first = bisect_left(ordered, beginning)
-    return _by_frequency(ordered[first : bisect_left(ordered, f"{beginning}\U0010ffff")])
+    first = bisect_left(ordered, prefix)
+    return _by_frequency(ordered[first : bisect_left(ordered, f"{prefix}\U0010ffff")])
 
 
-def _sounding(beginning: str) -> str:
-    """The word of most documents that sounds as if it started so: "dislex", "swimin"."""
-    if len(beginning) < SHORTEST_HEARD:
+def _phonetic_completion(prefix: str) -> str:
+    """Return the most frequent word whose start sounds like the prefix: "dislex", "swimin"."""
+    if len(prefix) < MIN_PHONETIC_LENGTH:
         return ""
-    heard, ordered = typos.phonetic_spelling(beginning), _heard(engine().lexicon())
-    first = bisect_left(ordered, (heard, ""))
-    sounding = ordered[first : bisect_left(ordered, (f"{heard}\U0010ffff", ""))]
-    return next(iter(_by_frequency([word for _, word in sounding])), "")
+    spelling_key, ordered = typos.phonetic_spelling(prefix), _phonetic_index(engine().lexicon())
+    first = bisect_left(ordered, (spelling_key, ""))
+    matches = ordered[first : bisect_left(ordered, (f"{spelling_key}\U0010ffff", ""))]
+    return next(iter(_by_frequency([word for _, word in matches])), "")
 
 
-def _by_frequency(found: Iterable[str]) -> list[str]:
-    """One word of each stem, those of most documents first: the one that a term is called by, or the shortest."""
-    shortest = sorted(found, key=len)[:WORDS_WEIGHED]
-    often = engine().frequencies({analysis.stem(word) for word in shortest})
-    called = thesaurus.active_thesaurus().words
-    by_stem = {analysis.stem(word): word for word in sorted(shortest, key=lambda word: (word in called, -len(word)))}
-    held = [word for stem, word in by_stem.items() if often.get(stem)]
-    return sorted(held, key=lambda word: (-often[analysis.stem(word)], len(word), word))
+def _by_frequency(words: Iterable[str]) -> list[str]:
+    """Return one word per stem, by document frequency. Prefer a thesaurus term's form, and then the shortest."""
+    shortest = sorted(words, key=len)[:MAX_CANDIDATES]
+    frequencies = engine().frequencies({analysis.stem(word) for word in shortest})
+    term_words = thesaurus.active_thesaurus().words
+    by_stem = {
+        analysis.stem(word): word for word in sorted(shortest, key=lambda word: (word in term_words, -len(word)))
+    }
+    indexed = [word for stem, word in by_stem.items() if frequencies.get(stem)]
+    return sorted(indexed, key=lambda word: (-frequencies[analysis.stem(word)], len(word), word))
 
 
-def _titles(begun: Sequence[str]) -> Iterator[Suggestion]:
-    for each in engine().titles(begun, TITLES):
-        yield Suggestion(each.title, each.kind, each.url)
+def _titles(words: Sequence[str]) -> Iterator[Suggestion]:
+    for match in engine().titles(words, MAX_TITLES):
+        yield Suggestion(match.title, match.kind, match.url)
 
 
-def _begins(called: Iterable[str], begun: Sequence[str]) -> bool:
-    """Whether one of the names has the words typed, the last of which may be a beginning."""
-    *whole, last = begun
-    for name in called:
-        held = analysis.plain(name)
-        if set(whole) <= set(held) and any(word.startswith(last) for word in held):
+def _matches_prefix(names: Iterable[str], words: Sequence[str]) -> bool:
+    """Return whether any name contains the words, matching the last as a prefix."""
+    *whole, last = words
+    for name in names:
+        name_words = analysis.plain(name)
+        if set(whole) <= set(name_words) and any(word.startswith(last) for word in name_words):
             return True
     return False
 
@@ -164,6 +173,6 @@ def _ordered(lexicon: Lexicon) -> list[str]:
 
 
 @lru_cache(maxsize=2)
-def _heard(lexicon: Lexicon) -> list[tuple[str, str]]:
-    """The same words by how they sound."""
+def _phonetic_index(lexicon: Lexicon) -> list[tuple[str, str]]:
+    """Return sorted (phonetic spelling, word) pairs."""
     return sorted((typos.phonetic_spelling(word), word) for word in _ordered(lexicon))

@@ -1,25 +1,28 @@
-"""Who types what a thing is called wants that thing, whatever else its words mean: "Time for You" is no wish for time."""
+"""Promote exact title matches, whatever the words parse as: "Time for You" is a name."""
 
 from dataclasses import replace
 
 from search.lib import analysis
-from search.query import FILL_BELOW, SearchRequest, SearchResult
+from search.query import BACKFILL_THRESHOLD, SearchRequest, SearchResult
 
 
-def named_first(result: SearchResult, request: SearchRequest) -> SearchResult:
-    """`result` with what the question names at the top of its page: what has it for a title, or else, among few results, the only
-    one that has it in its title. What is closed stays below, and any order but the best match stays as it is."""
-    name = _spelt(request.question)
+def promote_title_matches(result: SearchResult, request: SearchRequest) -> SearchResult:
+    """Move exact title matches to the top of the page.
+
+    With few results, the only title that contains the query also counts. Closed listings are not promoted, and only
+    the "best" sort is affected.
+    """
+    name = _padded(request.question)
     if request.sort != "best" or not name.strip():
         return result
-    titles = {hit.id: _spelt(hit.title) for hit in result.hits if hit.fits_all and not hit.closed}
-    named = {each for each, title in titles.items() if title == name}
-    within = {each for each, title in titles.items() if name in title}
-    if not named and len(within) == 1 and result.total < FILL_BELOW:
+    titles = {hit.id: _padded(hit.title) for hit in result.hits if hit.fits_all and not hit.closed}
+    named = {hit_id for hit_id, title in titles.items() if title == name}
+    within = {hit_id for hit_id, title in titles.items() if name in title}
+    if not named and len(within) == 1 and result.total < BACKFILL_THRESHOLD:
         named = within
     return replace(result, hits=tuple(sorted(result.hits, key=lambda hit: hit.id not in named)))
 
 
-def _spelt(text: str) -> str:
-    """Its folded words, each between spaces."""
+def _padded(text: str) -> str:
+    """Return the normalised words with a space at each end, for whole-word matching."""
     return f" {' '.join(analysis.plain(text))} "

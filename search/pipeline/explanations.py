@@ -1,38 +1,41 @@
-"""Why a result is there, in words a family reads: "music, Saturday, age 7, 0.8 miles"."""
+"""Explain why a result matched: "music, Saturday, age 7, 0.8 miles"."""
 
 from collections.abc import Mapping, Sequence
 from itertools import islice
 
 from search.lib import analysis
 from search.lib.formatting import miles
-from search.pipeline.parameters import Asked
+from search.pipeline.parameters import SearchParameters
 from search.query import Concept, Hit
 
-MOST_WORDS = 3
+MAX_WORDS = 3
 
 
-def reasons(hit: Hit, asked: Asked) -> tuple[str, ...]:
-    """What of the question this result has: the words that its title or summary says in any way, those that it only mentions, the parts
-    that it fits, how far it is."""
+def reasons(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    """Return the matched words in the title or summary, other matched words, matched filters and the distance."""
     written = {analysis.stem(word): word for word in reversed(analysis.plain(f"{hit.title} {hit.summary}"))}
     far = filter(None, [miles(hit.distance_miles)])
     return tuple(dict.fromkeys((*_words(hit, asked, written), *_parts(hit, asked, written), *far)))
 
 
-def lacking(hit: Hit, asked: Asked) -> tuple[str, ...]:
-    """The names of the parts of the question that this result does not fit."""
+def unmatched_filters(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    """Return the names of the parsed filters that the hit does not match."""
     return tuple(dict.fromkeys(part.name for part in asked.understood if part.preference in hit.lacks))
 
 
-def lacks_words(hit: Hit, asked: Asked) -> bool:
-    """Whether to say that it lacks words: where nothing else keeps it from being a result, or they name the thing that is wanted.
-    Of a tale nearly everything lacks some."""
-    return hit.only_fills and (not hit.lacks or (asked.request.names_a_thing and not hit.matched_all_words))
+def lacks_words(hit: Hit, asked: SearchParameters) -> bool:
+    """Return whether to report missing words: they are the only thing missing, or they name the topic.
+
+    Almost every result lacks some words of a long narrative query.
+    """
+    return hit.only_fills and (not hit.lacks or (asked.request.names_a_topic and not hit.matched_all_words))
 
 
-def _words(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
-    """What says a word in another way is told in its own words, so that a family sees what a "pool" has to do with swimming.
-    `written` are the words of its title and summary, by their tokens."""
+def _words(hit: Hit, asked: SearchParameters, written: Mapping[str, str]) -> list[str]:
+    """Return the matched words, in the listing's own wording for a synonym ("pool" for "swimming").
+
+    `written` maps tokens to the words of its title and summary.
+    """
     typed = {
         analysis.stem(word): word for word in analysis.plain(asked.request.words) if word not in analysis.stop_words()
     }
@@ -41,42 +44,44 @@ def _words(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
         own, *others = concept.ways
         other = next((way for way in others if written.keys() >= {*way.tokens}), None)
         if other and not written.keys() >= {*own.tokens}:
-            said = " ".join(written[token] for token in other.tokens)
-            shown |= {token: said for token in own.tokens if token not in shown}
-    told = list(dict.fromkeys(shown.values()))[:MOST_WORDS]
+            synonym = " ".join(written[token] for token in other.tokens)
+            shown |= {token: synonym for token in own.tokens if token not in shown}
+    visible = list(dict.fromkeys(shown.values()))[:MAX_WORDS]
     unseen = {token: word for token, word in typed.items() if hit.matched_all_words and token not in shown}
-    return [*told, *_mentions(dict(islice(unseen.items(), MOST_WORDS - len(told))), asked.request.concepts)]
+    return [*visible, *_mentions(dict(islice(unseen.items(), MAX_WORDS - len(visible))), asked.request.concepts)]
 
 
 def _mentions(unseen: Mapping[str, str], concepts: Sequence[Concept]) -> list[str]:
-    """Of the words, by their tokens, that a card does not show. In which of its ways the long text says one is not known."""
+    """Describe matched words that are not on the card. Which synonym matched in the body is unknown."""
     having = {token: concept for concept in concepts for token in concept.ways[0].tokens if token in unseen}
     if not having:
         return []
-    said = " ".join(word for token, word in unseen.items() if token in having)
+    words = " ".join(word for token, word in unseen.items() if token in having)
     is_as_typed = all(len(concept.ways) == 1 for concept in having.values())
-    return [f"mentions {said}" if is_as_typed else f"mentions {said} or something like it"]
+    return [f"mentions {words}" if is_as_typed else f"mentions {words} or something like it"]
 
 
-def _parts(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
-    """Parts of one preference are alternatives: of some of them we cannot tell which it is that fits. How near it is
-    says the distance itself, a topic is only the question's words once more, not everything of its kind is a "youth club", and what
-    is for other needs too may be for the one that a child has not got."""
+def _parts(hit: Hit, asked: SearchParameters, written: Mapping[str, str]) -> list[str]:
+    """Return the names of the matched filters. Alternatives are joined by "or", since it is unknown which matched.
+
+    Some are left out: the radius and topic (redundant), a type whose words the card lacks (not every activity is a
+    "youth club"), and a negated need (the service may cover that need too).
+    """
     named: dict[object, list[str]] = {}
     for part in asked.understood:
-        wish = part.preference
+        preference = part.preference
         if (
-            not wish
-            or wish not in hit.fits
+            not preference
+            or preference not in hit.fits
             or part.filter in ("miles", "topic")
-            or (wish.refused and part.filter == "need")
+            or (preference.refused and part.filter == "need")
         ):
             continue
-        if part.filter != "kind" or written.keys() >= {*analysis.query_terms(wish.words)}:
-            named.setdefault(wish, []).append(_within_a_sentence(part.name))
+        if part.filter != "kind" or written.keys() >= {*analysis.query_terms(preference.words)}:
+            named.setdefault(preference, []).append(_within_a_sentence(part.name))
     return [" or ".join(dict.fromkeys(names)) for names in named.values()]
 
 
 def _within_a_sentence(name: str) -> str:
-    """Names of ages and of ours in small letters; those of days and needs as they are."""
+    """Lower-case age and negation labels. Day and need names keep their capitals."""
     return name[0].lower() + name[1:] if name.startswith(("Age ", "Not ", "No ")) else name

@@ -1,5 +1,4 @@
-"""What is like something: for the same needs, about the same topics, near it, in the same words; and what explains
-it."""
+"""Find similar listings and related guides."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -7,10 +6,10 @@ from dataclasses import replace
 from search.backends import engine
 from search.query import Hit, Near, Preference, SearchRequest
 
-SHOWN = 5
+MAX_RESULTS = 5
 
 
-def like(
+def find_similar(
     title: str,
     *,
     codes: Mapping[str, Collection[str]],
@@ -18,20 +17,28 @@ def like(
     near: Near | None = None,
     without: str = "",
 ) -> tuple[Hit, ...]:
-    """The best few open documents that pass `filters`: those first that share most of `codes` (facet -> codes, any
-    of which will do), then those that share words with `title` or are about the same, less the farther from `near`. `without` is the id
-    of the thing itself. Documents that share none of the codes are left out."""
+    """Return the most similar open documents that pass `filters`, excluding the ID `without`.
+
+    A document must share at least one of `codes` (facet -> alternatives). Ranking uses the shared codes, lexical and
+    semantic similarity to `title`, and distance from `near`.
+    """
     preferences = tuple(Preference(facet, tuple(chosen)) for facet, chosen in codes.items() if chosen)
     request = SearchRequest(hints=title, meant=title, preferences=preferences, filters=filters, near=near)
-    found = engine().search(request).hits
-    return tuple(hit for hit in found if hit.id != without and not hit.closed and (hit.fits or not preferences))[:SHOWN]
+    hits = engine().search(request).hits
+    return tuple(hit for hit in hits if hit.id != without and not hit.closed and (hit.fits or not preferences))[
+        :MAX_RESULTS
+    ]
 
 
-def explaining(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit, ...]:
-    """The best few documents of `kinds` on what `request` asks for, wherever and for whomever: those with some of its
-    words, or that fit something of it. None when it asks for nothing in words."""
+def find_related(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit, ...]:
+    """Return the best documents of `kinds` for the request's words and soft filters, ignoring its hard filters.
+
+    Returns nothing if the request has neither words nor soft filters.
+    """
     if not (request.words or request.preferences):
         return ()
-    beside = replace(request, filters={"kind": kinds}, near=None, miles=None, age=None, demands=(), sort="best", page=1)
-    found = engine().search(beside).hits
-    return tuple(hit for hit in found if hit.fits or request.words)[:SHOWN]
+    related_request = replace(
+        request, filters={"kind": kinds}, near=None, miles=None, age=None, demands=(), sort="best", page=1
+    )
+    hits = engine().search(related_request).hits
+    return tuple(hit for hit in hits if hit.fits or request.words)[:MAX_RESULTS]

@@ -1,4 +1,4 @@
-"""What would be found if a little less were asked for."""
+"""Query relaxation: count the results that removing a filter or word would give."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
@@ -10,19 +10,20 @@ from django.http import QueryDict
 from search import registry
 from search.backends import engine
 from search.lib.analysis import plain
-from search.pipeline.parameters import Asked, read_parameters
-from search.query import FILL_BELOW, Preference, SearchResult
+from search.pipeline.parameters import SearchParameters, read_parameters
+from search.query import BACKFILL_THRESHOLD, Preference, SearchResult
 
 Parameters = tuple[tuple[str, str], ...]
-MOST_TRIED = 8
-# Where enough was found, each page can still say what a wish more or less comes to, but need not wait for many searches.
-TRIED_BESIDE = 3
+MAX_RELAXATIONS = 8
+# Try fewer relaxations when there are already enough results.
+MAX_WITH_ENOUGH_RESULTS = 3
 
 
 @dataclass(frozen=True, slots=True)
 class Relaxation:
-    """A question that leaves out one thing, or two: the filters they are of (joined by a comma), what they are
-    called, how many it finds, and the parameters of its address."""
+    """A search without one or two constraints: their filters (comma-separated), labels, result count and URL
+    parameters.
+    """
 
     without: str
     names: tuple[str, ...]
@@ -31,80 +32,83 @@ class Relaxation:
 
 
 @dataclass(frozen=True, slots=True)
-class _Part:
-    """Something that can be left out of a question: its filter, its name, and how its address changes."""
+class _Constraint:
+    """A removable constraint, with a function that removes it from URL parameters."""
 
     filter: str
     name: str
     left_out: Callable[[Parameters], Parameters]
 
 
-def relaxations(asked: Asked, result: SearchResult) -> tuple[Relaxation, ...]:
-    """What `asked` would find without one of its parts or filters, those that find most first, and only what finds
-    more. Where less than a handful was found and no one part stands in the way alone, without two. On the first page of
-    results alone: each of them is a search, and nobody who reads on needs them again."""
+def relaxations(asked: SearchParameters, result: SearchResult) -> tuple[Relaxation, ...]:
+    """Return the relaxations that find more results, best first.
+
+    If there are few results and no single removal helps, try pairs. Each costs a search, so only page 1 has them.
+    """
     if result.page > 1:
         return ()
     parts = list(_parts(asked))
     if not result.total:
         parts += _words(asked)
-    if result.total >= FILL_BELOW:
-        return _better(asked, [(part,) for part in parts[:TRIED_BESIDE]], result.total)
+    if result.total >= BACKFILL_THRESHOLD:
+        return _better(asked, [(part,) for part in parts[:MAX_WITH_ENOUGH_RESULTS]], result.total)
     alone = _better(asked, [(part,) for part in parts], result.total)
     return alone or _better(asked, combinations(parts, 2), result.total)
 
 
-def _better(asked: Asked, ways: Iterable[tuple[_Part, ...]], total: int) -> tuple[Relaxation, ...]:
-    """Those of the first few ways that find more than `total`. The engine is asked for all of them at once."""
-    tried = list(islice(ways, MOST_TRIED))
-    addresses = [_without(parts, asked.parameters) for parts in tried]
-    totals = engine().totals([read_parameters(QueryDict(urlencode(address))).request for address in addresses])
-    found = (
-        Relaxation(",".join(part.filter for part in parts), tuple(part.name for part in parts), number, address)
-        for parts, number, address in zip(tried, totals, addresses, strict=True)
+def _better(
+    asked: SearchParameters, candidates: Iterable[tuple[_Constraint, ...]], total: int
+) -> tuple[Relaxation, ...]:
+    """Return those of the first candidates that find more than `total`, counted in one batch."""
+    tried = list(islice(candidates, MAX_RELAXATIONS))
+    queries = [_without(parts, asked.parameters) for parts in tried]
+    totals = engine().totals([read_parameters(QueryDict(urlencode(query))).request for query in queries])
+    improved = (
+        Relaxation(",".join(part.filter for part in parts), tuple(part.name for part in parts), number, query)
+        for parts, number, query in zip(tried, totals, queries, strict=True)
         if number > total
     )
-    return tuple(sorted(found, key=lambda each: -each.total))
+    return tuple(sorted(improved, key=lambda relaxation: -relaxation.total))
 
 
-def _without(parts: Iterable[_Part], parameters: Parameters) -> Parameters:
+def _without(parts: Iterable[_Constraint], parameters: Parameters) -> Parameters:
     for part in parts:
         parameters = part.left_out(parameters)
     return parameters
 
 
-def _parts(asked: Asked) -> Iterator[_Part]:
-    """All that can be left out, what was understood first."""
-    # Of alternatives ("Saturday or Sunday") one less finds less.
-    by_wish: dict[Preference, dict[str, str]] = {}
+def _parts(asked: SearchParameters) -> Iterator[_Constraint]:
+    """Yield the removable filters, parsed ones first."""
+    # Remove alternatives together, since dropping one of "Saturday or Sunday" finds less.
+    by_preference: dict[Preference, dict[str, str]] = {}
     for part in asked.understood:
         if part.preference:
-            by_wish.setdefault(part.preference, {})[part.key] = part.name
-    for wish, names in by_wish.items():
-        yield _Part(wish.filter, " or ".join(names.values()), _switching_off(names))
+            by_preference.setdefault(part.preference, {})[part.key] = part.name
+    for preference, names in by_preference.items():
+        yield _Constraint(preference.filter, " or ".join(names.values()), _switching_off(names))
     request = asked.request
     if request.age is not None:
-        yield _Part("age", f"Age {request.age:g}", _dropping("age"))
+        yield _Constraint("age", f"Age {request.age:g}", _dropping("age"))
     if request.near and request.miles is not None:
-        yield _Part("miles", f"Within {request.miles:g} miles", _dropping("miles"))
+        yield _Constraint("miles", f"Within {request.miles:g} miles", _dropping("miles"))
     for demand in asked.demanded:
-        yield _Part(demand.filter, demand.name, _dropping(demand.filter, demand.value))
+        yield _Constraint(demand.filter, demand.name, _dropping(demand.filter, demand.value))
     for facet, codes in request.filters.items():
         names = {term.code: term.name for term in registry.vocabulary(facet)}
         for code in codes:
-            yield _Part(facet, names.get(code, code), _dropping(facet, code))
+            yield _Constraint(facet, names.get(code, code), _dropping(facet, code))
 
 
-def _words(asked: Asked) -> Iterator[_Part]:
-    """The words that are looked for, where nothing has all of them."""
-    said = (asked.corrected.text if asked.corrected else asked.query).split()
+def _words(asked: SearchParameters) -> Iterator[_Constraint]:
+    """Yield each search term as a removable constraint."""
+    typed = (asked.corrected.text if asked.corrected else asked.query).split()
     for word in dict.fromkeys(asked.request.words.split()):
-        left = " ".join(each for each in said if plain(each) != [word])
+        left = " ".join(other for other in typed if plain(other) != [word])
         if left:
-            yield _Part("words", word, _saying(left))
+            yield _Constraint("words", word, _replacing_query(left))
 
 
-def _saying(text: str) -> Callable[[Parameters], Parameters]:
+def _replacing_query(text: str) -> Callable[[Parameters], Parameters]:
     return lambda parameters: tuple((name, text if name == "q" else value) for name, value in parameters)
 
 
@@ -114,5 +118,5 @@ def _switching_off(keys: Collection[str]) -> Callable[[Parameters], Parameters]:
 
 def _dropping(name: str, value: str | None = None) -> Callable[[Parameters], Parameters]:
     return lambda parameters: tuple(
-        each for each in parameters if each[0] != name or (value is not None and each[1] != value)
+        pair for pair in parameters if pair[0] != name or (value is not None and pair[1] != value)
     )

@@ -1,4 +1,4 @@
-"""A search's answer for another program, in the shape of interchange 3."""
+"""Serialise search results for search.json."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -9,23 +9,22 @@ from search.crisis.detection import Contact
 from search.pipeline.autocomplete import Suggestion
 from search.pipeline.explanations import lacks_words, reasons
 from search.pipeline.filters import WORDS
-from search.pipeline.parameters import Asked
+from search.pipeline.parameters import SearchParameters
 from search.pipeline.relaxations import relaxations
-from search.pipeline.run import Answer
+from search.pipeline.run import SearchResponse
 from search.query import FacetCount, Hit
 
-ALWAYS = frozenset({"query", "total", "page", "pages", "results", "facets"})
+REQUIRED_KEYS = frozenset({"query", "total", "page", "pages", "results", "facets"})
 
 
-def as_json(asked: Asked, answer: Answer, *, page: str = "") -> dict[str, Any]:
-    """The answer as JSON's own types. Empty keys are left out, but for those that always stand. `page` is the
-    path of the page that shows the same."""
+def as_json(asked: SearchParameters, answer: SearchResponse, *, page: str = "") -> dict[str, Any]:
+    """Serialise a response, omitting empty optional keys. `page` is the path of the equivalent HTML page."""
     result = answer.result
 
     def path(parameters: tuple[tuple[str, str], ...]) -> str:
         return f"{page}?{urlencode(parameters)}"
 
-    shape = {
+    data = {
         "query": asked.query,
         "total": result.total,
         "page": result.page,
@@ -37,34 +36,36 @@ def as_json(asked: Asked, answer: Answer, *, page: str = "") -> dict[str, Any]:
         ],
         "corrected": asked.corrected and asked.corrected.text,
         "urgent": answer.urgent
-        and {"title": answer.urgent.title, "contacts": [_contact(each) for each in answer.urgent.contacts]},
+        and {"title": answer.urgent.title, "contacts": [_contact(item) for item in answer.urgent.contacts]},
         "problems": [*(problem.text for problem in asked.problems), *answer.notices],
         "results": [hit_as_json(hit, asked) for hit in result.hits],
         "decisions": [hit_as_json(hit, asked) for hit in result.decisions],
         "facets": _facets(result.facets),
         "relaxations": [
-            {"without": each.without, "total": each.total, "url": path(each.parameters)}
-            for each in (() if answer.urgent else relaxations(asked, result))
+            {"without": item.without, "total": item.total, "url": path(item.parameters)}
+            for item in (() if answer.urgent else relaxations(asked, result))
         ],
     }
-    return {key: value for key, value in shape.items() if value or key in ALWAYS}
+    return {key: value for key, value in data.items() if value or key in REQUIRED_KEYS}
 
 
 def suggestions_as_json(typed: str, found: Iterable[Suggestion]) -> dict[str, Any]:
-    """What may be meant by what was typed so far."""
     return {
         "query": typed,
         "suggestions": [
-            {"text": each.text, "kind": each.kind} | ({"url": each.url} if each.url else {}) for each in found
+            {"text": suggestion.text, "kind": suggestion.kind} | ({"url": suggestion.url} if suggestion.url else {})
+            for suggestion in found
         ],
     }
 
 
-def hit_as_json(hit: Hit, asked: Asked) -> dict[str, Any]:
-    """One result: `lacks` names the filters understood that it does not fit, `why` what it has of the question. What fits them all
-    and only fills the page lacks the words: so whatever lacks nothing is counted in `total`."""
+def hit_as_json(hit: Hit, asked: SearchParameters) -> dict[str, Any]:
+    """Serialise a hit. `lacks` lists the unmatched filters, and `why` the reasons it matched.
+
+    A partial match that meets every filter lacks "words", so any hit without `lacks` is counted in `total`.
+    """
     lacks = [*(preference.filter for preference in hit.lacks), *([WORDS] if lacks_words(hit, asked) else [])]
-    shape = {
+    data = {
         "kind": hit.kind,
         "id": hit.id,
         "title": hit.title,
@@ -77,7 +78,7 @@ def hit_as_json(hit: Hit, asked: Asked) -> dict[str, Any]:
         "lacks": list(dict.fromkeys(lacks)),
         "why": list(reasons(hit, asked)),
     }
-    return {key: value for key, value in shape.items() if value not in (None, "", [])}
+    return {key: value for key, value in data.items() if value not in (None, "", [])}
 
 
 def _facets(facets: Mapping[str, tuple[FacetCount, ...]]) -> dict[str, list[dict[str, Any]]]:
@@ -85,17 +86,22 @@ def _facets(facets: Mapping[str, tuple[FacetCount, ...]]) -> dict[str, list[dict
     for facet, counts in facets.items():
         names = {term.code: term.name for term in registry.vocabulary(facet)}
         named[facet] = [
-            {"value": each.value, "name": names.get(each.value, each.value), "count": each.count} for each in counts
+            {
+                "value": facet_count.value,
+                "name": names.get(facet_count.value, facet_count.value),
+                "count": facet_count.count,
+            }
+            for facet_count in counts
         ]
     return named
 
 
 def _contact(contact: Contact) -> dict[str, str]:
-    shape = {
+    data = {
         "name": contact.name,
         "phone": contact.phone,
         "text": contact.text,
         "url": contact.url,
         "hours": contact.hours,
     }
-    return {key: value for key, value in shape.items() if value}
+    return {key: value for key, value in data.items() if value}

@@ -1,6 +1,8 @@
-"""Slips of the pen, mended into the words of the index and the names it goes by. What is meant is what is likeliest to be said
-there (`lexicon/word_frequency.py`) and to be typed so (`lexicon/typos.py`). A word of the dictionary stays, unless its neighbour gives it away ("short
-brakes"). What was typed can always be searched for as it is."""
+"""Correct spelling against the index's words, with a noisy channel model.
+
+The language model is `lexicon/word_frequency.py` and the error model is `lexicon/typos.py`. A dictionary word is
+corrected only if its context rules it out ("short brakes"). Users can always search for their original text.
+"""
 
 import math
 import re
@@ -18,78 +20,76 @@ from search.backends.base import Lexicon
 from search.lexicon import thesaurus, typos, word_frequency
 from search.lib import analysis
 from search.lib.request_cache import cache_each_per_request, cache_per_request
-from search.parser.tokens import texted
+from search.parser.tokens import text_speak
 
-SHORTEST = 4
-SHORTEST_PART = 3
-# From here on two letters may be wrong, and three.
+MIN_LENGTH = 4
+MIN_PART_LENGTH = 3
+# The word lengths from which two and three edits are allowed.
 LONG = 6
 VERY_LONG = 10
-# So many of the words that look most like one are weighed, and as many that sound so.
-MOST_ALIKE = 12
-# The chance of a word that only this directory has, for each document that holds it.
-OF_A_DOCUMENT = 1e-5
-# What it costs (as in `lexicon/typos.py`) to take a word that nobody knows for meant, a name perhaps; for each of its letters, since
-# a long one is seldom near to ours by accident; and how much less where a capital letter in a sentence says that it is one.
-UNKNOWN, A_LETTER, CAPITAL = 9.5, 1.55, 6.0
-# To leave out the space between two words.
-NO_SPACE = 3.0
-# Words that stand side by side so often in what families say go together.
-SIDE_BY_SIDE = 3
-# The keys that a thumb hits for the space bar.
+# The number of candidates by spelling, and again by sound.
+MAX_CANDIDATES = 12
+# The probability that each document adds to a word.
+DOCUMENT_PROBABILITY = 1e-5
+# The cost of leaving an unknown word as typed, in the units of `lexicon/typos.py`: a base, a cost per letter (long
+# words are seldom close by chance), and a discount for a mid-sentence capital, which suggests a name.
+UNKNOWN_WORD_COST, COST_PER_LETTER, CAPITAL_DISCOUNT = 9.5, 1.55, 6.0
+# The cost of a missing space.
+MISSING_SPACE_COST = 3.0
+# The bigram count needed to split a word further.
+MIN_SPLIT_COUNT = 3
+# The keys that are hit in place of the space bar.
 ABOVE_THE_SPACE = frozenset("cvbnm")
-# A word of the dictionary is a slip only in a question of so few words, where nothing makes up for it; for one that is
-# said beside its neighbour so often, and so many times as often as by chance.
-FEW_WORDS, OFTEN, SURE_PULL = 5, 5, 100
+# A real-word error is corrected only in a query this short, and only to a word whose bigram has this count and lift.
+MAX_REAL_WORD_QUERY, MIN_COUNT, MIN_LIFT = 5, 5, 100
 
 _WORD = re.compile(r"[^\W\d_]+(?:['\u2018\u2019][^\W\d_]+)*")
 
 
 @dataclass(frozen=True, slots=True)
 class Corrected:
-    """A question with its slips mended: `text`, and (typed, meant) of each word."""
+    """A corrected query, and the (typed, corrected) pair for each change."""
 
     text: str
     changes: tuple[tuple[str, str], ...]
 
 
 @cache_per_request
-def corrected(text: str, *, also_known: frozenset[str] = frozenset()) -> Corrected | None:
-    """`text` with its misspelt words mended; None when there is none. `also_known` are folded words that
-    whoever asks understands, whatever the index holds."""
+def correct_spelling(text: str, *, also_known: frozenset[str] = frozenset()) -> Corrected | None:
+    """Return the corrected text, or None if nothing changes. Words in `also_known` are never corrected."""
     typed = list(_WORD.finditer(text))[: analysis.MAX_QUERY_WORDS]
-    question = _Question([word[0] for word in typed], also_known)
-    mended, changes, at = [], [], 0
-    for first, last, meant in question.slips():
+    corrector = _Corrector([word[0] for word in typed], also_known)
+    pieces, changes, at = [], [], 0
+    for first, last, replacement in corrector.corrections():
         start, end = typed[first].start(), typed[last].end()
-        mended += [text[at:start], meant]
-        changes.append((text[start:end], meant))
+        pieces += [text[at:start], replacement]
+        changes.append((text[start:end], replacement))
         at = end
-    return Corrected("".join([*mended, text[at:]]), tuple(changes)) if changes else None
+    return Corrected("".join([*pieces, text[at:]]), tuple(changes)) if changes else None
 
 
-def _doubtful(folded: Sequence[str]) -> set[str]:
-    """The words that the index does not hold, or that stand in other names only, where editors note slips."""
+def _suspect_words(folded: Sequence[str]) -> set[str]:
+    """Return the words that are not indexed, or occur only in other names, where editors record misspellings."""
     lexicon = _lexicon()
-    candidates = {word for word in folded if len(word) >= SHORTEST and word.isascii()} - analysis.stop_words()
-    held = _frequencies({analysis.stem(word) for word in candidates})
+    candidates = {word for word in folded if len(word) >= MIN_LENGTH and word.isascii()} - analysis.stop_words()
+    frequencies = _frequencies({analysis.stem(word) for word in candidates})
     return {
         word
         for word in candidates
-        if analysis.stem(word) not in held
+        if analysis.stem(word) not in frequencies
         or word in lexicon.only_named
         or (word not in lexicon.words and word not in word_frequency.english())
     }
 
 
-class _Question:
-    """The words of one question, as they are written."""
+class _Corrector:
+    """Spelling correction for one query."""
 
     def __init__(self, written: Sequence[str], also_known: frozenset[str]) -> None:
         self.written = written
         self.words = ["".join(analysis.plain(word)) for word in written]
         self.also_known = also_known
-        self.doubtful = {word for word in _doubtful(self.words) if word.removesuffix("s") not in also_known}
+        self.doubtful = {word for word in _suspect_words(self.words) if word.removesuffix("s") not in also_known}
         if self.doubtful:
             self.doubtful -= self.targets.names
 
@@ -97,8 +97,8 @@ class _Question:
     def targets(self) -> "_Targets":
         return _targets(_lexicon(), names() | self.also_known)
 
-    def slips(self) -> Iterator[tuple[int, int, str]]:
-        """(first, last, what is meant) of each stretch of words that is a slip, from left to right."""
+    def corrections(self) -> Iterator[tuple[int, int, str]]:
+        """Yield (first, last, replacement) for each run of misspelt words, from left to right."""
         at = 0
         while at < len(self.words):
             pair = self.words[at : at + 2]
@@ -106,16 +106,16 @@ class _Question:
                 yield at, at + 1, "".join(pair)
                 at += 2
                 continue
-            meant = self._meant(at)
-            if meant and not _is_a_form(self.words[at], meant):
-                yield at, at, meant
-                self.words[at] = meant.split()[-1]
+            replacement = self._correct_word(at)
+            if replacement and not _is_inflection(self.words[at], replacement):
+                yield at, at, replacement
+                self.words[at] = replacement.split()[-1]
             at += 1
 
     def _is_one_word(self, first: str, second: str) -> bool:
-        """Whether a space slipped in: "hydro therapy", "melt downs"."""
+        """Return whether two words are one word with a stray space: "hydro therapy", "melt downs"."""
         if word_frequency.frequency(first, second) or (
-            self.doubtful.isdisjoint((first, second)) and word_frequency.frequency(first + second) < OFTEN
+            self.doubtful.isdisjoint((first, second)) and word_frequency.frequency(first + second) < MIN_COUNT
         ):
             return False
         is_small_talk = not analysis.stop_words().isdisjoint((first, second)) and all(
@@ -123,101 +123,112 @@ class _Question:
         )
         return not is_small_talk and first + second in self.targets.words
 
-    def _meant(self, at: int) -> str | None:
+    def _correct_word(self, at: int) -> str | None:
         word = self.words[at]
         if word not in self.doubtful:
-            return self._given_away(at)
+            return self._correct_real_word(at)
         if word_frequency.is_a_word(word) or word_frequency.is_a_word(_without_ending(self.written[at])):
-            return self._given_away(at) or self._homophone(at)
-        ways = {near: typos.cost(word, near) for near in (*self.targets.near(word), *self.targets.plurals(word))}
-        # With more than half of its letters changed, any short name is some word.
-        ways = {
+            return self._correct_real_word(at) or self._homophone(at)
+        candidates = {near: typos.cost(word, near) for near in (*self.targets.near(word), *self.targets.plurals(word))}
+        # Changing over half its letters would turn any short name into a word.
+        candidates = {
             near: cost
-            for near, cost in ways.items()
-            if OSA.distance(word, near) <= len(word) / 2 or len(word) > SHORTEST
+            for near, cost in candidates.items()
+            if OSA.distance(word, near) <= len(word) / 2 or len(word) > MIN_LENGTH
         }
         if word in _lexicon().only_named or thesaurus.active_thesaurus().knows(word):
-            # Editors note slips there, and words of their own.
-            ways = {near: cost for near, cost in ways.items() if cost <= typos.ADJACENT_KEY}
-        ways |= dict(self.targets.parted(word))
-        as_typed = UNKNOWN + A_LETTER * len(word) - CAPITAL * (at > 0 and self.written[at].istitle())
+            # Editors record both misspellings and real terms there.
+            candidates = {near: cost for near, cost in candidates.items() if cost <= typos.ADJACENT_KEY}
+        candidates |= dict(self.targets.parted(word))
+        as_typed = (
+            UNKNOWN_WORD_COST + COST_PER_LETTER * len(word) - CAPITAL_DISCOUNT * (at > 0 and self.written[at].istitle())
+        )
         if word_frequency.frequency(word):
             as_typed = min(as_typed, -math.log(word_frequency.probability(word)) + typos.DOUBLED)
-        return self._likeliest(at, ways, below=as_typed)
+        return self._likeliest(at, candidates, below=as_typed)
 
-    def _given_away(self, at: int) -> str | None:
-        """What a real word stands for that nobody says beside its neighbours."""
+    def _correct_real_word(self, at: int) -> str | None:
+        """Correct a dictionary word that never occurs next to its neighbours."""
         word = self.words[at]
         if (
-            len(self.words) > FEW_WORDS
-            or len(word) < SHORTEST_PART
+            len(self.words) > MAX_REAL_WORD_QUERY
+            or len(word) < MIN_PART_LENGTH
             or word in analysis.stop_words()
-            or word in texted()
+            or word in text_speak()
         ):
             return None
         pairs = self._pairs(at, word)
-        if not pairs or any(word_frequency.frequency(*pair) or thesaurus.active_thesaurus().knows(" ".join(pair)) for pair in pairs):
+        if not pairs or any(
+            word_frequency.frequency(*pair) or thesaurus.active_thesaurus().knows(" ".join(pair)) for pair in pairs
+        ):
             return None
-        ways = {
+        candidates = {
             near: cost
             for near in self.targets.alike(word)
             if any(
-                word_frequency.frequency(*pair) >= OFTEN and word_frequency.bigram_lift(*pair) >= SURE_PULL
+                word_frequency.frequency(*pair) >= MIN_COUNT and word_frequency.bigram_lift(*pair) >= MIN_LIFT
                 for pair in self._pairs(at, near)
             )
             and (cost := typos.cost(word, near)) <= typos.INSERTION
         }
-        if not ways or any(engine().titles(pair, 1) for pair in pairs):
+        if not candidates or any(engine().titles(pair, 1) for pair in pairs):
             return None
-        return self._likeliest(at, ways, below=self._surprise(at, word, {}))
+        return self._likeliest(at, candidates, below=self._surprise(at, word, {}))
 
     def _homophone(self, at: int) -> str | None:
-        """What a long word stands for that only dictionaries know, and that sounds just like one of ours: "calender"."""
+        """Correct a long, rare dictionary word that sounds the same as an indexed one: "calender"."""
         word = self.words[at]
         if len(word) <= LONG or word_frequency.frequency(word):
             return None
         same = [
-            near for near in self.targets.near(word) if (len(near), typos.phonetic_spelling(near)) == (len(word), typos.phonetic_spelling(word))
+            near
+            for near in self.targets.near(word)
+            if (len(near), typos.phonetic_spelling(near)) == (len(word), typos.phonetic_spelling(word))
         ]
         return self._likeliest(at, dict.fromkeys(same, 0.0), below=self._surprise(at, word, {}))
 
     def _pairs(self, at: int, word: str) -> list[tuple[str, str]]:
-        """`word` in the place `at` with each neighbour that says something."""
+        """Return the bigrams that `word` would form at `at`, skipping stop words."""
         before, after = self.words[max(0, at - 1) : at], self.words[at + 1 : at + 2]
-        pairs = [*((each, word) for each in before), *((word, each) for each in after)]
+        pairs = [*((neighbour, word) for neighbour in before), *((word, neighbour) for neighbour in after)]
         return [pair for pair in pairs if analysis.stop_words().isdisjoint(pair)]
 
-    def _likeliest(self, at: int, ways: Mapping[str, float], *, below: float) -> str | None:
-        """Of the texts that may be meant at `at`, each with what its slip costs; none unless it costs less than `below`."""
-        held = _frequencies({token for way in ways for token in analysis.tokens(way)})
-        cost, way = min(
-            ((slip + self._surprise(at, way, held), way) for way, slip in ways.items()), default=(below, "")
+    def _likeliest(self, at: int, candidates: Mapping[str, float], *, below: float) -> str | None:
+        """Return the candidate with the lowest total cost, or None unless it is under `below`."""
+        frequencies = _frequencies({token for candidate in candidates for token in analysis.tokens(candidate)})
+        cost, candidate = min(
+            (
+                (typo_cost + self._surprise(at, candidate, frequencies), candidate)
+                for candidate, typo_cost in candidates.items()
+            ),
+            default=(below, ""),
         )
-        return way if cost < below else None
+        return candidate if cost < below else None
 
-    def _surprise(self, at: int, text: str, held: Mapping[str, int]) -> float:
-        """How unlikely `text` is in the place `at`, where so many documents hold each token."""
-        said = text.split()
-        chances = (
-            word_frequency.probability(word) + OF_A_DOCUMENT * min(held.get(analysis.stem(word), 0.3), 10) for word in said
+    def _surprise(self, at: int, text: str, frequencies: Mapping[str, int]) -> float:
+        """Return the negative log probability of `text` at position `at`."""
+        words = text.split()
+        probabilities = (
+            word_frequency.probability(word) + DOCUMENT_PROBABILITY * min(frequencies.get(analysis.stem(word), 0.3), 10)
+            for word in words
         )
-        in_a_row = (*self.words[max(0, at - 1) : at], *said, *self.words[at + 1 : at + 2])
-        return -math.log(math.prod(chances) * math.prod(starmap(word_frequency.bigram_lift, pairwise(in_a_row))))
+        in_a_row = (*self.words[max(0, at - 1) : at], *words, *self.words[at + 1 : at + 2])
+        return -math.log(math.prod(probabilities) * math.prod(starmap(word_frequency.bigram_lift, pairwise(in_a_row))))
 
 
-def _is_a_form(word: str, other: str) -> bool:
-    """Whether `word` is `other` with an ending, and so finds the same documents."""
+def _is_inflection(word: str, other: str) -> bool:
+    """Return whether `word` is `other` with a suffix, and so matches the same documents."""
     return word.startswith(other) and analysis.stem(word) == analysis.stem(other)
 
 
 def _without_ending(written: str) -> str:
-    """A word without the "'s" or "'ll" at its end, folded."""
+    """Return the normalised word without a final "'s" or "'ll"."""
     return analysis.fold(re.split("['\u2018\u2019]", written)[0])
 
 
 @dataclass(frozen=True, slots=True)
 class _Targets:
-    """All words that can be meant, and how each sounds. `names` are meant though no document says them."""
+    """The candidate corrections, indexed by sound. `names` are valid even if no document has them."""
 
     words: frozenset[str]
     ordered: list[str]
@@ -225,47 +236,55 @@ class _Targets:
     names: frozenset[str]
 
     def alike(self, word: str) -> set[str]:
-        """The others that look or sound roughly like `word`."""
+        """Return other words that are spelt or pronounced similarly."""
         farthest = 1 + (len(word) >= LONG) + (len(word) >= VERY_LONG)
-        found = process.extract(word, self.ordered, scorer=OSA.distance, score_cutoff=farthest, limit=MOST_ALIKE)
-        sounding = sorted({each for sound in typos.phonetic_keys(word) for each in self.by_sound.get(sound, ())})
-        found += process.extract(word, sounding, scorer=OSA.distance, processor=typos.phonetic_spelling, limit=MOST_ALIKE)
-        return {each for each, _, _ in found} - {word}
+        matches = process.extract(word, self.ordered, scorer=OSA.distance, score_cutoff=farthest, limit=MAX_CANDIDATES)
+        sounding = sorted(
+            {candidate for sound in typos.phonetic_keys(word) for candidate in self.by_sound.get(sound, ())}
+        )
+        matches += process.extract(
+            word, sounding, scorer=OSA.distance, processor=typos.phonetic_spelling, limit=MAX_CANDIDATES
+        )
+        return {candidate for candidate, _, _ in matches} - {word}
 
     def near(self, word: str) -> list[str]:
-        """Those of them that a document still holds, or that are names."""
+        """Return the similar words that are names or still occur in a document."""
         alike = self.alike(word)
-        held = _frequencies({analysis.stem(each) for each in alike})
-        return [each for each in alike if analysis.stem(each) in held or each in self.names]
+        frequencies = _frequencies({analysis.stem(candidate) for candidate in alike})
+        return [candidate for candidate in alike if analysis.stem(candidate) in frequencies or candidate in self.names]
 
     def plurals(self, word: str) -> list[str]:
-        """Those with an "s" at the end that are known only without it: "stuters" is "stutters" where "stutter" is a name."""
+        """Return plurals of similar singular words: "stuters" gives "stutters" if "stutter" is known."""
         near = self.near(word[:-1]) if len(word) > LONG and re.search("[^s]s$", word) else []
-        return [f"{each}s" for each in near if word_frequency.is_a_word(f"{each}s")]
+        return [f"{singular}s" for singular in near if word_frequency.is_a_word(f"{singular}s")]
 
     def parted(self, word: str) -> Iterator[tuple[str, float]]:
-        """Words that may have been run together ("supportgroup", "schoolntransport"), and what that slip costs. A very long
-        one may be three ("afterschoolclub"), or two of which one is misspelt ("speachtherapy")."""
-        for cut in range(SHORTEST_PART, len(word) - SHORTEST_PART + 1):
+        """Yield splits of run-together words ("supportgroup", "schoolntransport") with their costs.
+
+        A very long word may be three words ("afterschoolclub"), or two with a typo ("speachtherapy").
+        """
+        for cut in range(MIN_PART_LENGTH, len(word) - MIN_PART_LENGTH + 1):
             first, rest = word[:cut], word[cut:]
             if first in self.words and rest in self.words:
-                yield f"{first} {rest}", NO_SPACE
+                yield f"{first} {rest}", MISSING_SPACE_COST
             if first in self.words and rest[0] in ABOVE_THE_SPACE and rest[1:] in self.words:
                 yield f"{first} {rest[1:]}", typos.ADJACENT_KEY
-            if len(word) > VERY_LONG and min(len(first), len(rest)) >= SHORTEST:
-                yield from self._parted_further(first, rest)
+            if len(word) > VERY_LONG and min(len(first), len(rest)) >= MIN_LENGTH:
+                yield from self._complex_splits(first, rest)
 
-    def _parted_further(self, first: str, rest: str) -> Iterator[tuple[str, float]]:
-        """Only into what is often said side by side: any long name is three short words, give or take a letter."""
-        ways: list[tuple[tuple[str, ...], float]] = []
+    def _complex_splits(self, first: str, rest: str) -> Iterator[tuple[str, float]]:
+        """Yield only splits with frequent bigrams, because any long name is close to three short words."""
+        splits: list[tuple[tuple[str, ...], float]] = []
         if first in self.words:
-            ways += [((first, rest[:cut], rest[cut:]), NO_SPACE) for cut in range(SHORTEST_PART, len(rest))]
-            ways += [((first, near), typos.cost(rest, near)) for near in self.alike(rest)]
+            splits += [
+                ((first, rest[:cut], rest[cut:]), MISSING_SPACE_COST) for cut in range(MIN_PART_LENGTH, len(rest))
+            ]
+            splits += [((first, near), typos.cost(rest, near)) for near in self.alike(rest)]
         if rest in self.words:
-            ways += [((near, rest), typos.cost(first, near)) for near in self.alike(first)]
-        for said, cost in ways:
-            if all(word_frequency.frequency(*pair) >= SIDE_BY_SIDE for pair in pairwise(said)):
-                yield " ".join(said), NO_SPACE + cost
+            splits += [((near, rest), typos.cost(first, near)) for near in self.alike(first)]
+        for words, cost in splits:
+            if all(word_frequency.frequency(*pair) >= MIN_SPLIT_COUNT for pair in pairwise(words)):
+                yield " ".join(words), MISSING_SPACE_COST + cost
 
 
 @cache_per_request
@@ -280,9 +299,9 @@ def _frequencies(stems: Collection[str]) -> dict[str, int]:
 
 @lru_cache(maxsize=2)
 def _targets(lexicon: Lexicon, names: frozenset[str]) -> _Targets:
-    # As it is texted a word is understood, and no word to mend another into.
-    targets = ((lexicon.words - lexicon.only_named) | names) - texted().keys()
-    ordered = sorted(word for word in targets if len(word) >= SHORTEST_PART and word.isascii() and word.isalpha())
+    # Text-speak is accepted as input, but never offered as a correction.
+    targets = ((lexicon.words - lexicon.only_named) | names) - text_speak().keys()
+    ordered = sorted(word for word in targets if len(word) >= MIN_PART_LENGTH and word.isascii() and word.isalpha())
     by_sound: dict[str, list[str]] = {}
     for word in ordered:
         for sound in typos.phonetic_keys(word):
@@ -291,10 +310,11 @@ def _targets(lexicon: Lexicon, names: frozenset[str]) -> _Targets:
 
 
 def names() -> frozenset[str]:
-    """The words of all needs and topics, of the terms that synonyms are gathered under, and of the others
-    those that are English: editors note slips among them."""
+    """Return the words of needs, topics and main thesaurus terms, and of synonyms that are real English words."""
     terms = [term.name for facet in ("need", "topic") for term in registry.vocabulary(facet)]
-    said = thesaurus.active_thesaurus()
+    synonyms = thesaurus.active_thesaurus()
     return (
-        frozenset(analysis.plain(" ".join(terms))) | said.words | (said.other_words & word_frequency.english().keys())
+        frozenset(analysis.plain(" ".join(terms)))
+        | synonyms.words
+        | (synonyms.other_words & word_frequency.english().keys())
     )

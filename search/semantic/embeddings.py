@@ -1,7 +1,9 @@
-"""What a text is about, beside the words it uses: a direction in a space in which texts that say the same in other
-words point the same way. It is the mean of its words' directions, which were learnt from much English and stand in
-`data/word_meanings.npz` (`training/embedding_table.py` made it); and, where a question is held against a document, also which things
-that families ask for it is about (`semantic/topics.py`). Pure: no engine, no database, and no text makes it raise."""
+"""Text embeddings for semantic ranking.
+
+A text's word vector is the normalised sum of its words' vectors in `data/word_meanings.npz`, which
+`training/embedding_table.py` builds. The full embedding appends the topic distribution from `semantic/topics.py`.
+This module uses no index or database, and no input text causes an exception.
+"""
 
 import logging
 from collections.abc import Sequence
@@ -19,107 +21,107 @@ from search.semantic import long_query_topics, topics
 logger = logging.getLogger(__name__)
 
 DIMENSIONS = 128
-# How much of what is held against documents are the words' direction, and the things it is about; together 1.
-OF_WORDS, OF_THINGS = 0.6, 0.4
-# A long text is about everything a little: what it is called and its summary say what it is about.
-WORDS_READ = 120
-# Where too little is found, what points less than so far in the direction of the question is no help either.
-FAR = 0.2
-# What is less than this share as near as the nearest has the words, but is not about them.
-BESIDE = 0.6
-# What a whole unit is kept as.
+# The weights of the word vector and the topic distribution. They sum to 1.
+WORD_WEIGHT, TOPIC_WEIGHT = 0.6, 0.4
+# Only the first words are embedded, because a long text is about everything a little.
+MAX_WORDS = 120
+# The minimum similarity for a semantic match to backfill the results.
+MIN_SIMILARITY = 0.2
+# A result below this fraction of the best similarity is off topic.
+OFF_TOPIC_RATIO = 0.6
+# The int8 quantisation scale.
 SCALE = 127
 
-Direction = NDArray[np.float32]
-Kept = NDArray[np.int8]
+Vector = NDArray[np.float32]
+QuantizedVectors = NDArray[np.int8]
 
 
 def width() -> int:
-    """How many numbers say what a document is about, each kept in a byte."""
+    """Return the number of dimensions in an embedding. Each is stored in one byte."""
     return DIMENSIONS + len(topics.names())
 
 
-def direction(text: str) -> Direction | None:
-    """The direction of the words of `text`, one unit long; None when none of them is known."""
-    return _direction(analysis.plain(text))
+def word_vector(text: str) -> Vector | None:
+    """Return the unit word vector of `text`, or None if no word is known."""
+    return _mean_vector(analysis.plain(text))
 
 
-def of(text: str) -> Direction | None:
-    """What a question is about, to be held against documents, one unit long; None when none of its words is known."""
-    said = analysis.plain(text)
-    direction = _direction(said)
-    if direction is None:
+def embed_query(text: str) -> Vector | None:
+    """Return a query's unit embedding, or None if no word is known."""
+    words = analysis.plain(text)
+    vector = _mean_vector(words)
+    if vector is None:
         return None
-    return _joined(direction, topics.with_what_else_helps(_shares(text, said, direction)))
+    return _concatenate(vector, topics.with_related_topics(_topic_distribution(text, words, vector)))
 
 
-def _shares(text: str, said: Sequence[str], direction: Direction) -> Direction:
-    if len(said) >= long_query_topics.LONG:
+def _topic_distribution(text: str, words: Sequence[str], vector: Vector) -> Vector:
+    if len(words) >= long_query_topics.MIN_WORDS:
         try:
-            return long_query_topics.shares(text)
+            return long_query_topics.probabilities(text)
         except Exception:
             logger.exception("A long question could not be read; its words alone say what it is about.")
-    return topics.shares(direction)
+    return topics.probabilities(vector)
 
 
-def of_document(document: SearchDocument) -> bytes:
-    """What a document is about, by what it is called and its summary, as the index keeps it; zeros when no word is known."""
-    called = (document.title, document.other_names, document.terms, document.summary)
-    direction = _direction([word for text in called for word in analysis.plain(text)])
-    if direction is None:
+def embed_document(document: SearchDocument) -> bytes:
+    """Return the quantised embedding of a document's names, terms and summary. All zeros if no word is known."""
+    texts = (document.title, document.other_names, document.terms, document.summary)
+    vector = _mean_vector([word for text in texts for word in analysis.plain(text)])
+    if vector is None:
         return bytes(width())
-    return np.rint(_joined(direction, topics.shares(direction)) * SCALE).astype(np.int8).tobytes()
+    return np.rint(_concatenate(vector, topics.probabilities(vector)) * SCALE).astype(np.int8).tobytes()
 
 
-def as_rows(kept: Sequence[bytes]) -> Kept:
-    """Directions as the index keeps them, one a row."""
+def as_rows(kept: Sequence[bytes]) -> QuantizedVectors:
+    """Decode stored embeddings into a matrix with one row each."""
     return np.frombuffer(b"".join(kept), np.int8).reshape(-1, width())
 
 
-def nearness(asked: Direction, kept: Kept) -> NDArray[np.float64]:
-    """How far each of `kept` points where `asked` does: 1 for the very same way, nothing for across or away."""
-    return np.maximum(products(kept, asked / np.float32(SCALE)), 0).astype(np.float64)
+def cosine_similarity(asked: Vector, kept: QuantizedVectors) -> NDArray[np.float64]:
+    """Return each stored embedding's cosine similarity to the query, clipped at 0."""
+    return np.maximum(dot_products(kept, asked / np.float32(SCALE)), 0).astype(np.float64)
 
 
-def products(rows: NDArray[np.float32] | Kept, asked: Direction) -> Direction:
-    """The product of each row with `asked`. Not by `@`: it shares so little work out among threads, which then wait for
-    each other many times as long; and it would make a copy of kept rows that is four times their size."""
-    result: Direction = np.einsum("ij,j->i", rows, asked)
+def dot_products(rows: NDArray[np.float32] | QuantizedVectors, asked: Vector) -> Vector:
+    """Return each row's dot product with the vector.
+
+    `@` is slower here: its threads contend on so little work, and it copies int8 rows to four times their size.
+    """
+    result: Vector = np.einsum("ij,j->i", rows, asked)
     return result
 
 
-def worth(score: NDArray[np.float64], left: NDArray[np.float64], nearness: NDArray[np.float64]) -> NDArray[np.float64]:
-    """What documents of these scores are worth that are so near to what was asked: never less than their score. `left` is
-    the share that what they lack leaves of anything said for them."""
+def hybrid_score(
+    score: NDArray[np.float64], left: NDArray[np.float64], nearness: NDArray[np.float64]
+) -> NDArray[np.float64]:
+    """Combine lexical scores with similarities, never lowering a score. `left` is each document's multiplier."""
     return (score + weights().near * nearness * left) * np.exp(weights().meaning * nearness)
 
 
-def beside_the_point(nearness: NDArray[np.float64]) -> NDArray[np.bool_]:
-    """Which of those that stand together are so much farther than the nearest that their words must mean something
-    else."""
-    return nearness < BESIDE * nearness.max(initial=0)
+def off_topic(nearness: NDArray[np.float64]) -> NDArray[np.bool_]:
+    """Return a mask of the results so much less similar than the best that their words must mean something else."""
+    return nearness < OFF_TOPIC_RATIO * nearness.max(initial=0)
 
 
-def _joined(direction: Direction, shares: Direction) -> Direction:
-    """Such that the product of two is the mean of how near their directions are and how far they are about the same
-    things (the Bhattacharyya coefficient)."""
-    return np.concatenate([np.sqrt(np.float32(OF_WORDS)) * direction, np.sqrt(np.float32(OF_THINGS) * shares)])
+def _concatenate(vector: Vector, distribution: Vector) -> Vector:
+    """Build an embedding whose dot product is the weighted mean of word cosine and topic Bhattacharyya coefficient."""
+    return np.concatenate([np.sqrt(np.float32(WORD_WEIGHT)) * vector, np.sqrt(np.float32(TOPIC_WEIGHT) * distribution)])
 
 
-def _direction(said: Sequence[str]) -> Direction | None:
-    numbers, directions, lengths = _table()
-    known = [numbers[word] for word in said[:WORDS_READ] if word in numbers]
+def _mean_vector(words: Sequence[str]) -> Vector | None:
+    numbers, vectors, lengths = _table()
+    known = [numbers[word] for word in words[:MAX_WORDS] if word in numbers]
     if not known:
         return None
-    together: Direction = (directions[known] * lengths[known]).sum(axis=0, dtype=np.float32)
-    length = float(np.sqrt(together @ together))
-    return together / np.float32(length) if length else None
+    total: Vector = (vectors[known] * lengths[known]).sum(axis=0, dtype=np.float32)
+    length = float(np.sqrt(total @ total))
+    return total / np.float32(length) if length else None
 
 
 @cache
-def _table() -> tuple[dict[str, int], Kept, NDArray[np.float16]]:
-    """The number of every known word, each one's direction, and how long it is: common words are short, so that they say
-    little."""
+def _table() -> tuple[dict[str, int], QuantizedVectors, NDArray[np.float16]]:
+    """Return each word's index, quantised vector and scale. Common words have shorter vectors, so they count less."""
     with np.load(DATA / "word_meanings.npz", allow_pickle=False) as table:
         known = table["words"].tobytes().decode().split("\n")
         return {word: number for number, word in enumerate(known)}, table["directions"], table["lengths"][:, None]

@@ -1,5 +1,4 @@
-"""A sentence model of the kind of all-MiniLM-L6-v2 (BERT), read through with numpy alone: text in, numbers out that say
-what each piece of it means where it stands. Whoever asks brings the model's matrices and its vocabulary."""
+"""NumPy inference for a BERT sentence encoder such as all-MiniLM-L6-v2. The caller supplies weights and vocabulary."""
 
 import json
 import unicodedata
@@ -13,37 +12,37 @@ from numpy.lib.npyio import NpzFile
 from numpy.typing import NDArray
 
 HEADS, LAYERS = 12, 6
-# So many of the last layers learn what a reader listens for. The others know English, and all readers share them.
-LEARNING = 2
-EMBEDDED = "embeddings.word_embeddings.weight"
+# The number of final layers that each classifier has its own weights for. The others are shared.
+TUNED_LAYERS = 2
+WORD_EMBEDDINGS = "embeddings.word_embeddings.weight"
 UNKNOWN, BEGIN, END = "[UNK]", "[CLS]", "[SEP]"
-# In a file, what the rows of a matrix are to be multiplied with stands beside it, under its name and this.
+# The suffix of the array that holds a quantised matrix's row scales.
 SCALES = " scales"
-# What holds fewer numbers stays as it is: it is added to every piece of every message, so its errors would add up.
-LARGE = 100_000
-# What is longer is no word, as the model learned. To look for pieces in it would take minutes.
-LONGEST_WORD = 100
+# Smaller arrays are not quantised. They are added to every token, so their errors would accumulate.
+MIN_QUANTIZED_SIZE = 100_000
+# Longer words are unknown tokens, as in the model's training. Splitting them could take minutes.
+MAX_WORD_LENGTH = 100
 
 Floats = NDArray[np.float32]
 Numbers = NDArray[np.int64]
 
 
 class Rows(Protocol):
-    """A matrix that need not be in memory as it is reckoned with."""
+    """A matrix whose rows can be fetched as floats, however it is stored."""
 
     def __getitem__(self, rows: Numbers, /) -> Floats: ...
 
 
 @dataclass(frozen=True, slots=True)
-class SmallRows:
-    """Rows kept as small numbers, with what to multiply those of each row with."""
+class QuantizedRows:
+    """An int8 matrix with a scale for each row."""
 
     numbers: NDArray[np.int8]
     scales: Floats
 
     @classmethod
-    def of(cls, whole: Floats, *, finest: int) -> "SmallRows":
-        """The same in whole numbers, the greatest of each row being `finest`."""
+    def of(cls, whole: Floats, *, finest: int) -> "QuantizedRows":
+        """Quantise a matrix so that each row's largest magnitude is `finest`."""
         scales = np.abs(whole).max(axis=1) / finest
         return cls(np.rint(whole / scales[:, None]).astype(np.int8), scales)
 
@@ -52,29 +51,29 @@ class SmallRows:
         return whole
 
 
-def small(weights: Mapping[str, Floats], finest: Callable[[str], int]) -> dict[str, Any]:
-    """Matrices as a file keeps them: the rows of each large one as small whole numbers, `finest` of its name being the
-    greatest, and beside them what to multiply them with."""
+def quantize(weights: Mapping[str, Floats], finest: Callable[[str], int]) -> dict[str, Any]:
+    """Quantise the large matrices for storage. `finest` returns the largest integer to use for each name."""
     arrays: dict[str, Any] = {}
     for name, numbers in weights.items():
-        if numbers.size < LARGE:
+        if numbers.size < MIN_QUANTIZED_SIZE:
             arrays[name] = numbers
         else:
-            rows = SmallRows.of(numbers, finest=finest(name))
+            rows = QuantizedRows.of(numbers, finest=finest(name))
             arrays |= {name: rows.numbers, name + SCALES: rows.scales}
     return arrays
 
 
-def whole(file: NpzFile, *, but: Collection[str] = ()) -> dict[str, Floats]:
-    """The matrices that `small` made small, as they are reckoned with."""
+def dequantize(file: NpzFile, *, but: Collection[str] = ()) -> dict[str, Floats]:
+    """Load the arrays saved by `quantize` as floats."""
     names = [name for name in file.files if name not in but and not name.endswith(SCALES)]
     return {
-        name: SmallRows(file[name], file[name + SCALES])[:] if name + SCALES in file else file[name] for name in names
+        name: QuantizedRows(file[name], file[name + SCALES])[:] if name + SCALES in file else file[name]
+        for name in names
     }
 
 
 class SentenceModel:
-    """Never changed once made, so that threads may share it."""
+    """An immutable, thread-safe sentence encoder."""
 
     def __init__(self, embedded: Rows, weights: Mapping[str, Floats], pieces: Sequence[str]) -> None:
         self._embedded = embedded
@@ -82,29 +81,29 @@ class SentenceModel:
         self._pieces = {piece: number for number, piece in enumerate(pieces)}
 
     def parted(self, text: str) -> list[int]:
-        """`text` as the numbers of the model's pieces."""
-        return [number for word in _words(text) for number in self._parted(word)]
+        """Return the WordPiece token IDs of `text`."""
+        return [number for word in _words(text) for number in self._word_pieces(word)]
 
-    def framed(self, pieces: Sequence[int]) -> list[int]:
-        """Pieces between the model's marks of beginning and end."""
+    def add_special_tokens(self, pieces: Sequence[int]) -> list[int]:
+        """Wrap token IDs in [CLS] and [SEP]."""
         return [self._pieces[BEGIN], *pieces, self._pieces[END]]
 
-    def read_through(self, numbers: Numbers) -> Floats:
-        """What the pieces of texts of one length mean: a text a row, and for each of its pieces a direction."""
-        return ended(self.begun(numbers), self._weights)
+    def hidden_states(self, numbers: Numbers) -> Floats:
+        """Return the final hidden states for a batch of equal-length token sequences."""
+        return run_final_layers(self.begun(numbers), self._weights)
 
     def begun(self, numbers: Numbers) -> Floats:
-        """The same as far as the layers that all readers share."""
-        said = self._embedded[numbers] + self._weights["embeddings.position_embeddings.weight"][: numbers.shape[1]]
-        said = said + self._weights["embeddings.token_type_embeddings.weight"][0]
-        said = _evened(said, self._weights, "embeddings.LayerNorm")
-        for number in range(LAYERS - LEARNING):
-            said = _layer(said, self._weights, number)
-        return said
+        """Return the hidden states after the shared layers."""
+        hidden = self._embedded[numbers] + self._weights["embeddings.position_embeddings.weight"][: numbers.shape[1]]
+        hidden = hidden + self._weights["embeddings.token_type_embeddings.weight"][0]
+        hidden = _layer_norm(hidden, self._weights, "embeddings.LayerNorm")
+        for number in range(LAYERS - TUNED_LAYERS):
+            hidden = _layer(hidden, self._weights, number)
+        return hidden
 
-    def _parted(self, word: str) -> list[int]:
-        """A word as the longest pieces that it begins with, one after the other."""
-        if len(word) > LONGEST_WORD:
+    def _word_pieces(self, word: str) -> list[int]:
+        """Split a word by greedy longest match."""
+        if len(word) > MAX_WORD_LENGTH:
             return [self._pieces[UNKNOWN]]
         pieces, start = [], 0
         while start < len(word):
@@ -118,17 +117,17 @@ class SentenceModel:
         return pieces
 
 
-def ended(said: Floats, weights: Mapping[str, Floats]) -> Floats:
-    """What the last layers, whose matrices are `weights`, make of what the others have begun to read."""
-    for number in range(LAYERS - LEARNING, LAYERS):
+def run_final_layers(said: Floats, weights: Mapping[str, Floats]) -> Floats:
+    """Apply the final layers in `weights` to the shared layers' output."""
+    for number in range(LAYERS - TUNED_LAYERS, LAYERS):
         said = _layer(said, weights, number)
     return said
 
 
-def judged(said: Floats, weights: Mapping[str, Floats]) -> Floats:
-    """What a reader makes of texts, one a row, by what their pieces mean on the whole and at the utmost."""
-    together = np.concatenate((said.mean(axis=1), said.max(axis=1)), axis=1)
-    return together @ weights["head.weight"].T + weights["head.bias"]
+def classification_head(said: Floats, weights: Mapping[str, Floats]) -> Floats:
+    """Return the logits for a batch, from mean- and max-pooled hidden states."""
+    pooled = np.concatenate((said.mean(axis=1), said.max(axis=1)), axis=1)
+    return pooled @ weights["head.weight"].T + weights["head.bias"]
 
 
 def softmax(logits: Floats) -> Floats:
@@ -138,73 +137,83 @@ def softmax(logits: Floats) -> Floats:
     return powers
 
 
-def _layer(said: Floats, weights: Mapping[str, Floats], number: int) -> Floats:
-    many, length, _ = said.shape
+def _layer(hidden: Floats, weights: Mapping[str, Floats], number: int) -> Floats:
+    batch_size, length, _ = hidden.shape
     layer = f"encoder.layer.{number}."
     query, key, value = (
-        _through(said, weights, f"{layer}attention.self.{name}").reshape(many, length, HEADS, -1).transpose(0, 2, 1, 3)
+        _linear(hidden, weights, f"{layer}attention.self.{name}")
+        .reshape(batch_size, length, HEADS, -1)
+        .transpose(0, 2, 1, 3)
         for name in ("query", "key", "value")
     )
-    heed = softmax(query @ key.transpose(0, 1, 3, 2) / np.sqrt(np.float32(query.shape[-1])))
-    heard = (heed @ value).transpose(0, 2, 1, 3).reshape(many, length, -1)
-    heard = _through(heard, weights, f"{layer}attention.output.dense")
-    said = _evened(heard + said, weights, f"{layer}attention.output.LayerNorm")
-    thought = _gelu(_through(said, weights, f"{layer}intermediate.dense"))
-    return _evened(_through(thought, weights, f"{layer}output.dense") + said, weights, f"{layer}output.LayerNorm")
+    attention = softmax(query @ key.transpose(0, 1, 3, 2) / np.sqrt(np.float32(query.shape[-1])))
+    context = (attention @ value).transpose(0, 2, 1, 3).reshape(batch_size, length, -1)
+    context = _linear(context, weights, f"{layer}attention.output.dense")
+    hidden = _layer_norm(context + hidden, weights, f"{layer}attention.output.LayerNorm")
+    intermediate = _gelu(_linear(hidden, weights, f"{layer}intermediate.dense"))
+    return _layer_norm(
+        _linear(intermediate, weights, f"{layer}output.dense") + hidden, weights, f"{layer}output.LayerNorm"
+    )
 
 
-def _through(values: Floats, weights: Mapping[str, Floats], name: str) -> Floats:
+def _linear(values: Floats, weights: Mapping[str, Floats], name: str) -> Floats:
     return values @ weights[f"{name}.weight"].T + weights[f"{name}.bias"]
 
 
-def _evened(values: Floats, weights: Mapping[str, Floats], name: str) -> Floats:
-    middle = values - values.mean(axis=-1, keepdims=True)
-    spread = np.sqrt((middle**2).mean(axis=-1, keepdims=True) + np.float32(1e-12))
-    return middle / spread * weights[f"{name}.weight"] + weights[f"{name}.bias"]
+def _layer_norm(values: Floats, weights: Mapping[str, Floats], name: str) -> Floats:
+    centred = values - values.mean(axis=-1, keepdims=True)
+    deviation = np.sqrt((centred**2).mean(axis=-1, keepdims=True) + np.float32(1e-12))
+    return centred / deviation * weights[f"{name}.weight"] + weights[f"{name}.bias"]
 
 
 def from_folder(folder: Path) -> SentenceModel:
-    """The model whose `model.safetensors` and `vocab.txt` stand in `folder`."""
-    weights = _read(folder / "model.safetensors")
-    return SentenceModel(weights[EMBEDDED], weights, (folder / "vocab.txt").read_text(encoding="utf-8").splitlines())
+    """Load a model from `model.safetensors` and `vocab.txt` in `folder`."""
+    weights = _read_safetensors(folder / "model.safetensors")
+    return SentenceModel(
+        weights[WORD_EMBEDDINGS], weights, (folder / "vocab.txt").read_text(encoding="utf-8").splitlines()
+    )
 
 
 def last_layers(folder: Path) -> dict[str, Floats]:
-    """The matrices of the last layers of the model in `folder`, as `ended` takes them."""
-    mine = tuple(f"encoder.layer.{number}." for number in range(LAYERS - LEARNING, LAYERS))
-    return {name: matrix for name, matrix in _read(folder / "model.safetensors").items() if name.startswith(mine)}
+    """Load the final layers' weights, for `run_final_layers`."""
+    prefixes = tuple(f"encoder.layer.{number}." for number in range(LAYERS - TUNED_LAYERS, LAYERS))
+    return {
+        name: matrix
+        for name, matrix in _read_safetensors(folder / "model.safetensors").items()
+        if name.startswith(prefixes)
+    }
 
 
-def _read(path: Path) -> Mapping[str, Floats]:
-    """The arrays of a file of safetensors: the length of a description, the description, numbers."""
+def _read_safetensors(path: Path) -> Mapping[str, Floats]:
+    """Read the float32 arrays of a safetensors file: header length, JSON header, then data."""
     content = path.read_bytes()
     start = 8 + int.from_bytes(content[:8], "little")
     arrays = {}
-    for name, told in json.loads(content[8:start]).items():
-        if told.get("dtype") == "F32":
-            begin, end = told["data_offsets"]
+    for name, metadata in json.loads(content[8:start]).items():
+        if metadata.get("dtype") == "F32":
+            begin, end = metadata["data_offsets"]
             numbers = np.frombuffer(content[start + begin : start + end], "<f4")
-            arrays[name] = numbers.reshape(told["shape"])
+            arrays[name] = numbers.reshape(metadata["shape"])
     return arrays
 
 
 def _words(text: str) -> list[str]:
-    """Words without case and accents, and each sign as a word of its own, as the model learned them."""
+    """Apply BERT's basic tokenisation: remove case and accents, and split off punctuation."""
     letters = (letter for letter in unicodedata.normalize("NFD", text.lower()) if not unicodedata.combining(letter))
-    return "".join(f" {letter} " if _is_sign(letter) else letter for letter in letters).split()
+    return "".join(f" {letter} " if _is_punctuation(letter) else letter for letter in letters).split()
 
 
-def _is_sign(letter: str) -> bool:
+def _is_punctuation(letter: str) -> bool:
     return unicodedata.category(letter)[0] == "P" or letter in "$+<=>^`|~"
 
 
 def _gelu(values: Floats) -> Floats:
-    """The model's non-linearity, with the error function to seven digits (Abramowitz and Stegun 7.1.26)."""
-    apart = np.abs(values) / np.sqrt(np.float32(2))
-    near = 1 / (1 + np.float32(0.3275911) * apart)
-    series = np.zeros_like(near)
+    """GELU, with erf approximated to seven digits (Abramowitz and Stegun 7.1.26)."""
+    x = np.abs(values) / np.sqrt(np.float32(2))
+    t = 1 / (1 + np.float32(0.3275911) * x)
+    series = np.zeros_like(t)
     for factor in (1.061405429, -1.453152027, 1.421413741, -0.284496736, 0.254829592):
-        series = (series + np.float32(factor)) * near
-    error = np.sign(values) * (1 - series * np.exp(-apart * apart))
+        series = (series + np.float32(factor)) * t
+    error = np.sign(values) * (1 - series * np.exp(-x * x))
     result: Floats = values * (1 + error) / 2
     return result

@@ -1,7 +1,8 @@
-"""What families say, led back to what it is about: who writes "up half the night" looks for help with sleep, whatever
-words a listing has for it. `data/sayings.csv` holds sayings by the thing they are about; a question is about what the
-saying nearest to it is about, by its words and by their meaning, and what its words are said of in all sayings together.
-Pure, and no text makes it raise."""
+"""Infer a query's topic from example phrases: "up half the night" is about sleep.
+
+`data/sayings.csv` lists phrases by topic. A topic's score combines its nearest phrase (by TF-IDF and embedding
+similarity) with the evidence of the query's words across all its phrases. No input text causes an exception.
+"""
 
 import csv
 import math
@@ -15,107 +16,113 @@ from numpy.typing import NDArray
 
 from search.lib import analysis
 from search.lib.data_files import lines
-from search.query import Concept, Way
+from search.query import Concept, Variant
 from search.ranking import weights
 from search.semantic import embeddings
 
-# A question is about the things of the nearest sayings, so many at most; what is no nearer than this is chance.
-MOST_THINGS = 3
+# The most topics returned, and the score expected by chance.
+MAX_TOPICS = 3
 CHANCE = 0.33
-# What counts for it: the nearest saying, and what the words are said of in all of them together.
-NEAREST, TOGETHER = 0.6, 0.24
-# So much is told by words that are as good as sure (in units of e): two that are said of little else.
-SURE = 4.0
-# A word that no saying of a thing has may still be said of it, as if it stood in so many of its sayings.
-UNHEARD = 2.5
-# From so many words on that nothing explained, sayings count in full; one alone is the name of what is looked for.
-UNEXPLAINED = 7
+# The weights of the nearest phrase and of the word evidence.
+NEAREST_WEIGHT, EVIDENCE_WEIGHT = 0.6, 0.24
+# The log-likelihood ratio at which word evidence saturates: about two distinctive words.
+EVIDENCE_SCALE = 4.0
+# Smoothing, as a number of pseudo-phrases per topic.
+SMOOTHING = 2.5
+# Topics get full weight from this many unparsed words, and none for one word, which names the topic itself.
+FULL_WEIGHT_WORDS = 7
 
 
 @dataclass(frozen=True, slots=True)
-class _Sayings:
-    """All sayings, those of one thing after another."""
+class _PhraseIndex:
+    """All the example phrases, grouped by topic."""
 
-    things: tuple[tuple[str, ...], ...]  # the telling tokens of what each is called
-    starts: NDArray[np.intp]  # where the sayings of each thing begin
+    things: tuple[tuple[str, ...], ...]  # The tokens of each topic's name, without stop words.
+    starts: NDArray[np.intp]  # The index of each topic's first phrase.
     directions: NDArray[np.float32]
-    write_lock: dict[str, NDArray[np.intp]]  # token -> the sayings that hold it
-    telling: dict[str, NDArray[np.float64]]  # token -> how much it tells of each thing
+    write_lock: dict[str, NDArray[np.intp]]  # Token -> the phrases that contain it.
+    telling: dict[str, NDArray[np.float64]]  # Token -> its evidence for each topic.
     rarity: dict[str, float]
     lengths: NDArray[np.float64]
 
     def nearest(self, text: str) -> list[tuple[int, float]]:
-        """The things that `text` is most likely about, and how much more than by chance."""
-        near = np.zeros(len(self.lengths))
+        """Return the most likely topics, each with its score above chance."""
+        similarity = np.zeros(len(self.lengths))
         known = [token for token in dict.fromkeys(analysis.query_tokens(text)) if token in self.write_lock]
         for token in known:
-            near[self.write_lock[token]] += self.rarity[token] ** 2
+            similarity[self.write_lock[token]] += self.rarity[token] ** 2
         if known:
-            near /= self.lengths * math.sqrt(sum(self.rarity[token] ** 2 for token in known))
-        if (asked := embeddings.direction(text)) is not None:
-            near += embeddings.products(self.directions, asked)
-        told = sum((self.telling[token] for token in known), np.zeros(len(self.starts)))
-        nearest = np.maximum.reduceat(near / 2, self.starts)
-        nearness = NEAREST * nearest + TOGETHER * (1 - np.exp(-told / SURE)) - CHANCE
-        return [(int(at), float(nearness[at])) for at in np.argsort(-nearness)[:MOST_THINGS] if nearness[at] > 0]
+            similarity /= self.lengths * math.sqrt(sum(self.rarity[token] ** 2 for token in known))
+        if (query_vector := embeddings.word_vector(text)) is not None:
+            similarity += embeddings.dot_products(self.directions, query_vector)
+        evidence = sum((self.telling[token] for token in known), np.zeros(len(self.starts)))
+        nearest = np.maximum.reduceat(similarity / 2, self.starts)
+        scores = NEAREST_WEIGHT * nearest + EVIDENCE_WEIGHT * (1 - np.exp(-evidence / EVIDENCE_SCALE)) - CHANCE
+        return [(int(at), float(scores[at])) for at in np.argsort(-scores)[:MAX_TOPICS] if scores[at] > 0]
 
 
 def themes(text: str, unexplained: float) -> tuple[Concept, ...]:
-    """The words for what `text` is about, each worth the more the surer that is, and the more of its words are
-    `unexplained`: who names a thing looks for that thing."""
-    share = min(1, (unexplained - 1) / (UNEXPLAINED - 1))
+    """Return topic words for `text`, weighted by confidence and by the number of `unexplained` words."""
+    share = min(1, (unexplained - 1) / (FULL_WEIGHT_WORDS - 1))
     if share <= 0:
         return ()
-    sayings, worth = _sayings(), defaultdict[str, float](float)
-    for thing, nearness in sayings.nearest(text):
-        for token in sayings.things[thing]:
-            worth[token] += nearness
-    return tuple(Concept((Way((token,)),), weight=weights().theme * share * its) for token, its in worth.items())
+    index, token_weights = _phrase_index(), defaultdict[str, float](float)
+    for topic, score in index.nearest(text):
+        for token in index.things[topic]:
+            token_weights[token] += score
+    return tuple(
+        Concept((Variant((token,)),), weight=weights().theme * share * weight)
+        for token, weight in token_weights.items()
+    )
 
 
 def about(names: Iterable[str]) -> tuple[Concept, ...]:
-    """The words of `names` as what a question is surely about."""
-    return tuple(Concept((Way((token,)),), weight=weights().theme) for token in analysis.query_terms(" ".join(names)))
+    """Return the words of `names` as topic words at full weight."""
+    return tuple(
+        Concept((Variant((token,)),), weight=weights().theme) for token in analysis.query_terms(" ".join(names))
+    )
 
 
 @cache
 def known_words() -> frozenset[str]:
-    """The folded words of all sayings, which are no slips of the pen."""
+    """Return the words of all the phrases, which spelling correction must leave alone."""
     return frozenset(word for row in rows() for text in row for word in analysis.plain(text))
 
 
 def rows() -> list[list[str]]:
-    """Each thing by what it is called, and what is said of it."""
+    """Return one row per topic: its name, then its example phrases."""
     return list(csv.reader(lines("sayings.csv")))
 
 
-def _telling(holding: NDArray[np.intp], starts: NDArray[np.intp], numbers: NDArray[np.intp]) -> NDArray[np.float64]:
-    """How much a token that these sayings hold tells of each thing: by how much more often it is said of it than of all."""
-    often = len(holding) / numbers.sum()
-    held = np.bincount(np.searchsorted(starts, holding, side="right") - 1, minlength=len(starts))
-    return np.maximum(np.log((held + UNHEARD * often) / (numbers + UNHEARD) / often), 0)
+def _evidence(phrase_ids: NDArray[np.intp], starts: NDArray[np.intp], numbers: NDArray[np.intp]) -> NDArray[np.float64]:
+    """Return a token's smoothed log-likelihood ratio for each topic, clipped at 0."""
+    base_rate = len(phrase_ids) / numbers.sum()
+    counts = np.bincount(np.searchsorted(starts, phrase_ids, side="right") - 1, minlength=len(starts))
+    return np.maximum(np.log((counts + SMOOTHING * base_rate) / (numbers + SMOOTHING) / base_rate), 0)
 
 
 @cache
-def _sayings() -> _Sayings:
-    by_thing = rows()
-    said = [frozenset(analysis.tokens(text)) for row in by_thing for text in row]
-    often = Counter(token for tokens in said for token in tokens)
-    rarity = {token: math.log(len(said) / number) for token, number in often.items()}
-    nowhere = np.zeros(embeddings.DIMENSIONS, np.float32)
-    directions = [embeddings.direction(text) for row in by_thing for text in row]
+def _phrase_index() -> _PhraseIndex:
+    by_topic = rows()
+    phrases = [frozenset(analysis.tokens(text)) for row in by_topic for text in row]
+    frequencies = Counter(token for tokens in phrases for token in tokens)
+    idf = {token: math.log(len(phrases) / number) for token, number in frequencies.items()}
+    zero = np.zeros(embeddings.DIMENSIONS, np.float32)
+    directions = [embeddings.word_vector(text) for row in by_topic for text in row]
     holding = defaultdict(list)
-    for at, tokens in enumerate(said):
+    for at, tokens in enumerate(phrases):
         for token in tokens:
             holding[token].append(at)
-    starts = np.cumsum([0, *(len(row) for row in by_thing[:-1])])
-    numbers = np.array([len(row) for row in by_thing])
-    return _Sayings(
-        things=tuple(analysis.remove_stop_words(tuple(dict.fromkeys(analysis.tokens(thing)))) for thing, *_ in by_thing),
+    starts = np.cumsum([0, *(len(row) for row in by_topic[:-1])])
+    numbers = np.array([len(row) for row in by_topic])
+    return _PhraseIndex(
+        things=tuple(
+            analysis.remove_stop_words(tuple(dict.fromkeys(analysis.tokens(topic)))) for topic, *_ in by_topic
+        ),
         starts=starts,
-        directions=np.array([nowhere if direction is None else direction for direction in directions]),
-        holding={token: np.array(its) for token, its in holding.items()},
-        telling={token: _telling(np.array(its), starts, numbers) for token, its in holding.items()},
-        rarity=rarity,
-        lengths=np.array([math.sqrt(sum(rarity[token] ** 2 for token in tokens)) or 1 for tokens in said]),
+        directions=np.array([zero if direction is None else direction for direction in directions]),
+        holding={token: np.array(phrase_ids) for token, phrase_ids in holding.items()},
+        telling={token: _evidence(np.array(phrase_ids), starts, numbers) for token, phrase_ids in holding.items()},
+        rarity=idf,
+        lengths=np.array([math.sqrt(sum(idf[token] ** 2 for token in tokens)) or 1 for tokens in phrases]),
     )

@@ -1,9 +1,9 @@
-"""Which thing that families ask for a long question is about, read as a whole: "went tesco, he laid on the floor, everyone
-tutting" has no word that says so. The sentence model that listens for danger (`crisis/long_text.py`) reads it as far as the
-layers they share; its last two, as they were made, say what it means, and a layer of ours which thing that is.
+"""A topic classifier for long queries that name no topic: "went tesco, he laid on the floor, everyone tutting".
 
-The matrices are `data/thing_reader.npz`; `search.training.long_query_topics` makes them. They are loaded at the first long
-question, and nobody else is asked."""
+It runs the shared encoder layers, the two original final layers and a small classification head.
+`search.training.long_query_topics` builds `data/thing_reader.npz`. The weights load on first use, and no external
+service is called.
+"""
 
 from collections.abc import Mapping
 from functools import cache
@@ -13,34 +13,34 @@ import numpy as np
 from search.lib.analysis import DATA
 from search.lib.request_cache import cache_per_request
 from search.semantic import shared_layers, topics
-from search.semantic.encoder import Floats, ended, whole
-from search.semantic.shared_arrays import shared
+from search.semantic.encoder import Floats, dequantize, run_final_layers
+from search.semantic.shared_arrays import load_shared
 
 FILE = DATA / "thing_reader.npz"
-# From so many words on a question is read as a whole. What is shorter is told by its words (`semantic/topics.py`).
-LONG = 7
-# What a text means is one unit long, which is too quiet for the layer behind it.
-LOUDNESS = np.float32(9)
+# Shorter queries use the word vector classifier in `semantic/topics.py`.
+MIN_WORDS = 7
+# The unit-length sentence embedding is scaled up for the head.
+INPUT_SCALE = np.float32(9)
 
 
 @cache_per_request
-def shares(text: str) -> Floats:
-    """How likely `text` is about each of the things, in the order of `semantic.topics.names()`; together 1."""
+def probabilities(text: str) -> Floats:
+    """Return the probability of each topic, in the order of `topics.names()`."""
     weights = _weights()
-    meant = ended(shared_layers.begun(text), weights).mean(axis=(0, 1))
-    heard = LOUDNESS * meant / np.linalg.norm(meant)
-    between = np.maximum(weights["between.weight"] @ heard + weights["between.bias"], 0)
-    telling = weights["thing.weight"] @ between + weights["thing.bias"]
-    likely: Floats = np.exp(telling - telling.max())
-    return likely / likely.sum()
+    pooled = run_final_layers(shared_layers.encode_shared(text), weights).mean(axis=(0, 1))
+    inputs = INPUT_SCALE * pooled / np.linalg.norm(pooled)
+    hidden = np.maximum(weights["between.weight"] @ inputs + weights["between.bias"], 0)
+    logits = weights["thing.weight"] @ hidden + weights["thing.bias"]
+    powers: Floats = np.exp(logits - logits.max())
+    return powers / powers.sum()
 
 
 @cache
 def _weights() -> Mapping[str, Floats]:
     with np.load(FILE) as file:
-        weights = dict(shared(FILE, lambda: whole(file, but=("names",))))
+        weights = dict(load_shared(FILE, lambda: dequantize(file, but=("names",))))
         names = file["names"].tobytes().decode().split("\n")
-    # In the order of the others, of which those that it did not learn are never meant.
+    # Reorder to match `topics.names()`. Topics that this model was not trained on get probability 0.
     weights["thing.weight"] = np.append(
         weights["thing.weight"], np.zeros((1, weights["thing.weight"].shape[1]), np.float32), axis=0
     )

@@ -1,5 +1,7 @@
-"""Arrays that all processes of a machine share. The files of `data/` are packed as small as they go. What is made of one to
-reckon with is written down once, beside the index, and mapped from there, so that no process holds a copy of its own."""
+"""Share model weights between processes through a memory-mapped file.
+
+The files in `data/` are compressed. Each is unpacked once into DATA_DIR, so that no process needs its own copy.
+"""
 
 import logging
 import os
@@ -16,21 +18,23 @@ from numpy.typing import NDArray
 
 Arrays = Mapping[str, NDArray[Any]]
 
-# Raise this when something else is made of the same files.
-MADE = 1
-# NumPy's own limit is for files of strangers.
-LONGEST_HEADER = 1_000_000
+# Increment this when the arrays derived from the same files change.
+FORMAT_VERSION = 1
+# NumPy's default limit is meant for untrusted files.
+MAX_HEADER_SIZE = 1_000_000
 
 logger = logging.getLogger(__name__)
 
 
-def shared(source: Path, made: Callable[[], Arrays]) -> Arrays:
-    """What was `made` of the file `source` (.npz), by whichever process needed it first. Where it cannot be written down or
-    read, this process holds it alone."""
+def load_shared(source: Path, made: Callable[[], Arrays]) -> Arrays:
+    """Return the arrays that `made` builds from the .npz file `source`, mapped from a shared cache file.
+
+    If the cache cannot be written or read, return a private copy.
+    """
     path = Path(settings.DATA_DIR) / f"{source.stem}-{_version(source)}.npy"
     try:
         return _mapped(path)
-    except OSError:  # nobody wrote it yet, or only another account may read it
+    except OSError:  # Not written yet, or readable only by another user.
         arrays = made()
     try:
         _write(path, arrays)
@@ -44,21 +48,21 @@ def shared(source: Path, made: Callable[[], Arrays]) -> Arrays:
 
 
 def _mapped(path: Path) -> Arrays:
-    [record] = np.load(path, mmap_mode="r", max_header_size=LONGEST_HEADER).view(np.ndarray)[None]
+    [record] = np.load(path, mmap_mode="r", max_header_size=MAX_HEADER_SIZE).view(np.ndarray)[None]
     return {name: record[name][0] for name in record.dtype.names}
 
 
 def _version(source: Path) -> str:
-    """Another one when anything in `source` is."""
+    """Return a hash that changes with the contents of `source`."""
     with ZipFile(source) as file:
-        held = [(each.filename, each.CRC) for each in file.infolist()]
-    return blake2b(repr((MADE, held)).encode(), digest_size=8).hexdigest()
+        checksums = [(member.filename, member.CRC) for member in file.infolist()]
+    return blake2b(repr((FORMAT_VERSION, checksums)).encode(), digest_size=8).hexdigest()
 
 
 def _write(path: Path, arrays: Arrays) -> None:
-    """Writes `arrays` as one record, which is there whole or not at all, even after a power cut."""
-    # Whatever has wider numbers comes first, so that all stand where a processor reads them at once.
-    ordered = dict(sorted(arrays.items(), key=lambda each: -each[1].itemsize))
+    """Write `arrays` as one record, atomically even across a power cut."""
+    # Put the widest dtypes first, so that every array is aligned.
+    ordered = dict(sorted(arrays.items(), key=lambda item: -item[1].itemsize))
     record = np.dtype([(name, array.dtype, array.shape) for name, array in ordered.items()])
     header = {"descr": np.lib.format.dtype_to_descr(record), "fortran_order": False, "shape": (1,)}
     with tempfile.NamedTemporaryFile(dir=path.parent, prefix=path.stem, delete=False) as file:
@@ -67,7 +71,7 @@ def _write(path: Path, arrays: Arrays) -> None:
             for array in ordered.values():
                 file.write(np.ascontiguousarray(array).data)
             file.flush()
-            # Temporary files are their owner's alone. This one holds nothing private, and other accounts run commands too.
+            # Temporary files are owner-only. This one is not private, and other users run commands too.
             os.fchmod(file.fileno(), 0o644)
             os.fsync(file.fileno())
             Path(file.name).replace(path)

@@ -10,42 +10,46 @@ import numpy as np
 
 from search.lib.analysis import DATA
 from search.lib.request_cache import cache_per_request
-from search.semantic.encoder import EMBEDDED, SCALES, Floats, SentenceModel, SmallRows, whole
-from search.semantic.shared_arrays import shared
+from search.semantic.encoder import SCALES, WORD_EMBEDDINGS, Floats, QuantizedRows, SentenceModel, dequantize
+from search.semantic.shared_arrays import load_shared
 
 FILE = DATA / "danger_reader.npz"
-# So many pieces of words are read at a time, and it learned from no more. Danger may stand anywhere in a longer message,
-# so that is read in stretches, each overlapping with the next.
-STRETCH = 94
-STEP = 47
-# Nobody hands over more (`crisis/detection.py`), unless it is made of signs to keep us busy.
-MOST_PIECES = 4 * STRETCH
+# The window size in tokens, which is the most that the model was trained on. Longer messages use overlapping
+# windows, because a crisis may be mentioned anywhere.
+WINDOW_SIZE = 94
+WINDOW_STEP = 47
+# `crisis/detection.py` passes no more than this, unless the text is padded with punctuation to waste time.
+MAX_TOKENS = 4 * WINDOW_SIZE
 
 _loading = threading.Lock()
 
 
 @cache_per_request
-def begun(text: str) -> Floats:
-    """What `text` means as far as the layers that all readers share, a stretch a row. Who listened for danger has read it
-    for those who ask what it is about (`semantic/long_query_topics.py`)."""
+def encode_shared(text: str) -> Floats:
+    """Return the shared layers' hidden states, one row per window. Cached so that both classifiers use one pass."""
     model, _ = load_model()
-    pieces = model.parted(text)[:MOST_PIECES]
-    last = max(0, len(pieces) - STRETCH)
-    return model.begun(np.array([model.framed(pieces[at : at + STRETCH]) for at in (*range(0, last, STEP), last)]))
+    pieces = model.parted(text)[:MAX_TOKENS]
+    last = max(0, len(pieces) - WINDOW_SIZE)
+    return model.begun(
+        np.array(
+            [model.add_special_tokens(pieces[at : at + WINDOW_SIZE]) for at in (*range(0, last, WINDOW_STEP), last)]
+        )
+    )
 
 
 def load_model() -> tuple[SentenceModel, Mapping[str, Floats]]:
     """Return the model and its weights. The lock stops concurrent first requests from each loading a copy."""
     with _loading:
-        return _reader()
+        return _load()
 
 
 @cache
-def _reader() -> tuple[SentenceModel, Mapping[str, Floats]]:
-    """The model, and the matrices that know danger."""
+def _load() -> tuple[SentenceModel, Mapping[str, Floats]]:
     with np.load(FILE) as file:
         pieces = file["pieces"].tobytes().decode().split("\n")
-        # By far the largest matrix, of which a message needs some rows, stays small.
-        rows = EMBEDDED, EMBEDDED + SCALES
-        weights = shared(FILE, lambda: whole(file, but=("pieces", *rows)) | {name: file[name] for name in rows})
-    return SentenceModel(SmallRows(*(weights[name] for name in rows)), weights, pieces), weights
+        # The embedding matrix is by far the largest and only a few rows are needed, so it stays quantised.
+        rows = WORD_EMBEDDINGS, WORD_EMBEDDINGS + SCALES
+        weights = load_shared(
+            FILE, lambda: dequantize(file, but=("pieces", *rows)) | {name: file[name] for name in rows}
+        )
+    return SentenceModel(QuantizedRows(*(weights[name] for name in rows)), weights, pieces), weights

@@ -1,6 +1,8 @@
-"""Which of the things that families ask a Local Offer for a text is about: "I cut hair on the floor, in ten visits" and "barber
-for my autistic boy" share no word, and are about the same. `search.training.topics` learned each thing by what is asked
-and offered for it. Pure."""
+"""A softmax topic classifier over word vectors, trained by `search.training.topics`.
+
+It links texts with no shared words, such as "I cut hair on the floor, in ten visits" and "barber for my autistic
+boy".
+"""
 
 import csv
 from functools import cache
@@ -11,38 +13,40 @@ from numpy.typing import NDArray
 from search.lib.analysis import DATA
 from search.lib.data_files import lines
 
-# So much of what a question is about is given to what else helps.
-ELSE = np.float32(0.3)
+# The share of a query's topic weight that goes to related topics.
+RELATED_WEIGHT = np.float32(0.3)
 
 
-def shares(direction: NDArray[np.float32]) -> NDArray[np.float32]:
-    """How likely a text of that direction (`search.semantic.embeddings`) is about each of the things; together 1."""
+def probabilities(direction: NDArray[np.float32]) -> NDArray[np.float32]:
+    """Return the probability of each topic for a word vector from `search.semantic.embeddings`."""
     _, weights, bias = _table()
-    telling: NDArray[np.float32] = weights @ direction + bias
-    likely = np.exp(telling - telling.max())
-    return likely / likely.sum()
+    logits: NDArray[np.float32] = weights @ direction + bias
+    powers = np.exp(logits - logits.max())
+    return powers / powers.sum()
 
 
-def with_what_else_helps(shares: NDArray[np.float32]) -> NDArray[np.float32]:
-    """The shares of a question, some of each given to what else helps: who looks for friends is helped by a youth club."""
-    return (1 - ELSE) * shares + ELSE * (shares @ _helping())
+def with_related_topics(shares: NDArray[np.float32]) -> NDArray[np.float32]:
+    """Shift some probability to the related topics in `things_that_help.csv`, so that "no friends" finds youth
+    clubs.
+    """
+    return (1 - RELATED_WEIGHT) * shares + RELATED_WEIGHT * (shares @ _related_matrix())
 
 
 def names() -> tuple[str, ...]:
-    """What the things are called, in the order of their shares."""
+    """Return the topic names, in the classifier's order."""
     return _table()[0]
 
 
 @cache
-def _helping() -> NDArray[np.float32]:
-    """For each thing how much each of the others helps with it; together 1. The second counts half of the first, and so on."""
+def _related_matrix() -> NDArray[np.float32]:
+    """Return a row-normalised matrix of related topics. The nth related topic has weight 1/n."""
     number = {name: at for at, name in enumerate(names())}
-    # What nobody wrote down is helped by itself.
-    helping = np.eye(len(number), dtype=np.float32)
-    for thing, *others in csv.reader(lines("things_that_help.csv")):
-        helping[number[thing]] = 0
-        helping[number[thing], [number[other] for other in others]] = 1 / np.arange(1, len(others) + 1)
-    return helping / helping.sum(axis=1, keepdims=True)
+    # A topic with no entry is related only to itself.
+    related = np.eye(len(number), dtype=np.float32)
+    for topic, *others in csv.reader(lines("things_that_help.csv")):
+        related[number[topic]] = 0
+        related[number[topic], [number[other] for other in others]] = 1 / np.arange(1, len(others) + 1)
+    return related / related.sum(axis=1, keepdims=True)
 
 
 @cache

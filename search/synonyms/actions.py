@@ -1,4 +1,4 @@
-"""Publishes synonyms: what editors wrote becomes what searches use, as a version that is never changed."""
+"""Publish the draft synonyms as an immutable version, or restore an earlier one."""
 
 from collections.abc import Sequence
 
@@ -7,23 +7,25 @@ from django.db import transaction
 
 from search.lexicon.thesaurus import Group
 from search.models import SynonymGroup, SynonymVersion
-from search.synonyms.preview import changes, drafted, fingerprint, published
+from search.synonyms.preview import changes, draft_groups, fingerprint, published_groups
 
 
-def refusals_to_publish(drafts: Sequence[Group]) -> list[str]:
-    """What stands against publishing these groups; empty when nothing does."""
-    return [] if changes(published(), drafts) else ["Nothing has changed since the last version."]
+def validate_publish(drafts: Sequence[Group]) -> list[str]:
+    """Return the errors that block publishing these groups."""
+    return [] if changes(published_groups(), drafts) else ["Nothing has changed since the last version."]
 
 
 def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "") -> SynonymVersion:
-    """Makes the drafted groups the ones that searches use, from the next search on. Raises ValueError with
-    what stands against it, also when they are no longer those whose fingerprint was `previewed`."""
+    """Publish the draft, which takes effect from the next search.
+
+    Raises SearchError if nothing has changed, or if the draft no longer has the `previewed` fingerprint.
+    """
     with transaction.atomic():
-        # Whoever publishes at the same time waits here, and then finds nothing to publish.
+        # A concurrent publisher waits here, then finds nothing to publish.
         newest = SynonymVersion.objects.select_for_update().first()
-        drafts = drafted()
-        if refusals := refusals_to_publish(drafts):
-            raise ValueError(" ".join(refusals))
+        drafts = draft_groups()
+        if errors := validate_publish(drafts):
+            raise ValueError(" ".join(errors))
         if previewed and previewed != fingerprint(drafts):
             raise ValueError(
                 "Someone else changed the draft after you opened the preview. Check this new preview, then publish."
@@ -36,8 +38,8 @@ def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "
         )
 
 
-def bring_back(*, version: SynonymVersion) -> None:
-    """Makes the groups of an earlier version the draft again. Nothing changes for families until it is published."""
+def restore_version(*, version: SynonymVersion) -> None:
+    """Replace the draft with an earlier version. Searches are unaffected until it is published."""
     with transaction.atomic():
         SynonymGroup.objects.all().delete()
         SynonymGroup.objects.bulk_create(

@@ -1,4 +1,4 @@
-"""The editors' screens of search: synonyms, what publishing them would change, and the questions to try them on."""
+"""Admin views for editing, previewing and publishing synonyms, and for test queries."""
 
 from functools import partial
 from typing import Any
@@ -19,22 +19,22 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
-from search.synonyms.actions import bring_back, publish, refusals_to_publish
+from search.synonyms.actions import publish, restore_version, validate_publish
 from search.synonyms.forms import PublishForm
-from search.synonyms.preview import drafted, fingerprint, preview
+from search.synonyms.preview import draft_groups, fingerprint, preview
 
-MAY_PUBLISH = "search.change_synonymgroup"
-
-
-SAID = (("same", "Synonyms"), ("narrower", "Narrower terms"), ("related", "Related terms"))
+PUBLISH_PERMISSION = "search.change_synonymgroup"
 
 
-def _in_a_row(name: str, group: SynonymGroup) -> str:
+RELATION_COLUMNS = (("same", "Synonyms"), ("narrower", "Narrower terms"), ("related", "Related terms"))
+
+
+def _comma_separated(name: str, group: SynonymGroup) -> str:
     return ", ".join(lines(getattr(group, name)))
 
 
 class SynonymIndexView(generic.IndexView):
-    """The list of groups, with the way to what has been drafted."""
+    """The synonym list, with a button to preview and publish."""
 
     @cached_property
     def header_buttons(self) -> list[Any]:
@@ -42,15 +42,15 @@ class SynonymIndexView(generic.IndexView):
         return [*super().header_buttons, publishing]
 
 
-class _SaysItIsADraft:
+class _DraftMessageMixin:
     success_message = "“%(object)s” saved as a draft. Search results will not change until you preview and publish."
 
 
-class SynonymAddView(_SaysItIsADraft, generic.CreateView):
+class SynonymAddView(_DraftMessageMixin, generic.CreateView):
     pass
 
 
-class SynonymEditView(_SaysItIsADraft, generic.EditView):
+class SynonymEditView(_DraftMessageMixin, generic.EditView):
     pass
 
 
@@ -64,7 +64,7 @@ class SynonymGroupViewSet(ModelViewSet):
     copy_view_enabled = False
     list_display = [
         "term",
-        *(Column(name, label=label, accessor=partial(_in_a_row, name)) for name, label in SAID),
+        *(Column(name, label=label, accessor=partial(_comma_separated, name)) for name, label in RELATION_COLUMNS),
     ]
     search_fields = ["term", "same", "narrower", "related"]
     search_backend_name = None
@@ -83,8 +83,8 @@ class PracticeQuestionViewSet(ModelViewSet):
     form_fields = ["text"]
 
 
-class _SynonymScreen(WagtailAdminTemplateMixin):
-    """Only for whoever may change synonyms."""
+class _SynonymAdminMixin(WagtailAdminTemplateMixin):
+    """Require permission to change synonyms."""
 
     header_icon = "comment"
 
@@ -93,41 +93,41 @@ class _SynonymScreen(WagtailAdminTemplateMixin):
         return [*super().get_breadcrumbs_items(), synonyms, {"url": "", "label": self.page_title}]
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if not request.user.has_perm(MAY_PUBLISH):
+        if not request.user.has_perm(PUBLISH_PERMISSION):
             raise PermissionDenied
         response: HttpResponse = super().dispatch(request, *args, **kwargs)
         return response
 
 
-class PublishingView(_SynonymScreen, FormView):
-    """What the drafted synonyms would change, and the button that makes it so."""
+class PublishingView(_SynonymAdminMixin, FormView):
+    """Preview the draft's effects, and publish it on POST."""
 
     form_class = PublishForm
     template_name = "search/admin/synonyms/publishing.html"
     page_title = "Publish synonyms"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"previewed": fingerprint(drafted())}
+        return {"previewed": fingerprint(draft_groups())}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        refusals = refusals_to_publish(drafted())
+        errors = validate_publish(draft_groups())
         return super().get_context_data(
-            refusals=refusals, preview=None if refusals else preview(), newest=SynonymVersion.objects.first(), **kwargs
+            refusals=errors, preview=None if errors else preview(), newest=SynonymVersion.objects.first(), **kwargs
         )
 
     def form_valid(self, form: PublishForm) -> HttpResponse:
-        assert self.request.user.is_authenticated  # dispatch lets nobody else in
+        assert self.request.user.is_authenticated  # Checked in dispatch().
         try:
             version = publish(by=self.request.user, **form.cleaned_data)
-        except ValueError as refusal:
-            messages.error(self.request, str(refusal))
+        except ValueError as error:
+            messages.error(self.request, str(error))
         else:
             messages.success(self.request, f"{version} has been published and is now used in searches.")
         return redirect("synonym_publishing:index")
 
 
-class VersionsView(_SynonymScreen, ListView):
-    """All versions ever published, newest first, each of which can be made the draft again."""
+class VersionsView(_SynonymAdminMixin, ListView):
+    """List the published versions, newest first, and restore one as the draft on POST."""
 
     model = SynonymVersion
     template_name = "search/admin/synonyms/versions.html"
@@ -137,7 +137,7 @@ class VersionsView(_SynonymScreen, ListView):
     def post(self, request: HttpRequest) -> HttpResponse:
         chosen = request.POST.get("version", "")
         version = get_object_or_404(SynonymVersion, pk=chosen if chosen.isdecimal() else None)
-        bring_back(version=version)
+        restore_version(version=version)
         messages.success(
             request, f"{version} has been restored as the draft. Search results will not change until you publish it."
         )
@@ -158,7 +158,7 @@ class PublishingViewSet(ViewSet):
 
     def get_menu_item(self, order: int | None = None) -> Any:
         item = super().get_menu_item(order)
-        item.is_shown = lambda request: request.user.has_perm(MAY_PUBLISH)
+        item.is_shown = lambda request: request.user.has_perm(PUBLISH_PERMISSION)
         return item
 
 

@@ -1,4 +1,4 @@
-"""What the drafted synonyms would change, before they are published: which groups, and which questions."""
+"""Preview which groups and search results the draft synonyms would change."""
 
 import hashlib
 import json
@@ -15,13 +15,13 @@ from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.pipeline.parameters import read_parameters
 from search.query import Hit
 
-SHOWN = 10
-MOST_QUESTIONS = 300
+RESULTS_COMPARED = 10
+MAX_QUERIES = 300
 
 
 @dataclass(frozen=True, slots=True)
 class GroupChange:
-    """A group that was added, changed or taken away; `was` and `becomes` are what is said for its term."""
+    """An added, changed or removed group, with its entries before and after."""
 
     term: str
     was: tuple[str, ...]
@@ -29,16 +29,16 @@ class GroupChange:
 
     @property
     def added(self) -> tuple[str, ...]:
-        return tuple(each for each in self.becomes if each not in self.was)
+        return tuple(entry for entry in self.becomes if entry not in self.was)
 
     @property
     def removed(self) -> tuple[str, ...]:
-        return tuple(each for each in self.was if each not in self.becomes)
+        return tuple(entry for entry in self.was if entry not in self.becomes)
 
 
 @dataclass(frozen=True, slots=True)
-class QuestionChange:
-    """A question whose first results would be others, or in another order."""
+class QueryChange:
+    """A query whose top results would change or be reordered."""
 
     question: str
     enter: tuple[str, ...]
@@ -51,24 +51,23 @@ class QuestionChange:
 
 @dataclass(frozen=True, slots=True)
 class Preview:
-    """All that publishing the draft would change; `asked` is on how many questions it was tried."""
+    """The effects of publishing the draft. `asked` is the number of queries tested."""
 
     groups: tuple[GroupChange, ...]
-    questions: tuple[QuestionChange, ...]
+    questions: tuple[QueryChange, ...]
     asked: int
 
 
 def preview() -> Preview:
-    """The draft against what is published, tried on the practice questions and on the changed terms."""
-    drafts, now = drafted(), published()
+    """Compare the draft with the published version, using the test queries and the changed terms."""
+    drafts, now = draft_groups(), published_groups()
     changed = changes(now, drafts)
-    questions = _questions(changed)
+    questions = _test_queries(changed)
     before, after = _first_results(questions, now), _first_results(questions, drafts)
     return Preview(changed, tuple(_differing(questions, before, after)), len(questions))
 
 
-def drafted() -> list[Group]:
-    """The groups as editors have them."""
+def draft_groups() -> list[Group]:
     return [
         Group(group.term, tuple(lines(group.same)), tuple(lines(group.narrower)), tuple(lines(group.related)))
         for group in SynonymGroup.objects.all()
@@ -76,19 +75,18 @@ def drafted() -> list[Group]:
 
 
 def fingerprint(groups: Iterable[Group]) -> str:
-    """Tells one state of the groups from another."""
+    """Return a hash of the groups, to detect concurrent edits."""
     return hashlib.sha256(json.dumps([group.as_json() for group in groups]).encode()).hexdigest()
 
 
-def published() -> list[Group]:
-    """The groups that searches use."""
+def published_groups() -> list[Group]:
     newest = SynonymVersion.objects.first()
     return thesaurus.groups_of(newest.groups) if newest else []
 
 
 def changes(was: Sequence[Group], becomes: Sequence[Group]) -> tuple[GroupChange, ...]:
-    """What differs between two states, by term."""
-    before, after = ({group.term: _sayings(group) for group in groups} for groups in (was, becomes))
+    """Return the differences between two sets of groups, by term."""
+    before, after = ({group.term: _entries(group) for group in groups} for groups in (was, becomes))
     return tuple(
         GroupChange(term, before.get(term, ()), after.get(term, ()))
         for term in sorted(before.keys() | after.keys())
@@ -96,7 +94,7 @@ def changes(was: Sequence[Group], becomes: Sequence[Group]) -> tuple[GroupChange
     )
 
 
-def _sayings(group: Group) -> tuple[str, ...]:
+def _entries(group: Group) -> tuple[str, ...]:
     return (
         *group.same,
         *(f"{text} (narrower)" for text in group.narrower),
@@ -104,25 +102,25 @@ def _sayings(group: Group) -> tuple[str, ...]:
     )
 
 
-def _questions(changed: Iterable[GroupChange]) -> list[str]:
-    """What to try: practice questions, and what changed, asked as a question each."""
+def _test_queries(changed: Iterable[GroupChange]) -> list[str]:
+    """Return the test queries, plus each changed term as a query."""
     own = [text.split(" (")[0] for change in changed for text in (change.term, *change.added, *change.removed)]
     practice = PracticeQuestion.objects.values_list("text", flat=True)
-    return list(dict.fromkeys([*practice, *own]))[:MOST_QUESTIONS]
+    return list(dict.fromkeys([*practice, *own]))[:MAX_QUERIES]
 
 
 def _first_results(questions: Iterable[str], groups: Sequence[Group]) -> list[list[Hit]]:
     with thesaurus.override_synonyms(groups):
         requests = [read_parameters(QueryDict(urlencode({"q": question}))).request for question in questions]
-    return [list(engine().search(request).hits[:SHOWN]) for request in requests]
+    return [list(engine().search(request).hits[:RESULTS_COMPARED]) for request in requests]
 
 
 def _differing(
     questions: Iterable[str], before: Iterable[list[Hit]], after: Iterable[list[Hit]]
-) -> Iterable[QuestionChange]:
+) -> Iterable[QueryChange]:
     for question, were, are in zip(questions, before, after, strict=True):
         if [hit.id for hit in were] != [hit.id for hit in are]:
-            yield QuestionChange(question, _titles(are, without=were), _titles(were, without=are))
+            yield QueryChange(question, _titles(are, without=were), _titles(were, without=are))
 
 
 def _titles(hits: Iterable[Hit], *, without: Iterable[Hit]) -> tuple[str, ...]:

@@ -1,11 +1,14 @@
-"""Makes `data/danger_reader.npz` from the sentence model all-MiniLM-L6-v2 (Apache-2.0 licence), whose last layers learn from
-judged messages what danger sounds like:
+"""Fine-tune the last layers of all-MiniLM-L6-v2 (Apache-2.0) on model-labelled messages, to build
+`danger_reader.npz`.
 
-    python manage.py shell -c "from search.training import crisis_encoder; crisis_encoder.main('FOLDER')"
+Run this in `manage.py shell`:
 
-FOLDER holds the model's files (`config.json`, `model.safetensors`, `vocab.txt`). It needs torch and transformers, which are
-not among the project's requirements, and an hour of two processors; nobody needs it to search. Choose
-`crisis.long_text.THRESHOLD` anew after it: `tests/search/crisis/test_detection.py` says what has to be heard."""
+    from search.training import crisis_encoder; crisis_encoder.main("FOLDER")
+
+FOLDER holds `config.json`, `model.safetensors` and `vocab.txt`. Training needs torch and transformers, which are not
+project requirements, and takes an hour on two cores. Afterwards, retune `crisis.long_text.THRESHOLD` against
+`tests/search/crisis/test_detection.py`.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,97 +21,105 @@ from numpy.typing import NDArray
 from search.crisis import classifier
 from search.crisis import detection as crisis_detection
 from search.semantic import shared_layers
-from search.semantic.encoder import EMBEDDED, LEARNING, Floats, from_folder, small
-from search.semantic.shared_layers import STRETCH
+from search.semantic.encoder import TUNED_LAYERS, WORD_EMBEDDINGS, Floats, from_folder, quantize
+from search.semantic.shared_layers import WINDOW_SIZE
 from search.training import crisis_classifier, word_vectors
 
-ROUNDS = 3
-TOGETHER = 64
-PACE, PACE_OF_HEAD = 2e-4, 1e-3
-# Steps until the full pace is reached; from there it falls to nothing.
-WARMING_UP = 30
-MISSED_COSTS = 2.0
-# Numbers are kept as whole ones up to this. Those of single words may be coarser: it changes no answer, and packs smaller.
-FINEST, FINEST_OF_WORDS = 100, 26
+EPOCHS = 3
+BATCH_SIZE = 64
+LEARNING_RATE, HEAD_LEARNING_RATE = 2e-4, 1e-3
+# The learning rate rises for this many steps, then decays to zero.
+WARMUP_STEPS = 30
+POSITIVE_WEIGHT = 2.0
+# The quantisation range. Word embeddings can be coarser, which compresses better and changes no prediction.
+QUANTIZATION_RANGE, EMBEDDING_QUANTIZATION_RANGE = 100, 26
 
 Batch = tuple[NDArray[np.int64], NDArray[np.float32]]
 
 
 def messages() -> list[tuple[str, bool]]:
-    """The judged messages, and whether each speaks of danger; with long ones that ask for something else."""
-    judged = crisis_classifier.sentences("danger_messages.csv")
-    asked = [
-        text for thing, is_asked, text in word_vectors.texts() if is_asked and not crisis_detection.is_crisis_service([thing])
+    """Return the labelled messages, plus long topic queries as negative examples."""
+    labelled = crisis_classifier.sentences("danger_messages.csv")
+    queries = [
+        text
+        for topic, is_query, text in word_vectors.texts()
+        if is_query and not crisis_detection.is_crisis_service([topic])
     ]
-    return judged + [
-        (text, False) for text in asked if len(text.split()) > classifier.WINDOW_SIZE and not crisis_detection.is_named(text)
+    return labelled + [
+        (text, False)
+        for text in queries
+        if len(text.split()) > classifier.WINDOW_SIZE and not crisis_detection.is_named(text)
     ]
 
 
-def learned(folder: Path, judged: Sequence[tuple[str, bool]], steps: int | None = None) -> dict[str, Floats]:
-    """The matrices of the model in `folder` and of what judges by it, after so many `steps` of learning from `judged` (by
-    default all)."""
+def train(folder: Path, judged: Sequence[tuple[str, bool]], steps: int | None = None) -> dict[str, Floats]:
+    """Fine-tune the model in `folder` for `steps` batches (by default all), and return its weights with the head's."""
     import torch  # noqa: PLC0415 not among the requirements
     from transformers import BertModel  # noqa: PLC0415 not among the requirements
 
     torch.manual_seed(1)
     model, head = BertModel.from_pretrained(folder, add_pooling_layer=False).eval(), torch.nn.Linear(768, 1)
-    layers = model.encoder.layer[-LEARNING:].train()
+    layers = model.encoder.layer[-TUNED_LAYERS:].train()
     model.requires_grad_(False)
     layers.requires_grad_(True)
-    parted = from_folder(folder)
-    numbered = [(parted.framed(parted.parted(text)[:STRETCH]), is_danger) for text, is_danger in judged]
+    tokenizer = from_folder(folder)
+    numbered = [
+        (tokenizer.add_special_tokens(tokenizer.parted(text)[:WINDOW_SIZE]), is_danger) for text, is_danger in judged
+    ]
     batches = list(islice(_batches(numbered), steps))
     optimizer = torch.optim.AdamW(
-        [{"params": layers.parameters(), "lr": PACE}, {"params": head.parameters(), "lr": PACE_OF_HEAD}]
+        [{"params": layers.parameters(), "lr": LEARNING_RATE}, {"params": head.parameters(), "lr": HEAD_LEARNING_RATE}]
     )
-    pace = torch.optim.lr_scheduler.LambdaLR(
-        optimizer, lambda step: min(1, (step + 1) / WARMING_UP) * (1 - step / len(batches))
+    scheduler = torch.optim.lr_scheduler.LambdaLR(
+        optimizer, lambda step: min(1, (step + 1) / WARMUP_STEPS) * (1 - step / len(batches))
     )
-    mistake = torch.nn.BCEWithLogitsLoss(pos_weight=torch.tensor(MISSED_COSTS))
-    for numbers, truth in batches:
-        said = model(input_ids=torch.from_numpy(numbers)).last_hidden_state
-        scores = head(torch.cat((said.mean(dim=1), said.amax(dim=1)), dim=1))[:, 0]
+    loss = torch.nn.BCEWithLogitsLoss(pos_weight=torch.tensor(POSITIVE_WEIGHT))
+    for numbers, labels in batches:
+        hidden = model(input_ids=torch.from_numpy(numbers)).last_hidden_state
+        scores = head(torch.cat((hidden.mean(dim=1), hidden.amax(dim=1)), dim=1))[:, 0]
         optimizer.zero_grad()
-        mistake(scores, torch.from_numpy(truth)).backward()
+        loss(scores, torch.from_numpy(labels)).backward()
         optimizer.step()
-        pace.step()
+        scheduler.step()
     weights = model.state_dict() | {f"head.{name}": weight for name, weight in head.state_dict().items()}
     return {name: weight.numpy() for name, weight in weights.items() if weight.is_floating_point()}
 
 
-def _batches(judged: Sequence[tuple[list[int], bool]]) -> Iterator[Batch]:
-    """What is read together, round after round: messages of one length, by chance."""
-    chance = np.random.default_rng(1)
-    for _ in range(ROUNDS):
+def _batches(labelled: Sequence[tuple[list[int], bool]]) -> Iterator[Batch]:
+    """Yield shuffled batches of equal-length messages, for every epoch."""
+    rng = np.random.default_rng(1)
+    for _ in range(EPOCHS):
         by_length = defaultdict(list)
-        for at in chance.permutation(len(judged)):
-            by_length[len(judged[at][0])].append(judged[at])
-        together = [same[at : at + TOGETHER] for same in by_length.values() for at in range(0, len(same), TOGETHER)]
-        for at in chance.permutation(len(together)):
-            numbers, truth = zip(*together[at], strict=True)
-            yield np.array(numbers), np.array(truth, np.float32)
+        for at in rng.permutation(len(labelled)):
+            by_length[len(labelled[at][0])].append(labelled[at])
+        batches = [same[at : at + BATCH_SIZE] for same in by_length.values() for at in range(0, len(same), BATCH_SIZE)]
+        for at in rng.permutation(len(batches)):
+            numbers, labels = zip(*batches[at], strict=True)
+            yield np.array(numbers), np.array(labels, np.float32)
 
 
 def write(weights: Mapping[str, Floats], pieces: Sequence[str]) -> None:
-    """Writes the model with what an English message may hold."""
-    kept = [at for at, piece in enumerate(pieces) if _is_of_english(piece)]
+    """Save the quantised model, keeping only the tokens that English text can contain."""
+    kept = [at for at, piece in enumerate(pieces) if _is_english_token(piece)]
     shorter = {
-        EMBEDDED: weights[EMBEDDED][kept],
-        "embeddings.position_embeddings.weight": weights["embeddings.position_embeddings.weight"][: STRETCH + 2],
+        WORD_EMBEDDINGS: weights[WORD_EMBEDDINGS][kept],
+        "embeddings.position_embeddings.weight": weights["embeddings.position_embeddings.weight"][: WINDOW_SIZE + 2],
     }
-    arrays = small({**weights, **shorter}, lambda name: FINEST_OF_WORDS if name == EMBEDDED else FINEST)
+    arrays = quantize(
+        {**weights, **shorter},
+        lambda name: EMBEDDING_QUANTIZATION_RANGE if name == WORD_EMBEDDINGS else QUANTIZATION_RANGE,
+    )
     letters = np.frombuffer("\n".join(pieces[at] for at in kept).encode(), np.uint8)
     np.savez_compressed(shared_layers.FILE, pieces=letters, **arrays)
 
 
-def _is_of_english(piece: str) -> bool:
-    """Whether an English message may hold `piece`: no letter of it is of another script, and it is no spare place."""
+def _is_english_token(piece: str) -> bool:
+    """Return False for unused tokens and those with non-ASCII letters."""
     return not piece.startswith("[unused") and all(sign.isascii() or not sign.isalpha() for sign in piece)
 
 
 def main(model: str) -> None:
-    """Learns from the model in that folder, and writes what came of it."""
+    """Train from the model in this folder and save the result."""
     folder = Path(model)
-    weights = learned(folder, [*crisis_classifier.sentences(), *messages()])
+    weights = train(folder, [*crisis_classifier.sentences(), *messages()])
     write(weights, (folder / "vocab.txt").read_text(encoding="utf-8").splitlines())

@@ -1,10 +1,10 @@
-"""Makes `data/thing_reader.npz`, which tells by what a sentence model makes of a question which thing it is about:
+"""Train the long-query topic classifier, `data/thing_reader.npz`. It is deterministic and takes ten minutes.
 
     python -m search.training.long_query_topics FOLDER
 
-FOLDER holds the files of all-MiniLM-L6-v2 (Apache-2.0 licence). The model stays as it is, so that it understands what is said
-in ways that nobody wrote down here; what is learned is a layer of its own behind it, from what is asked and offered for each
-thing (`data/asked_and_offered.csv`, `asked_sideways.csv`, the sayings). The same every time, in ten minutes."""
+FOLDER holds all-MiniLM-L6-v2 (Apache-2.0). The encoder stays frozen, so that it generalises to unseen wording. Only
+the head is trained, on `asked_and_offered.csv`, `asked_sideways.csv` and the example phrases.
+"""
 
 import sys
 from collections.abc import Sequence
@@ -15,84 +15,81 @@ from numpy.typing import NDArray
 
 from search.lib.data_files import rows
 from search.semantic import long_query_topics, topics
-from search.semantic.encoder import Floats, last_layers, small
+from search.semantic.encoder import Floats, last_layers, quantize
 from search.training import word_vectors
 from search.training.embedding_table import Model
-from search.training.optimiser import descended
+from search.training.optimiser import adam
 
-# So many numbers stand between what a text means and the things.
-BETWEEN = 1024
+HIDDEN_SIZE = 1024
 STEPS = 3500
-TOGETHER = 256
-PACE = 0.002
-# This share of the numbers between is left out at each step, by chance: then none relies on another.
-LEFT_OUT = 0.5
-# How much of themselves the weights lose at each step for every step of the pace.
-FORGOTTEN = 0.02
-FINEST = 127
+BATCH_SIZE = 256
+LEARNING_RATE = 0.002
+DROPOUT = 0.5
+WEIGHT_DECAY = 0.02
+QUANTIZATION_RANGE = 127
 
 
 def texts() -> list[tuple[str, int]]:
-    """What is said of the things, with the number of each."""
+    """Return (text, topic index) for each training example."""
     number = {name: at for at, name in enumerate(topics.names())}
-    said = [(text, number[thing]) for thing, _, text in word_vectors.texts()]
-    return said + [(row["text"], number[row["thing"]]) for row in rows("asked_sideways.csv")]
+    examples = [(text, number[topic]) for topic, _, text in word_vectors.texts()]
+    return examples + [(row["text"], number[row["thing"]]) for row in rows("asked_sideways.csv")]
 
 
-def learned(meant: Floats, things_of: NDArray[np.int64], steps: int = STEPS) -> dict[str, Floats]:
-    """The matrices that tell by what texts mean, one a row, which of the things each is about."""
-    chance = np.random.default_rng(0)
+def train(embeddings: Floats, labels: NDArray[np.int64], steps: int = STEPS) -> dict[str, Floats]:
+    """Train the classification head on sentence embeddings and their topic labels."""
+    rng = np.random.default_rng(0)
     shapes = {
-        "between.weight": (BETWEEN, meant.shape[1]),
-        "between.bias": (BETWEEN,),
-        "thing.weight": (int(things_of.max()) + 1, BETWEEN),
-        "thing.bias": (int(things_of.max()) + 1,),
+        "between.weight": (HIDDEN_SIZE, embeddings.shape[1]),
+        "between.bias": (HIDDEN_SIZE,),
+        "thing.weight": (int(labels.max()) + 1, HIDDEN_SIZE),
+        "thing.bias": (int(labels.max()) + 1,),
     }
     start = np.concatenate(
         [
-            (chance.uniform(-1, 1, shape) / np.sqrt(shapes[f"{name.partition('.')[0]}.weight"][1]))
+            (rng.uniform(-1, 1, shape) / np.sqrt(shapes[f"{name.partition('.')[0]}.weight"][1]))
             .astype(np.float32)
             .ravel()
             for name, shape in shapes.items()
         ]
     )
 
-    def slope_at(flat: Floats) -> Floats:
-        weights = _parted(flat, shapes)
-        some = chance.integers(len(meant), size=TOGETHER)
-        heard = long_query_topics.LOUDNESS * meant[some]
-        between = np.maximum(heard @ weights["between.weight"].T + weights["between.bias"], 0)
-        between *= (chance.random(between.shape, np.float32) > LEFT_OUT) / np.float32(1 - LEFT_OUT)
-        wrong = np.exp(between @ weights["thing.weight"].T + weights["thing.bias"])
-        wrong /= wrong.sum(axis=1, keepdims=True)
-        wrong[np.arange(TOGETHER), things_of[some]] -= 1
-        wrong /= TOGETHER
-        back = wrong @ weights["thing.weight"] * (between > 0) / np.float32(1 - LEFT_OUT)
-        slopes = (back.T @ heard, back.sum(axis=0), wrong.T @ between, wrong.sum(axis=0))
-        return np.concatenate([slope.ravel() for slope in slopes])
+    def gradient_at(flat: Floats) -> Floats:
+        weights = _unflatten(flat, shapes)
+        batch = rng.integers(len(embeddings), size=BATCH_SIZE)
+        inputs = long_query_topics.INPUT_SCALE * embeddings[batch]
+        hidden = np.maximum(inputs @ weights["between.weight"].T + weights["between.bias"], 0)
+        hidden *= (rng.random(hidden.shape, np.float32) > DROPOUT) / np.float32(1 - DROPOUT)
+        error = np.exp(hidden @ weights["thing.weight"].T + weights["thing.bias"])
+        error /= error.sum(axis=1, keepdims=True)
+        error[np.arange(BATCH_SIZE), labels[batch]] -= 1
+        error /= BATCH_SIZE
+        back = error @ weights["thing.weight"] * (hidden > 0) / np.float32(1 - DROPOUT)
+        gradients = (back.T @ inputs, back.sum(axis=0), error.T @ hidden, error.sum(axis=0))
+        return np.concatenate([gradient.ravel() for gradient in gradients])
 
-    return _parted(descended(start, slope_at, steps=steps, pace=PACE, forgotten=FORGOTTEN), shapes)
+    return _unflatten(adam(start, gradient_at, steps=steps, pace=LEARNING_RATE, forgotten=WEIGHT_DECAY), shapes)
 
 
-def _parted(flat: Floats, shapes: dict[str, tuple[int, ...]]) -> dict[str, Floats]:
+def _unflatten(flat: Floats, shapes: dict[str, tuple[int, ...]]) -> dict[str, Floats]:
     ends = np.cumsum([int(np.prod(shape)) for shape in shapes.values()])
     parts = np.split(flat, ends[:-1])
     return {name: part.reshape(shape) for (name, shape), part in zip(shapes.items(), parts, strict=True)}
 
 
 def write(folder: Path, weights: dict[str, Floats]) -> None:
-    """Writes them, with the last layers of the model in `folder`, which `danger_reader.npz` has not as they were."""
+    """Save the head with the encoder's original final layers, since those in `danger_reader.npz` are fine-tuned."""
     names = np.frombuffer("\n".join(topics.names()).encode(), np.uint8)
-    arrays = small(last_layers(folder) | weights, lambda name: FINEST)
+    arrays = quantize(last_layers(folder) | weights, lambda name: QUANTIZATION_RANGE)
     np.savez_compressed(long_query_topics.FILE, names=names, **arrays)
 
 
 def main(arguments: Sequence[str]) -> None:
-    """Learns, and writes the matrices."""
+    """Train the classifier and save it."""
     folder = Path(arguments[0])
-    said = texts()
-    meant = Model(folder).directions([text for text, _ in said])
-    write(folder, learned(meant, np.array([thing for _, thing in said])))
+    examples = texts()
+    embeddings = Model(folder).directions([text for text, _ in examples])
+    write(folder, train(embeddings, np.array([topic for _, topic in examples])))
 
 
 if __name__ == "__main__":

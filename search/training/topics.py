@@ -1,9 +1,10 @@
-"""Learns the weights of `search.semantic.topics` from what is asked and offered for each thing (`data/asked_and_offered.csv`, with the
-sayings), and writes them:
+"""Train `search.semantic.topics` on `data/asked_and_offered.csv` and the example phrases.
 
     python -m search.training.topics
 
-Softmax regression, the same every time, in a minute. Run it after `search.training.embedding_table`, which moves all directions."""
+This is deterministic softmax regression and takes a minute. Rerun it after `search.training.embedding_table`, which
+changes the word vectors.
+"""
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,43 +12,43 @@ from numpy.typing import NDArray
 from search.lib.analysis import DATA
 from search.semantic import embeddings
 from search.training import word_vectors
-from search.training.optimiser import descended
+from search.training.optimiser import adam
 
 STEPS = 1500
-TOGETHER = 256
-PACE = 0.08
-# What was learned by heart is said with half the sureness: others say it otherwise.
-SURENESS = 0.5
+BATCH_SIZE = 256
+LEARNING_RATE = 0.08
+# Halve the logits, because the model is overconfident on unseen wording.
+LOGIT_SCALE = 0.5
 
 Floats = NDArray[np.float32]
 
 
-def learned(directions: Floats, things: NDArray[np.int64]) -> tuple[Floats, Floats]:
-    """The weights and the bias that tell by a direction which of `things` it is of."""
-    chance = np.random.default_rng(0)
+def train(directions: Floats, labels: NDArray[np.int64]) -> tuple[Floats, Floats]:
+    """Return the weights and bias that predict a topic from a word vector."""
+    rng = np.random.default_rng(0)
     inputs = np.append(directions, np.ones((len(directions), 1), np.float32), axis=1)
 
-    def slope_at(weights: Floats) -> Floats:
-        some = chance.integers(len(things), size=TOGETHER)
-        likely = np.exp(inputs[some] @ weights.T)
-        likely /= likely.sum(axis=1, keepdims=True)
-        likely[np.arange(TOGETHER), things[some]] -= 1
-        slope: Floats = likely.T @ inputs[some] / TOGETHER
-        return slope
+    def gradient_at(weights: Floats) -> Floats:
+        batch = rng.integers(len(labels), size=BATCH_SIZE)
+        probabilities = np.exp(inputs[batch] @ weights.T)
+        probabilities /= probabilities.sum(axis=1, keepdims=True)
+        probabilities[np.arange(BATCH_SIZE), labels[batch]] -= 1
+        gradient: Floats = probabilities.T @ inputs[batch] / BATCH_SIZE
+        return gradient
 
-    nothing_known = np.zeros((things.max() + 1, inputs.shape[1]), np.float32)
-    weights = (SURENESS * descended(nothing_known, slope_at, steps=STEPS, pace=PACE)).astype(np.float32)
+    initial = np.zeros((labels.max() + 1, inputs.shape[1]), np.float32)
+    weights = (LOGIT_SCALE * adam(initial, gradient_at, steps=STEPS, pace=LEARNING_RATE)).astype(np.float32)
     return weights[:, :-1], weights[:, -1]
 
 
 def main() -> None:
-    """Writes the table of weights."""
-    known = [(thing, embeddings.direction(text)) for thing, _, text in word_vectors.texts()]
-    told = [(thing, direction) for thing, direction in known if direction is not None]
-    names = list(dict.fromkeys(thing for thing, _ in told))
+    """Train the classifier and write `thing_weights.npz`."""
+    known = [(topic, embeddings.word_vector(text)) for topic, _, text in word_vectors.texts()]
+    examples = [(topic, vector) for topic, vector in known if vector is not None]
+    names = list(dict.fromkeys(topic for topic, _ in examples))
     number = {name: at for at, name in enumerate(names)}
-    weights, bias = learned(
-        np.array([direction for _, direction in told]), np.array([number[thing] for thing, _ in told])
+    weights, bias = train(
+        np.array([vector for _, vector in examples]), np.array([number[topic] for topic, _ in examples])
     )
     np.savez_compressed(
         DATA / "thing_weights.npz",

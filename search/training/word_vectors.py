@@ -1,7 +1,9 @@
-"""Learns what words mean when families and services use them: "wide awake at 3am" shall point where "sleep clinic" does. The
-directions that words have in English are turned until what families ask for a thing points towards what is offered for it, and away from
-what is offered for anything else (contrastive learning: van den Oord et al., 2018). The pairs stand in
-`data/asked_and_offered.csv`, with the sayings; `search.training.embedding_table` does this whenever it makes the table. The same every time."""
+"""Fine-tune word vectors by contrastive learning (van den Oord et al., 2018).
+
+Queries move towards service descriptions on the same topic and away from others, so that "wide awake at 3am" is
+close to "sleep clinic". The pairs come from `data/asked_and_offered.csv` and the example phrases. Training is
+deterministic, and `search.training.embedding_table` runs it.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,72 +13,78 @@ from numpy.typing import NDArray
 
 from search.lib import analysis, data_files
 from search.semantic import example_phrases
-from search.training.optimiser import descended
+from search.training.optimiser import adam
 
 STEPS = 1200
-PACE = 0.003
-# So many things are told apart at a time, and so sharply.
-TOGETHER = 100
-SHARPNESS = 20.0
-# What is said too seldom to be learned keeps the meaning that it has in English.
-PULL_BACK = 1e-3
+LEARNING_RATE = 0.003
+# Topics per batch, and the inverse softmax temperature.
+BATCH_SIZE = 100
+INVERSE_TEMPERATURE = 20.0
+# Regularisation towards the pretrained vectors, so that rare words keep their meaning.
+REGULARIZATION = 1e-3
 
 Floats = NDArray[np.float32]
 Numbers = NDArray[np.int64]
 
 
 def pairs(numbers: Mapping[str, int]) -> list[tuple[list[Numbers], list[Numbers]]]:
-    """For each thing what is asked and what is offered, each text as the `numbers` of its known words."""
-    asked: dict[str, list[Numbers]] = defaultdict(list)
-    offered: dict[str, list[Numbers]] = defaultdict(list)
-    for thing, is_asked, text in texts():
+    """Return each topic's queries and service descriptions, as arrays of word indices."""
+    queries: dict[str, list[Numbers]] = defaultdict(list)
+    descriptions: dict[str, list[Numbers]] = defaultdict(list)
+    for topic, is_query, text in texts():
         if known := [numbers[word] for word in analysis.plain(text) if word in numbers]:
-            (asked if is_asked else offered)[thing].append(np.array(known))
-    return [(asked[thing], offered[thing]) for thing in asked]
+            (queries if is_query else descriptions)[topic].append(np.array(known))
+    return [(queries[topic], descriptions[topic]) for topic in queries]
 
 
 def texts() -> Iterator[tuple[str, bool, str]]:
-    """The thing that each text is about, whether it asks for it, and the text."""
-    for called, *said in example_phrases.rows():
-        thing = called.partition(",")[0]
-        yield thing, False, called
-        yield from ((thing, True, text) for text in said)
+    """Yield (topic, is_query, text) for each training text."""
+    for name, *phrases in example_phrases.rows():
+        topic = name.partition(",")[0]
+        yield topic, False, name
+        yield from ((topic, True, text) for text in phrases)
     for row in data_files.rows("asked_and_offered.csv"):
         yield row["thing"], row["kind"] == "ask", row["text"]
 
 
-def learned(directions: Floats, things: Sequence[tuple[Sequence[Numbers], Sequence[Numbers]]]) -> Floats:
-    """The directions of all words, turned by what is asked and offered for `things`."""
-    chance = np.random.default_rng(0)
+def train(directions: Floats, topics: Sequence[tuple[Sequence[Numbers], Sequence[Numbers]]]) -> Floats:
+    """Return the word vectors, fine-tuned on each topic's queries and descriptions."""
+    rng = np.random.default_rng(0)
 
-    def slope_at(turned: Floats) -> Floats:
-        some = [things[at] for at in chance.permutation(len(things))[:TOGETHER]]
-        asked, offered = ([texts[chance.integers(len(texts))] for texts in side] for side in zip(*some, strict=True))
-        return _slope(turned, asked, offered) + PULL_BACK * (turned - directions)
+    def gradient_at(tuned: Floats) -> Floats:
+        batch = [topics[at] for at in rng.permutation(len(topics))[:BATCH_SIZE]]
+        queries, descriptions = (
+            [texts[rng.integers(len(texts))] for texts in side] for side in zip(*batch, strict=True)
+        )
+        return _gradient(tuned, queries, descriptions) + REGULARIZATION * (tuned - directions)
 
-    return descended(directions, slope_at, steps=STEPS, pace=PACE)
+    return adam(directions, gradient_at, steps=STEPS, pace=LEARNING_RATE)
 
 
-def _slope(directions: Floats, asked: Sequence[Numbers], offered: Sequence[Numbers]) -> Floats:
-    """How the mistakes in telling which of `offered` answers which of `asked` grow with each number of `directions`."""
-    questions, question_lengths = _together(directions, asked)
-    answers, answer_lengths = _together(directions, offered)
-    alike = np.exp(SHARPNESS * (questions @ answers.T - 1))
-    taken = alike / alike.sum(axis=0) + alike / alike.sum(axis=1, keepdims=True) - 2 * np.eye(len(alike))
-    taken *= SHARPNESS / 2 / len(alike)
-    slope = np.zeros_like(directions)
+def _gradient(vectors: Floats, queries: Sequence[Numbers], descriptions: Sequence[Numbers]) -> Floats:
+    """Return the gradient of the symmetric contrastive loss with respect to the word vectors."""
+    questions, question_lengths = _embed(vectors, queries)
+    answers, answer_lengths = _embed(vectors, descriptions)
+    similarity = np.exp(INVERSE_TEMPERATURE * (questions @ answers.T - 1))
+    error = (
+        similarity / similarity.sum(axis=0)
+        + similarity / similarity.sum(axis=1, keepdims=True)
+        - 2 * np.eye(len(similarity))
+    )
+    error *= INVERSE_TEMPERATURE / 2 / len(similarity)
+    gradient = np.zeros_like(vectors)
     for texts, units, lengths, of_units in (
-        (asked, questions, question_lengths, taken @ answers),
-        (offered, answers, answer_lengths, taken.T @ questions),
+        (queries, questions, question_lengths, error @ answers),
+        (descriptions, answers, answer_lengths, error.T @ questions),
     ):
         across = (of_units - units * (units * of_units).sum(axis=1, keepdims=True)) / lengths
-        np.add.at(slope, np.concatenate(texts), np.repeat(across, [len(text) for text in texts], axis=0))
-    return slope
+        np.add.at(gradient, np.concatenate(texts), np.repeat(across, [len(text) for text in texts], axis=0))
+    return gradient
 
 
-def _together(directions: Floats, texts: Sequence[Numbers]) -> tuple[Floats, Floats]:
-    """The direction of each text, one unit long, and how long the sum of its words' is."""
+def _embed(vectors: Floats, texts: Sequence[Numbers]) -> tuple[Floats, Floats]:
+    """Return each text's unit vector, and its norm before normalisation."""
     starts = np.cumsum([0, *(len(text) for text in texts[:-1])])
-    sums = np.add.reduceat(directions[np.concatenate(texts)], starts)
+    sums = np.add.reduceat(vectors[np.concatenate(texts)], starts)
     lengths = np.linalg.norm(sums, axis=1, keepdims=True) + np.float32(1e-8)
     return sums / lengths, lengths

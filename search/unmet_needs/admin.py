@@ -1,4 +1,4 @@
-"""The report of what families could not find, in the admin and as a spreadsheet."""
+"""The unmet needs report in the admin, with spreadsheet export."""
 
 from typing import Any
 
@@ -13,23 +13,23 @@ from wagtail.admin.views.mixins import SpreadsheetExportMixin
 from wagtail.admin.viewsets.base import ViewSet
 
 from search.lib import dates
-from search.unmet_needs.actions import MONTHS_KEPT
-from search.unmet_needs.disclosure_control import SMALLEST_TOLD
+from search.unmet_needs.actions import RETENTION_MONTHS
+from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from search.unmet_needs.forms import UnmetNeedForm
-from search.unmet_needs.report import AXES, FACETS, HELD_BACK, Line, Table, choices, unmet_needs
+from search.unmet_needs.report import AXES, FACETS, SUPPRESSED, Line, Table, choices, unmet_needs
 
-MAY_READ = "search.view_unmetneed"
+VIEW_PERMISSION = "search.view_unmetneed"
 
 
 class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateView):
-    """A table of counts; `?export=csv` or `xlsx` gives the same table, small numbers held back there too."""
+    """A table of counts. `?export=csv` or `xlsx` exports it with the same suppression."""
 
     template_name = "search/admin/unmet_needs/report.html"
     page_title = "Unmet needs"
     header_icon = "search"
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if not request.user.has_perm(MAY_READ):
+        if not request.user.has_perm(VIEW_PERMISSION):
             raise PermissionDenied
         if self.is_export:
             spreadsheet: HttpResponse = self.as_spreadsheet(self.table.lines, request.GET["export"])
@@ -40,9 +40,9 @@ class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateV
         return super().get_context_data(
             form=self.form,
             table=self.table,
-            smallest=SMALLEST_TOLD,
-            held_back=HELD_BACK,
-            years_kept=MONTHS_KEPT // 12,
+            smallest=MIN_PUBLISHED_COUNT,
+            held_back=SUPPRESSED,
+            years_kept=RETENTION_MONTHS // 12,
             **kwargs,
         )
 
@@ -83,5 +83,5 @@ class UnmetNeedViewSet(ViewSet):
 
     def get_menu_item(self, order: int | None = None) -> MenuItem:
         item: MenuItem = super().get_menu_item(order)
-        item.is_shown = lambda request: request.user.has_perm(MAY_READ)
+        item.is_shown = lambda request: request.user.has_perm(VIEW_PERMISSION)
         return item

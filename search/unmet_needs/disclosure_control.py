@@ -1,52 +1,55 @@
-"""Small numbers are not told, nor what would give them away (disclosure control as the Office for National Statistics
-describes it: primary and secondary suppression). Pure: numbers in, which of them are held back out."""
+"""Statistical disclosure control: primary and secondary suppression, as the Office for National Statistics
+describes.
+"""
 
 import numpy as np
 from numpy.typing import NDArray
 
-SMALLEST_TOLD = 5
+MIN_PUBLISHED_COUNT = 5
 
 
 def with_margins(counts: NDArray[np.int64]) -> NDArray[np.int64]:
-    """`counts` with, along every axis but the first, its sum as one more place at the end."""
+    """Append a total along every axis except the first."""
     for axis in range(1, counts.ndim):
         counts = np.concatenate([counts, counts.sum(axis=axis, keepdims=True)], axis=axis)
     return counts
 
 
-def held_back(counts: NDArray[np.int64], *, last_is_within: bool = False) -> NDArray[np.bool_]:
-    """Which of `counts` (with margins) may not be told. The first place of the first axis counts everybody, the others some of them.
+def suppression_mask(counts: NDArray[np.int64], *, last_is_within: bool = False) -> NDArray[np.bool_]:
+    """Return a mask of the cells to suppress in `counts`, which includes margins.
 
-    Numbers from 1 to 4 are small. Of whatever is held back no part is told, not even a 0: parts say how large it is at least, and
-    zeros where the few are. Where a line of numbers and its sum would lack only one, or less than five together, these could be
-    worked out from the others: so the smallest other number of that line is held back too, until there is no such line. Every table
-    is a slice of the same numbers, so that what one holds back no other gives away.
+    Index 0 of the first axis counts everybody, and the other indices count subsets. Counts from 1 to 4 are
+    suppressed. So is every component of a suppressed total, even 0, because components give a lower bound and zeros
+    locate the few. If a line has only one suppressed cell, or they sum to less than five, they could be derived, so
+    its smallest other cell is suppressed too, repeatedly. Every table is a slice of the same array, so no table
+    reveals what another suppresses.
 
-    With `last_is_within` each place of the last axis but one is divided by the last, as a year is into its months: only
-    sums over all of them are then added up along that axis (no table tells all Septembers)."""
-    secret = (counts > 0) & (counts < SMALLEST_TOLD)
+    With `last_is_within`, the last axis subdivides the one before, as months do a year. Only whole-year totals are
+    then summed across years, because no table shows all Septembers.
+    """
+    suppressed = (counts > 0) & (counts < MIN_PUBLISHED_COUNT)
     axes = [
         (axis, np.s_[..., -1:] if last_is_within and axis == counts.ndim - 2 else np.s_[...])
         for axis in range(1, counts.ndim)
     ]
     while True:
-        before = int(secret.sum())
-        secret |= secret[:1]
-        for axis, told in axes:
-            secret[told] |= secret[told].take([-1], axis)
-        # Only once all parts are held back is it known which lines lack too little.
-        if int(secret.sum()) == before and not any(
-            _hold_back_another(counts[told], secret[told], axis) for axis, told in axes
+        before = int(suppressed.sum())
+        suppressed |= suppressed[:1]
+        for axis, region in axes:
+            suppressed[region] |= suppressed[region].take([-1], axis)
+        # Secondary suppression must wait until all components are suppressed.
+        if int(suppressed.sum()) == before and not any(
+            _suppress_secondary(counts[region], suppressed[region], axis) for axis, region in axes
         ):
-            return secret
+            return suppressed
 
 
-def _hold_back_another(counts: NDArray[np.int64], secret: NDArray[np.bool_], axis: int) -> bool:
-    """Holds back one more of each line along `axis` that lacks too little; whether there was any."""
-    lacking = (counts * secret).sum(axis=axis, keepdims=True)
-    too_little = (secret.sum(axis=axis, keepdims=True) == 1) | (lacking < SMALLEST_TOLD)
-    told = np.where((counts > 0) & ~secret, counts, np.iinfo(np.int64).max)
-    smallest = told.argmin(axis=axis, keepdims=True)
-    must = (lacking > 0) & too_little & (np.take_along_axis(told, smallest, axis) < np.iinfo(np.int64).max)
-    np.put_along_axis(secret, smallest, np.take_along_axis(secret, smallest, axis) | must, axis)
+def _suppress_secondary(counts: NDArray[np.int64], suppressed: NDArray[np.bool_], axis: int) -> bool:
+    """Suppress one more cell in each line along `axis` that could be derived. Return whether any was."""
+    hidden_total = (counts * suppressed).sum(axis=axis, keepdims=True)
+    is_derivable = (suppressed.sum(axis=axis, keepdims=True) == 1) | (hidden_total < MIN_PUBLISHED_COUNT)
+    visible = np.where((counts > 0) & ~suppressed, counts, np.iinfo(np.int64).max)
+    smallest = visible.argmin(axis=axis, keepdims=True)
+    must = (hidden_total > 0) & is_derivable & (np.take_along_axis(visible, smallest, axis) < np.iinfo(np.int64).max)
+    np.put_along_axis(suppressed, smallest, np.take_along_axis(suppressed, smallest, axis) | must, axis)
     return bool(must.any())

@@ -7,12 +7,12 @@ from django import forms
 
 from search.unmet_needs.report import AXES, FACETS
 
-# In an address, where an empty value means "all".
-NOT_SAID = "not-said"
+# The URL value for "not given", since an empty value means "all".
+NOT_GIVEN = "not-said"
 
 
 class UnmetNeedForm(forms.Form):
-    """What the report of unmet needs shows, and of whom."""
+    """Choose the report's facet, grouping and filters."""
 
     facet = forms.ChoiceField(label="Search filter", choices=list(FACETS.items()), required=False)
     by = forms.ChoiceField(label="Group by", choices=list(AXES.items()), required=False)
@@ -26,11 +26,10 @@ class UnmetNeedForm(forms.Form):
         for axis, values in offered.items():
             field = self.fields[axis]
             assert isinstance(field, forms.ChoiceField)
-            field.choices = [("", "All"), *((value or NOT_SAID, name) for value, name in values.items())]
+            field.choices = [("", "All"), *((value or NOT_GIVEN, name) for value, name in values.items())]
 
     def chosen(self) -> tuple[str, str, dict[str, str]]:
-        """The facet, the axis it goes by, and what the other axes are narrowed to; what was not offered counts as not
-        chosen."""
+        """Return the facet, the grouping axis and the filters on the other axes. Invalid input gives the defaults."""
         picked = self.cleaned_data if self.is_valid() else {}
-        only = {axis: "" if picked[axis] == NOT_SAID else picked[axis] for axis in AXES if picked.get(axis)}
+        only = {axis: "" if picked[axis] == NOT_GIVEN else picked[axis] for axis in AXES if picked.get(axis)}
         return picked.get("facet") or next(iter(FACETS)), picked.get("by") or next(iter(AXES)), only

@@ -1,4 +1,4 @@
-"""What families could not find, for those who plan services: a table of counts, small ones held back."""
+"""The unmet needs report for commissioners: a table of counts with small numbers suppressed."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -9,25 +9,25 @@ import numpy as np
 from search import registry
 from search.lib.dates import AcademicYear
 from search.models import UnmetNeed
-from search.unmet_needs.disclosure_control import held_back, with_margins
+from search.unmet_needs.disclosure_control import suppression_mask, with_margins
 from search.unmet_needs.summary import age_band_names
 
-# What a table can go by, in its own order.
+# The axes that a table can be grouped by, in display order.
 AXES = {"area": "Area", "age_band": "Age", "month": "Month", "year": "School year"}
 MONTHS = 12
-ALL = -1  # the place of a sum
+ALL = -1  # The index of a margin.
 FACETS = {
     "need": "Need", "topic": "Topic", "kind": "Type", "day": "Day", "time": "Time of day",
     "season": "Term time or holidays", "cost": "Cost", "access": "Access", "referral": "Referral route",
     "diagnosis": "Diagnosis", "delivery": "Delivery method", "language": "Language",
 }  # fmt: skip
-EVERYBODY = "All unsuccessful searches reported"
-HELD_BACK = "suppressed"
+TOTAL_LABEL = "All unsuccessful searches reported"
+SUPPRESSED = "suppressed"
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One thing asked for: counts under each heading, then all of them. A number, or HELD_BACK."""
+    """A table row: the count in each column, then the total. Each is a number or SUPPRESSED."""
 
     name: str
     numbers: tuple[int | str, ...]
@@ -40,20 +40,22 @@ class Table:
 
 
 def choices() -> dict[str, dict[str, str]]:
-    """What each axis can be narrowed to: value -> name, in order. Empty values are "not said"."""
+    """Return each axis's ordered choices as value -> label. An empty value means "not given"."""
     rows = UnmetNeed.objects.filter(facet="")
     months = sorted(set(rows.values_list("month", flat=True)), reverse=True)
     return {
-        "area": {each: each or "No area given" for each in sorted(set(rows.values_list("area", flat=True)))},
+        "area": {value: value or "No area given" for value in sorted(set(rows.values_list("area", flat=True)))},
         "age_band": age_band_names() | {"": "No age given"},
-        "month": {f"{each:%Y-%m}": f"{each:%B %Y}" for each in months},
+        "month": {f"{value:%Y-%m}": f"{value:%B %Y}" for value in months},
         "year": {year.slug: str(year) for year in dict.fromkeys(map(AcademicYear.of, months))},
     }
 
 
 def unmet_needs(*, facet: str, by: str, only: Mapping[str, str]) -> Table:
-    """The codes of `facet` against the axis `by`; `only` gives the value of any other axis to keep. What is held back
-    is decided over all counts of the facet, whatever is shown of them."""
+    """Tabulate the codes of `facet` against the axis `by`, with other axes filtered by `only`.
+
+    Suppression is computed over all the facet's counts, whichever are shown.
+    """
     offered = choices()
     codes, areas, ages, years = (
         ["", *_names(facet)],
@@ -70,24 +72,25 @@ def unmet_needs(*, facet: str, by: str, only: Mapping[str, str]) -> Table:
             place = codes.index(row.code), areas.index(row.area), ages.index(row.age_band)
             counts[*place, *_time(row.month, years)] += row.times
     whole = with_margins(counts)
-    secret = held_back(whole, last_is_within=True)
+    suppressed = suppression_mask(whole, last_is_within=True)
     area, age, year, month = map(list, zip(*_columns(offered, by=by, only=only), strict=True))
-    shown, hidden = whole[:, area, age, year, month], secret[:, area, age, year, month]
-    names = {"": EVERYBODY} | _names(facet)
+    shown, hidden = whole[:, area, age, year, month], suppressed[:, area, age, year, month]
+    names = {"": TOTAL_LABEL} | _names(facet)
     lines = tuple(
-        Line(names[code], tuple(HELD_BACK if h else int(n) for n, h in zip(shown[row], hidden[row], strict=True)))
+        Line(names[code], tuple(SUPPRESSED if h else int(n) for n, h in zip(shown[row], hidden[row], strict=True)))
         for row, code in enumerate(codes)
         if not row or shown[row, ALL] or hidden[row, ALL]
     )
     first, *others = lines
-    return Table((*offered[by].values(), "All"), (first, *sorted(others, key=_most)))
+    return Table((*offered[by].values(), "All"), (first, *sorted(others, key=_sort_key)))
 
 
 def _columns(
     offered: Mapping[str, Mapping[str, str]], *, by: str, only: Mapping[str, str]
 ) -> list[tuple[int, int, int, int]]:
-    """Where in the cube the columns stand: of the axis `by` every value, then their sum; of the others the one chosen,
-    or the sum."""
+    """Return each column's index in the array: every value of `by` and its total, at the other axes' filter or
+    total.
+    """
     years = list(offered["year"])
 
     def places(axis: str) -> list[int]:
@@ -106,7 +109,7 @@ def _columns(
 
 
 def _time(month: date, years: Sequence[str]) -> tuple[int, int]:
-    """The places of a month's school year, and of the month in it."""
+    """Return the indices of a month's academic year, and of the month within it."""
     year = AcademicYear.of(month)
     return years.index(year.slug), (month.month - year.first.month) % MONTHS
 
@@ -115,8 +118,8 @@ def _first_of(month: str) -> date:
     return date.fromisoformat(f"{month}-01")
 
 
-def _most(line: Line) -> tuple[int, str]:
-    """Those asked for most come first; what is held back stands after all numbers that are told, in no order."""
+def _sort_key(line: Line) -> tuple[int, str]:
+    """Sort by descending total. Suppressed rows come last, by name, so that their order reveals nothing."""
     number = line.numbers[-1]
     return (-number if isinstance(number, int) else 1, line.name)
 

@@ -10,7 +10,7 @@ from search import query, ranking
 from search.documents import DocumentPlace, Point, SearchDocument
 from search.lexicon import thesaurus
 from search.lib import dates
-from search.parser import Knowledge, parse_query
+from search.parser import ParserContext, parse_query
 from search.pipeline.parameters import read_parameters
 from search.query import Near, Preference, SearchRequest
 
@@ -166,7 +166,7 @@ def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_
     both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
     apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
     at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
-    wishes = parse_query("saturday mornings", Knowledge(dates.today())).preferences
+    wishes = parse_query("saturday mornings", ParserContext(dates.today())).preferences
 
     assert first(index, apart, at_once, preferences=wishes) == ["b", "a"]
     found = index.search(SearchRequest(preferences=wishes))
@@ -178,7 +178,7 @@ def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal
     unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
     for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
     others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
-    wishes = parse_query(f"{refusal}, age 7", Knowledge(dates.today())).preferences
+    wishes = parse_query(f"{refusal}, age 7", ParserContext(dates.today())).preferences
 
     order = first(embedded, unwanted, for_adults, *others, preferences=wishes)
 

@@ -17,7 +17,7 @@ from localoffer.models import Comment, CommentState, Consultation, ConsultedGrou
 from localoffer.reports import actions as report_actions
 from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need, months_before
-from search.unmet_needs.summary import Asking
+from search.unmet_needs.summary import SearchSummary
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/last_year.json")
@@ -30,7 +30,7 @@ def load(day: date) -> None:
         _build_comment(row, year).save()
     for row in data["unmet_needs"]:
         codes = tuple((facet, code) for facet, _, code in (pair.partition(":") for pair in row["codes"].split()))
-        asking = Asking(codes, row["age_band"], row["area"])
+        asking = SearchSummary(codes, row["age_band"], row["area"])
         count_unmet_need(asking=asking, month=months_before(year.first, -row["month"]), times=row["times"])
     _create_reviews(data, year)
     editions.create_document(

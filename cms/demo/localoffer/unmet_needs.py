@@ -4,7 +4,7 @@ import csv
 from datetime import date
 
 from search.unmet_needs.actions import count_unmet_need, months_before
-from search.unmet_needs.summary import Asking
+from search.unmet_needs.summary import SearchSummary
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/unmet_needs.csv")
@@ -15,7 +15,7 @@ def load(day: date) -> None:
         for row in csv.DictReader(file):
             codes = tuple((facet, code) for facet, _, code in (pair.partition(":") for pair in row["codes"].split()))
             count_unmet_need(
-                asking=Asking(codes, row["age_band"], row["area"]),
+                asking=SearchSummary(codes, row["age_band"], row["area"]),
                 month=months_before(day, int(row["months_ago"])),
                 times=int(row["times"]),
             )

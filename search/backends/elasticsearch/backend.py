@@ -46,8 +46,8 @@ from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
 from search.lib import dates
 from search.query import (
-    DECISIONS_BESIDE,
-    FILL_BELOW,
+    MAX_RELATED_DECISIONS,
+    BACKFILL_THRESHOLD,
     PAGE_SIZE,
     FacetCount,
     Hit,
@@ -105,12 +105,12 @@ class ClusterEngine:
             fill, inserted = [], 0
             first = matches.results[:PAGE_SIZE]
             if matches.fill:
-                room = PAGE_SIZE if matches.total >= FILL_BELOW else PAGE_SIZE - len(first)
+                room = PAGE_SIZE if matches.total >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
                 fill = _demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
                 inserted = len({candidate.key for candidate in fill} - {candidate.key for candidate in first})
             first = fill or first
-            if matches.meant is not None and len(first) < FILL_BELOW:
-                more = self._near_in_meaning(queries, counts, matches.meant, FILL_BELOW - len(first))
+            if matches.meant is not None and len(first) < BACKFILL_THRESHOLD:
+                more = self._near_in_meaning(queries, counts, matches.meant, BACKFILL_THRESHOLD - len(first))
                 first, inserted = [*first, *more], inserted + len(more)
             pages = max(1, min(-(-(matches.total + inserted) // PAGE_SIZE), MAX_RESULT_WINDOW // PAGE_SIZE))
             page = min(max(1, request.page), pages)
@@ -120,7 +120,7 @@ class ClusterEngine:
                 on_first = {candidate.key for candidate in first}
                 rest = [candidate for candidate in matches.results if candidate.key not in on_first]
                 on_page = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
-            decisions = matches.decisions[:DECISIONS_BESIDE]
+            decisions = matches.decisions[:MAX_RELATED_DECISIONS]
             filling = {candidate.key for candidate in on_page} - {candidate.key for candidate in matches.results}
             hits = self._hits(queries, [candidate.key for candidate in (*on_page, *decisions)], filling)
         return SearchResult(
@@ -180,7 +180,7 @@ class ClusterEngine:
             searches = searches.add(search)
         responses = [response.to_dict() for response in searches.execute()]
         counts, *responses = responses
-        query_vector = embeddings.of(request.meant) if request.sort == "best" and score_at == 2 else None
+        query_vector = embeddings.embed_query(request.meant) if request.sort == "best" and score_at == 2 else None
         ordered = [
             _parse_candidates(response, tier, score_at=score_at)
             for (tier, _), response in zip(tiers, responses, strict=False)
@@ -200,7 +200,7 @@ class ClusterEngine:
         )
 
     def _near_in_meaning(
-        self, queries: RequestQueries, counts: Counts, query_vector: embeddings.Direction, limit: int
+        self, queries: RequestQueries, counts: Counts, query_vector: embeddings.Vector, limit: int
     ) -> list[_Candidate]:
         """Return the best semantic matches among the remaining documents."""
         query = semantic_query(queries.others(counts), query_vector)
@@ -485,7 +485,7 @@ class _Matches:
     fill: list[_Candidate]
     decisions: list[_Candidate]
     facets: dict[str, tuple[FacetCount, ...]]
-    meant: embeddings.Direction | None  # The query embedding, if semantic ranking applies.
+    meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
 
 
 # Mirrors `Columns.seconds_until_next`.
@@ -552,7 +552,7 @@ def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | No
     return [*_in_order(first), *candidates[RERANK_DEPTH:]]
 
 
-def _rerank(query_vector: embeddings.Direction, candidates: list[_Candidate], *, near: Near | None) -> list[_Candidate]:
+def _rerank(query_vector: embeddings.Vector, candidates: list[_Candidate], *, near: Near | None) -> list[_Candidate]:
     """Rerank the top candidates by combined lexical and semantic score."""
     first, rest = candidates[:RERANK_DEPTH], candidates[RERANK_DEPTH:]
     multipliers = np.array([candidate.left * (weights().twin if candidate.is_twin else 1) for candidate in first])
@@ -561,8 +561,8 @@ def _rerank(query_vector: embeddings.Direction, candidates: list[_Candidate], *,
             [float(candidate.order[-1]) for candidate in first]
         )  # No location gives the string "Infinity".
         multipliers /= 1 + np.where(np.isinf(miles), 0, miles) / weights().miles_that_halve
-    similarities = embeddings.nearness(query_vector, decode_embeddings(candidate.about for candidate in first))
-    scores = embeddings.worth(np.array([candidate.score for candidate in first]), multipliers, similarities)
+    similarities = embeddings.cosine_similarity(query_vector, decode_embeddings(candidate.about for candidate in first))
+    scores = embeddings.hybrid_score(np.array([candidate.score for candidate in first]), multipliers, similarities)
     rescored = [
         replace(candidate.scored(score), nearness=similarity)
         for candidate, score, similarity in zip(first, scores.tolist(), similarities.tolist(), strict=True)
@@ -572,7 +572,7 @@ def _rerank(query_vector: embeddings.Direction, candidates: list[_Candidate], *,
 
 def _demote_off_topic(candidates: list[_Candidate]) -> list[_Candidate]:
     """Sort the candidates, moving those that match the words but not the meaning to the partial-match tier."""
-    off_topic = embeddings.beside_the_point(np.array([candidate.nearness for candidate in candidates]))
+    off_topic = embeddings.off_topic(np.array([candidate.nearness for candidate in candidates]))
     return _in_order(
         replace(candidate, order=(PARTIAL_TIER, *candidate.order[1:])) if is_off_topic else candidate
         for candidate, is_off_topic in zip(candidates, off_topic, strict=True)

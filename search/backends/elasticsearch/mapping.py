@@ -141,7 +141,7 @@ def serialize_document(source: str, document: SearchDocument) -> dict[str, Any]:
         "closed": document.closed,
         "confirmed": document.confirmed_on.toordinal() if document.confirmed_on else None,
         "alike": json.loads(row["alike"]),
-        "meaning": encode_embedding(embeddings.of_document(document)),
+        "meaning": encode_embedding(embeddings.embed_document(document)),
         "title": document.title[:MAX_SORT_LENGTH],
         "title_length": len(document.title),
         "sort_title": row["sort_title"][:MAX_SORT_LENGTH],
@@ -154,7 +154,7 @@ def encode_embedding(kept: bytes) -> str:
     return "".join(chr(ZERO + number) for number in embeddings.as_rows([kept])[0].tolist())
 
 
-def decode_embeddings(letters: Iterable[str]) -> embeddings.Kept:
+def decode_embeddings(letters: Iterable[str]) -> embeddings.QuantizedVectors:
     """Decode embeddings into a matrix with one row each."""
     numbers = np.frombuffer("".join(letters).encode("utf-16-le"), "<u2").astype(np.int16) - ZERO
     return numbers.astype(np.int8).reshape(-1, embeddings.width())

@@ -30,7 +30,7 @@ from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.next_occurrence import windows
 from search.documents import FACETS, CONJUNCTIVE_FACETS, half_hours, slots
 from search.lib import analysis, dates
-from search.query import FILL_BELOW, Concept, Near, Preference, SearchRequest, Way, bare
+from search.query import BACKFILL_THRESHOLD, Concept, Near, Preference, SearchRequest, Variant, literal_concepts
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
 from signpost.geo import EARTH_RADIUS_MILES
@@ -147,7 +147,7 @@ class RequestQueries:
         self.saying_it = _match_variant(request.verbatim, TEXT) if request.verbatim else MatchNone()
         self.fits = [_fit(preference, request.near).also(self.saying_it) for preference in request.preferences]
         self.wanted = _all_fitting(self.fits)
-        self.concepts = request.concepts or bare(request.words)
+        self.concepts = request.concepts or literal_concepts(request.words)
         self.hints = analysis.query_terms(request.hints)
         self.full = and_(*map(_match_concept_strictly, self.concepts))
         self.some = or_(*(_match_concept(concept, TEXT) for concept in self.concepts))
@@ -198,7 +198,7 @@ class RequestQueries:
         if not self.request.may_be_filled:
             return None
         results = self.results(counted)
-        if counted[and_(self.whole, self.fitting)] >= FILL_BELOW:
+        if counted[and_(self.whole, self.fitting)] >= BACKFILL_THRESHOLD:
             return None
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
         having_a_theme = [_match_concept(theme, TEXT) for theme in self.request.themes]
@@ -225,7 +225,7 @@ class RequestQueries:
     def _remaining_fits(self) -> dict[str, list[Fit]]:
         """For each facet that overrides a soft filter when chosen, return the soft filters that remain."""
         left = {
-            facet: [fit for fit in self.fits if not fit.preference.gives_way_to(facet)]
+            facet: [fit for fit in self.fits if not fit.preference.is_overridden_by_facet(facet)]
             for facet in FACETS
             if facet not in self.having or facet in CONJUNCTIVE_FACETS
         }
@@ -261,7 +261,7 @@ class RequestQueries:
                 functions.append(_times(mismatch_penalty(fit.preference), and_(not_(fit.fits), not_(fit.silent))))
         if self.fits and self.concepts:
             functions.append(_times(SOME_WORDS_PENALTY, not_(self.full)))
-        if self.fits and self.request.names_a_thing:
+        if self.fits and self.request.names_a_topic:
             functions.append(_times(NO_WORDS_PENALTY, not_(self.some)))
         return functions
 
@@ -361,7 +361,7 @@ def _token(token: str, where: str, boost: float = 1.0) -> Query:
     return Term(**{where: {"value": token, "boost": boost}})
 
 
-def _match_variant(variant: Way, field_name: str) -> Query:
+def _match_variant(variant: Variant, field_name: str) -> Query:
     if variant.apart or len(variant.tokens) == 1:
         return and_(*(_token(token, field_name) for token in variant.tokens))
     return MatchPhrase(**{field_name: {"query": " ".join(variant.tokens)}})
@@ -385,7 +385,7 @@ def _scored(concept: Concept, counts: Counts, factor: float) -> Query:
     return Q("dis_max", queries=variants) if len(variants) > 1 else variants[0]
 
 
-def _scored_variant(counts: Counts, variant: Way, weight: float) -> Query:
+def _scored_variant(counts: Counts, variant: Variant, weight: float) -> Query:
     if variant.apart or len(variant.tokens) == 1:
         return Bool(must=[_token(token, TEXT, weight * _token_idf(counts, token)) for token in variant.tokens])
     # The cluster scores a phrase once per word.
@@ -400,7 +400,7 @@ def _concept_idf(counted: Counts, concept: Concept) -> float:
     return _idf(counted, counted[_match_concept(concept, TEXT)])
 
 
-def _variant_idf(counted: Counts, way: Way) -> float:
+def _variant_idf(counted: Counts, way: Variant) -> float:
     if way.apart:
         return sum(_token_idf(counted, token) for token in way.tokens)
     return _idf(counted, counted[_match_variant(way, TEXT)])
@@ -430,12 +430,12 @@ def _boost(fit: Fit, counted: Counts) -> Query:
     return _multiplied(boost, [_times(INFERRED_WEIGHT, fit.told)]) if fit.told else boost
 
 
-def semantic_query(among: Query, meant: embeddings.Direction) -> Query:
+def semantic_query(among: Query, meant: embeddings.Vector) -> Query:
     """Match the documents in `among` that are similar to the query vector, scored by similarity."""
     parameters = {"asked": (meant / embeddings.SCALE).tolist(), "zero": ZERO}
     function = {"script_score": {"script": {"source": _SIMILARITY_SCRIPT, "params": parameters}}}
     query = Bool(filter=[among])
-    return FunctionScore(query=query, functions=[function], boost_mode="replace", min_score=embeddings.FAR)
+    return FunctionScore(query=query, functions=[function], boost_mode="replace", min_score=embeddings.MIN_SIMILARITY)
 
 
 def _static_boosts() -> list[dict[str, Any]]:

@@ -36,8 +36,8 @@ from search.backends.next_occurrence import occurrence_filter
 from search.documents import FACETS, CONJUNCTIVE_FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.query import (
-    DECISIONS_BESIDE,
-    FILL_BELOW,
+    MAX_RELATED_DECISIONS,
+    BACKFILL_THRESHOLD,
     PAGE_SIZE,
     FacetCount,
     Hit,
@@ -45,7 +45,7 @@ from search.query import (
     Preference,
     SearchRequest,
     SearchResult,
-    bare,
+    literal_concepts,
 )
 from search.ranking import weights
 from search.semantic import embeddings
@@ -86,7 +86,7 @@ class _Matches:
     whole: Bits  # Top-tier documents: about all the words, and matching every soft filter.
     fits: list[Fit]
     sought: ConceptMatcher  # Scores the text.
-    meant: embeddings.Direction | None  # The query embedding, if semantic ranking applies.
+    meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
     others: Bits  # Documents that pass the filters but are neither results nor partial matches.
     facets: Mapping[str, tuple[FacetCount, ...]]
     decisions_beside: Bits
@@ -145,7 +145,7 @@ class EmbeddedEngine:
             decisions = rows_of(matches.decisions_beside)
             if len(decisions):
                 decisions = _order(db, columns, SearchRequest(request.words), matches, decisions, None)[
-                    :DECISIONS_BESIDE
+                    :MAX_RELATED_DECISIONS
                 ]
             hits = _hits(db, columns, request, matches, np.concatenate([shown, decisions]))
         return SearchResult(
@@ -317,7 +317,7 @@ class _Evaluation:
             for facet, chosen in self.filters.items()
         }
         self.fitting = _all_of(self.limits, self.having.values())
-        concepts = request.concepts or bare(request.words)
+        concepts = request.concepts or literal_concepts(request.words)
         self.sought = ConceptMatcher(
             link, columns, concepts, analysis.query_terms(request.hints), request.asides, request.themes, request.verbatim
         )
@@ -339,7 +339,7 @@ def _find(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _
     whole = (
         evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
     )
-    if request.may_be_filled and count(results & whole) < FILL_BELOW:
+    if request.may_be_filled and count(results & whole) < BACKFILL_THRESHOLD:
         # A document with none of the words may still be relevant if it matches a soft filter.
         fill = matcher.with_some() | some_fitting(columns, fits) | matcher.with_a_theme()
         fill = fill & evaluation.scope & evaluation.fitting & ~results
@@ -349,7 +349,7 @@ def _find(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _
     elif decisions.any():
         decisions &= matcher.with_all(naming=True)
     is_ranked = request.sort == "best" and (matcher or fits)
-    query_vector = embeddings.of(request.meant) if request.meant and is_ranked else None
+    query_vector = embeddings.embed_query(request.meant) if request.meant and is_ranked else None
     others = evaluation.fitting & evaluation.scope & ~(results | fill)
     return _Matches(
         results,
@@ -369,7 +369,7 @@ def _facets(columns: Columns, evaluation: _Evaluation) -> dict[str, tuple[FacetC
     """Count each facet among the results, ignoring any filter that choosing one of its codes would replace."""
     counts = columns.counts(evaluation.results)
     for facet in {*evaluation.having, *(fit.preference.filter for fit in evaluation.fits)} - CONJUNCTIVE_FACETS:
-        remaining = [fit for fit in evaluation.fits if not fit.preference.gives_way_to(facet)]
+        remaining = [fit for fit in evaluation.fits if not fit.preference.is_overridden_by_facet(facet)]
         if facet in evaluation.having:
             other_choices = (bits for other, bits in evaluation.having.items() if other != facet)
             among = _all_of(evaluation.base & evaluation.limits & evaluation.wanted, other_choices)
@@ -395,23 +395,23 @@ def _first_page(
     """
     first = _order(db, columns, request, matches, rows, miles, PAGE_SIZE)[:PAGE_SIZE]
     filling = _order(db, columns, request, matches, rows_of(matches.fill), miles, PAGE_SIZE)
-    if not len(filling) and (matches.meant is None or len(first) >= FILL_BELOW):
+    if not len(filling) and (matches.meant is None or len(first) >= BACKFILL_THRESHOLD):
         return first, 0
-    room = PAGE_SIZE if len(rows) >= FILL_BELOW else PAGE_SIZE - len(first)
+    room = PAGE_SIZE if len(rows) >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
     merged = np.concatenate([first, filling[:room]])
     shown = _order(db, columns, request, matches, merged, miles)[:PAGE_SIZE] if len(filling) else first
-    if matches.meant is not None and len(shown) < FILL_BELOW:
+    if matches.meant is not None and len(shown) < BACKFILL_THRESHOLD:
         near_in_meaning = _semantic_matches(db, columns, matches.meant, rows_of(matches.others))
-        shown = np.concatenate([shown, near_in_meaning[: FILL_BELOW - len(shown)]])
+        shown = np.concatenate([shown, near_in_meaning[: BACKFILL_THRESHOLD - len(shown)]])
     return shown, int((~np.isin(shown, first)).sum())
 
 
 def _semantic_matches(
-    db: sqlite3.Connection, columns: Columns, query_vector: embeddings.Direction, rows: NDArray[np.int64]
+    db: sqlite3.Connection, columns: Columns, query_vector: embeddings.Vector, rows: NDArray[np.int64]
 ) -> NDArray[np.int64]:
     """Return the `rows` that are similar to the query vector, open listings first."""
-    similarity = embeddings.nearness(query_vector, columns.meanings)[rows]
-    near = similarity >= embeddings.FAR
+    similarity = embeddings.cosine_similarity(query_vector, columns.meanings)[rows]
+    near = similarity >= embeddings.MIN_SIMILARITY
     rows, similarity = rows[near], similarity[near]
     return rows[np.lexsort((columns.alphabetical(db)[rows], -similarity, columns.closed[rows]))]
 
@@ -479,9 +479,9 @@ def _order(
     at = _top_k(tier, -score, alphabetical, limit and max(limit, RERANK_DEPTH))
     first, rest = at[:RERANK_DEPTH], at[RERANK_DEPTH:]
     # Similarity never lowers a score, so the remaining rows cannot overtake these.
-    similarity = embeddings.nearness(matches.meant, columns.meanings[rows[first]])
-    score = embeddings.worth(score[first], multiplier[first], similarity)
-    tier = np.where(embeddings.beside_the_point(similarity), PARTIAL_TIER + closed[first], tier[first])
+    similarity = embeddings.cosine_similarity(matches.meant, columns.meanings[rows[first]])
+    score = embeddings.hybrid_score(score[first], multiplier[first], similarity)
+    tier = np.where(embeddings.off_topic(similarity), PARTIAL_TIER + closed[first], tier[first])
     return rows[np.concatenate([first[np.lexsort((alphabetical[first], -score, tier))], rest])]
 
 
@@ -503,7 +503,7 @@ def _score(
             * preference_penalties(matches.fits, rows)
             * np.where(unpacked(matches.full)[rows], 1, SOME_WORDS_PENALTY)
         )
-        if request.names_a_thing:
+        if request.names_a_topic:
             multiplier = multiplier * np.where(unpacked(matcher.with_some())[rows], 1, NO_WORDS_PENALTY)
     score *= multiplier
     if matcher.themes:

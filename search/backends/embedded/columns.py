@@ -61,7 +61,7 @@ class Columns:
     occurrence_for: NDArray[np.int16]  # how many minutes it lasts
     confirmed: NDArray[np.int64]  # The confirmation date as an ordinal, or 0 if unconfirmed.
     alike: DuplicateIndex
-    meanings: embeddings.Kept  # One embedding per row.
+    meanings: embeddings.QuantizedVectors  # One embedding per row.
     postings: Postings
     _alphabetical: list[NDArray[np.int64]] = field(default_factory=list)
     _standing: dict[date, NDArray[np.float64]] = field(default_factory=dict)

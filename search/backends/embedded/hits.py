@@ -85,5 +85,5 @@ def _where_and_when(
     options = [(place, window.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
     if len(options) == 1 or not (near := request.near):
         return min(options, key=lambda option: (option[1] is None, option[1] or window.since))
-    day_decides = window.is_narrow and not request.goes_by_distance
+    day_decides = window.is_narrow and not request.uses_distance
     return min(options, key=lambda option: (day_decides and option[1] is None, _miles(option[0], near)))

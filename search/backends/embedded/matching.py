@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, unpacked
 from search.backends.embedded.postings import idf
-from search.query import Concept, Way
+from search.query import Concept, Variant
 from search.ranking import weights
 
 _SCORED = "SELECT rowid, -bm25(text, ?, ?, ?, ?) FROM text WHERE text MATCH ?"
@@ -38,21 +38,21 @@ class ConceptMatcher:
         hints: Sequence[str] = (),
         asides: Sequence[Concept] = (),
         themes: Sequence[Concept] = (),
-        verbatim: Way | None = None,
+        verbatim: Variant | None = None,
     ) -> None:
         self.link = link
         self.columns = columns
         self.concepts = concepts
-        self.asides = [*(Concept((Way((hint,)),)) for hint in hints), *asides]
+        self.asides = [*(Concept((Variant((hint,)),)) for hint in hints), *asides]
         self.themes = themes
         self.number = len(concepts)
         self.documents = count(columns.alive)
-        self._having: dict[tuple[Way, bool], Bits] = {}
+        self._having: dict[tuple[Variant, bool], Bits] = {}
         self.saying_it = self._verbatim_matches(verbatim)
         if verbatim and self.saying_it.any():
             self.asides.append(Concept((verbatim,)))
 
-    def _verbatim_matches(self, verbatim: Way | None) -> Bits:
+    def _verbatim_matches(self, verbatim: Variant | None) -> Bits:
         """Return the documents that contain the whole query as a phrase."""
         return self._having_way(verbatim) & self.columns.alive if verbatim else self.columns.nobody
 
@@ -119,7 +119,7 @@ class ConceptMatcher:
                 best = np.maximum(best, weight * self._scored(variant, rows))
         return best
 
-    def _scored(self, variant: Way, rows: NDArray[np.int64]) -> NDArray[np.float64]:
+    def _scored(self, variant: Variant, rows: NDArray[np.int64]) -> NDArray[np.float64]:
         """Return each row's score for one variant."""
         if len(variant.tokens) == 1:
             return self._scored_token(variant.tokens[0], rows)
@@ -152,7 +152,7 @@ class ConceptMatcher:
     def _surely_having(self, concept: Concept, naming: bool) -> Bits:
         return reduce(np.bitwise_or, [self._having_way(way, naming or way.is_loose) for way in concept.ways])
 
-    def _having_way(self, way: Way, naming: bool = False) -> Bits:
+    def _having_way(self, way: Variant, naming: bool = False) -> Bits:
         if (way, naming) not in self._having:
             self._having[way, naming] = (
                 having_all(self.columns, way.tokens, naming=naming)
@@ -161,7 +161,7 @@ class ConceptMatcher:
             )
         return self._having[way, naming]
 
-    def _having_phrase(self, way: Way, naming: bool) -> Bits:
+    def _having_phrase(self, way: Variant, naming: bool) -> Bits:
         if not having_all(self.columns, way.tokens, naming=naming).any():
             return self.columns.nobody
         query = f"{_NAMING} : ({_phrase(way)})" if naming else _phrase(way)
@@ -176,7 +176,7 @@ class ConceptMatcher:
             return self._variant_idf(typed)
         return idf(count(self._having_concept(concept)), self.documents)
 
-    def _variant_idf(self, way: Way) -> float:
+    def _variant_idf(self, way: Variant) -> float:
         if way.apart:
             frequencies = (len(self.columns.postings.of(token).rows) for token in way.tokens)
             return sum(idf(number, self.documents) for number in frequencies)
@@ -191,6 +191,6 @@ def having_all(columns: Columns, tokens: Iterable[str], *, naming: bool = False)
     return having
 
 
-def _phrase(way: Way) -> str:
+def _phrase(way: Variant) -> str:
     """An FTS5 query. Tokens hold letters and digits only, so quoting them is enough."""
     return f'"{" ".join(way.tokens)}"'

@@ -143,7 +143,7 @@ def put(
         tokens = [list(map(analysis.stem, text)) for text in words]
         numbers = _token_numbers(link, {token for text in tokens for token in text}, known.tokens)
         encoded = postings.encode_postings([numbers[token] for token in text] for text in tokens)
-        embedding = embeddings.of_document(document)
+        embedding = embeddings.embed_document(document)
         [(row,)] = link.execute(_UPSERT, (*_values(source, document), version, 0, encoded, embedding)).fetchall()
         link.execute("DELETE FROM text WHERE rowid = ?", (row,))
         link.execute(

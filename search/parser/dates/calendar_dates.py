@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from search.documents import DAYS
 from search.parser import weekdays
 from search.parser.dates.school_holidays import NAMED_DAYS, bank_holidays, named_day, nth_weekday
-from search.parser.tokens import MONTHS, Reading, Span
+from search.parser.tokens import MONTHS, TokenStream, Span
 from search.parser.weekdays import ONE, UNTIL
 from search.query import Dates, days_of
 
@@ -77,13 +77,13 @@ _PART_OF = re.compile(
 _LEADING = frozenset({"in", "of", "the", "during"})
 
 
-def find_dates(reading: Reading, today: date) -> DateMatches:
+def find_dates(reading: TokenStream, today: date) -> DateMatches:
     """Yield each unconsumed span that names dates, with its dates. The caller must consume each before the next."""
     for finder in (_by_name, _by_counting, _numeric_dates, _day_of_month, _next, _relative, _in_a_month):
         yield from finder(reading, today)
 
 
-def find_invalid_dates(reading: Reading, today: date) -> Iterator[Span]:
+def find_invalid_dates(reading: TokenStream, today: date) -> Iterator[Span]:
     """Consume and yield dates that are invalid ("31 february") or past."""
     for match, span in reading.find(NUMERIC_DATE):
         if not _parse_numeric(match, today):
@@ -91,7 +91,7 @@ def find_invalid_dates(reading: Reading, today: date) -> Iterator[Span]:
             yield span
 
 
-def part_of(reading: Reading, span: Span, first: date, last: date, today: date) -> tuple[Span, Dates]:
+def part_of(reading: TokenStream, span: Span, first: date, last: date, today: date) -> tuple[Span, Dates]:
     """Narrow a month or holiday to the part that the preceding words select ("the first week of").
 
     Return the extended span and its dates. If that part is over, return the whole period.
@@ -123,7 +123,7 @@ def _picked(match: re.Match[str], days: list[date]) -> list[date]:
     return [day for at in (starts[-1:] if nth < 0 else starts[nth - 1 : nth]) for day in days[at : at + len(named)]]
 
 
-def _by_name(reading: Reading, today: date) -> DateMatches:
+def _by_name(reading: TokenStream, today: date) -> DateMatches:
     for _, span in reading.find(_NEW_YEAR):
         yield span, ((date(today.year, 12, 27), date(today.year, 12, 31)),)
     for match, span in reading.find(_NAMED):
@@ -135,7 +135,7 @@ def _by_name(reading: Reading, today: date) -> DateMatches:
         yield span, ranges if match["all"] or match["each"] else ranges[:1]
 
 
-def _by_counting(reading: Reading, today: date) -> DateMatches:
+def _by_counting(reading: TokenStream, today: date) -> DateMatches:
     """Match dates such as "the last Friday of the month" and "a week on Saturday"."""
     for match, span in reading.find(_MONTHLY):
         months = (_month_after(today, step) for step in range(MONTHS_AHEAD + 1))
@@ -145,7 +145,7 @@ def _by_counting(reading: Reading, today: date) -> DateMatches:
         yield span, _single_days(_next_weekday(weekdays.number(match["day"]), today) + WEEK)
 
 
-def _numeric_dates(reading: Reading, today: date) -> DateMatches:
+def _numeric_dates(reading: TokenStream, today: date) -> DateMatches:
     for match, span in reading.find(NUMERIC_DATE):
         if ranges := _parse_numeric(match, today):
             yield span, ranges
@@ -177,7 +177,7 @@ def _calendar_day(text: str, month_otherwise: str, since: date) -> date | None:
     return None
 
 
-def _day_of_month(reading: Reading, today: date) -> DateMatches:
+def _day_of_month(reading: TokenStream, today: date) -> DateMatches:
     """Match "Saturday the 9th" as the next ninth that is a Saturday."""
     for match, span in reading.find(_DAY_OF_MONTH):
         named = weekdays.named(match["weekday"] or "") or DAYS
@@ -186,7 +186,7 @@ def _day_of_month(reading: Reading, today: date) -> DateMatches:
             yield span, _single_days(matching[0])
 
 
-def _next(reading: Reading, today: date) -> DateMatches:
+def _next(reading: TokenStream, today: date) -> DateMatches:
     """Match "this Saturday or Sunday", "next weekend" and "the weekend after next"."""
     for match, span in reading.find(_NEXT):
         what = match["what"] or match["after"]
@@ -204,7 +204,7 @@ def _next(reading: Reading, today: date) -> DateMatches:
         yield span, tuple(sorted([*((start, start + length) for start in starts), *_single_days(*others)]))
 
 
-def _relative(reading: Reading, today: date) -> DateMatches:
+def _relative(reading: TokenStream, today: date) -> DateMatches:
     for match, span in reading.find(_RELATIVE):
         if match["unit"] == "month":
             step = int(match["which"] == "next")
@@ -219,7 +219,7 @@ def _relative(reading: Reading, today: date) -> DateMatches:
         yield span, ((max(first, today), last),)
 
 
-def _in_a_month(reading: Reading, today: date) -> DateMatches:
+def _in_a_month(reading: TokenStream, today: date) -> DateMatches:
     for match, span in reading.find(_IN_A_MONTH):
         firsts = [_month_after(today, (_month_number(name) - today.month) % 12) for name in match.groups() if name]
         (first, last), *other = [(first, _month_after(first, 1) - DAY) for first in firsts]

@@ -14,7 +14,7 @@ from search.parser.dates.calendar_dates import find_dates, part_of, weekdays_of
 from search.parser.dates.school_holidays import named_break
 from search.parser.dates.times import parts_of_day
 from search.parser.negation import with_need_not, with_no_good, with_not
-from search.parser.tokens import MONTHS, TAKEN, Reading, Span
+from search.parser.tokens import MONTHS, CONSUMED, TokenStream, Span
 from search.parser.weekdays import WEEKDAYS, WEEKEND
 from search.query import Dates, days_of
 from search.registry import SchoolBreak
@@ -52,7 +52,7 @@ _HAPPENED = re.compile(
     r"|^(?P<greeting>good (?:morning|afternoon|evening))\b(?! (?:club|class|group|activit|session))"
     rf"|\b(?P<intake>{_MONTH_NAMED}) (?:spaces?|places?|start|intake|admissions?)\b"
     # "This morning" followed by more text is narrative, unless the text gives a place or a person.
-    rf"|\b(?P<earlier>this morning) (?!{TAKEN}|(?:near|in|around|for)\b)"
+    rf"|\b(?P<earlier>this morning) (?!{CONSUMED}|(?:near|in|around|for)\b)"
 )
 # Working days are a filter only when the query asks for childcare.
 _WORKING = re.compile(
@@ -122,7 +122,7 @@ class When:
     refused: bool = False
 
 
-def find_days(reading: Reading, *, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
+def find_days(reading: TokenStream, *, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
     """Consume and yield every weekday, part of the day, date and holiday in the query."""
     for match, _ in reading.find(_HAPPENED):
         reading.take(reading.span_of(match, match.lastgroup or 0))
@@ -137,7 +137,7 @@ def find_days(reading: Reading, *, today: date, breaks: Sequence[SchoolBreak]) -
     yield from _consume(reading, _parts_of_day(reading))
 
 
-def intersect(said: Iterable[When], reading: Reading) -> list[When]:
+def intersect(said: Iterable[When], reading: TokenStream) -> list[When]:
     """Narrow weekdays by date ranges ("Saturday next week"), and all days by negations ("weekdays except Monday")."""
     said = list(said)
     said = [when for when in said if not _is_holiday_theme(when, said, reading)]
@@ -158,13 +158,13 @@ def intersect(said: Iterable[When], reading: Reading) -> list[When]:
     return narrowed
 
 
-def find_frequencies(reading: Reading) -> tuple[str, ...]:
+def find_frequencies(reading: TokenStream) -> tuple[str, ...]:
     """Return the `rhythm` codes (fortnightly, monthly) in the query, including in consumed words."""
     text = " ".join(reading.words)
     return tuple(code for code, pattern in _FREQUENCIES.items() if pattern.search(text))
 
 
-def days_in_listing(reading: Reading) -> tuple[str, ...]:
+def days_in_listing(reading: TokenStream) -> tuple[str, ...]:
     """Return the weekdays that a listing's sentence names, or none if it negates any."""
     if _NEGATED_DAYS.search(reading.line):
         return ()
@@ -173,7 +173,7 @@ def days_in_listing(reading: Reading) -> tuple[str, ...]:
     return tuple(dict.fromkeys(day for days_named in named for day in days_named))
 
 
-def _is_holiday_theme(when: When, mentions: Sequence[When], reading: Reading) -> bool:
+def _is_holiday_theme(when: When, mentions: Sequence[When], reading: TokenStream) -> bool:
     """Return whether a holiday contains none of the requested dates, as in "christmas events this weekend" in term."""
     dated = [other for other in mentions if other.filter == "day" and other.dates]
     if not (when.filter == "season" and when.dates and dated) or _is_alternative(reading, when, dated):
@@ -186,7 +186,7 @@ def _is_long_range(when: When) -> bool:
     return len(weekdays_of(when.dates)) > len(WEEKEND)
 
 
-def _is_alternative(reading: Reading, when: When, others: Sequence[When]) -> bool:
+def _is_alternative(reading: TokenStream, when: When, others: Sequence[When]) -> bool:
     """Return whether "or" or "and" joins it to one of the `others`, as in "Saturdays or half term"."""
     gaps = ((min(when.span.end, other.span.end), max(when.span.first, other.span.first)) for other in others)
     return any(reading.words[first:end][:1] in (["or"], ["and"]) for first, end in gaps)
@@ -207,7 +207,7 @@ def _on(span: Span, any_of: Dates) -> When:
     return When("day", span, weekdays_of(any_of), any_of)
 
 
-def _consume(reading: Reading, matches: Iterator[When]) -> Iterator[When]:
+def _consume(reading: TokenStream, matches: Iterator[When]) -> Iterator[When]:
     """Consume the matches and apply negation.
 
     A negated weekday or part of the day becomes an exclusion ("not mornings or sundays"). A negated date or holiday
@@ -228,7 +228,7 @@ def _consume(reading: Reading, matches: Iterator[When]) -> Iterator[When]:
             yield replace(part, span=negated, refused=True)
 
 
-def _negations(reading: Reading) -> Iterator[When]:
+def _negations(reading: TokenStream) -> Iterator[When]:
     for match, span in reading.find(_NEGATED_DAYS):
         yield When("day", span, weekdays.named(match["days"]), refused=True)
     for match, span in reading.find(_NEGATED_PARTS):
@@ -238,7 +238,7 @@ def _negations(reading: Reading) -> Iterator[When]:
         yield When("time", span, (part,), refused=True)
 
 
-def _dates(reading: Reading, today: date) -> Iterator[When]:
+def _dates(reading: TokenStream, today: date) -> Iterator[When]:
     for match, span in reading.find(_PART_OF_TODAY):
         yield _on(span, ((today, today),))
         yield When("time", span, (match["part"] or "evening",))
@@ -248,7 +248,7 @@ def _dates(reading: Reading, today: date) -> Iterator[When]:
         yield _on(span, ranges)
 
 
-def _holidays(reading: Reading, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
+def _holidays(reading: TokenStream, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
     for _, span in reading.find(_NOT_TERM):
         yield When("season", span, ("school_holidays",))
     for _, span in reading.find(_NOT_HOLIDAYS):
@@ -279,12 +279,12 @@ def _holiday_name(match: re.Match[str]) -> str:
     )
 
 
-def _weekends(reading: Reading) -> Iterator[When]:
+def _weekends(reading: TokenStream) -> Iterator[When]:
     for match, span in reading.find(_WEEKENDS):
         yield When("day", span, WEEKEND if match["end"] else WEEKDAYS)
 
 
-def _parts_of_day(reading: Reading) -> Iterator[When]:
+def _parts_of_day(reading: TokenStream) -> Iterator[When]:
     for span, codes in parts_of_day(reading):
         if span.first in reading.refused_before and reading.words[span.first] not in ("in", "during", "after"):
             reading.take(span)  # "Not saturday mornings" does not ask for mornings.
@@ -292,6 +292,6 @@ def _parts_of_day(reading: Reading) -> Iterator[When]:
             yield When("time", span, codes)
 
 
-def _days(reading: Reading) -> Iterator[When]:
+def _days(reading: TokenStream) -> Iterator[When]:
     for match, span in reading.find(_DAYS):
         yield When("day", span, weekdays.named(match[0]))

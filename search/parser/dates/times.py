@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import time
 
 from search.parser import weekdays
-from search.parser.tokens import Reading, Span
+from search.parser.tokens import TokenStream, Span
 
 # These clock times are neither ages nor filters: "its half 3 in the morning and shes up again".
 _MINUTES = r"(?:\.[0-5]\d)"
@@ -44,14 +44,14 @@ def parse_hours(text: str) -> tuple[time, time] | None:
     return (time.min, SCHOOL_DAY[0]) if "before" in text and "school" in text else None
 
 
-def parts_of_day(reading: Reading) -> Iterator[tuple[Span, tuple[str, ...]]]:
+def parts_of_day(reading: TokenStream) -> Iterator[tuple[Span, tuple[str, ...]]]:
     """Yield each part of the day with its "time" codes. "Night" counts only after a day, which is already consumed."""
     for codes, pattern in _PARTS:
         for _, span in reading.find(pattern):
             yield span, codes
 
 
-def clock_times(reading: Reading) -> Iterator[Span]:
+def clock_times(reading: TokenStream) -> Iterator[Span]:
     """Yield the clock times that should be ignored."""
     for _, span in reading.find(_BY_THE_CLOCK):
         yield span

@@ -1,12 +1,12 @@
-"""What it may cost, as families say it: "free", "under a tenner", "parents don't pay"."""
+"""Recognise costs: "free", "under a tenner", "parents don't pay"."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from search.parser.narrative import is_narrative
-from search.parser.negation import is_wished
-from search.parser.tokens import Reading, Span
+from search.parser.negation import consume_if_affirmed
+from search.parser.tokens import Span, TokenStream
 
 _SUMS = {
     "fiver": 5,
@@ -42,8 +42,8 @@ _CHEAP = re.compile(
     r"|(?:havent|have not|havent got|dont have|not got|not) (?:got )?(?:much|a lot of|loads of|lots of) (?:money|cash)|(?:money|cash)(?:s| is)? (?:is )?(?:tight|short))\b"
 )
 
-# As a provider says it: free for all who come, not for the youngest, their carers or the car.
-_GIVEN = re.compile(
+# A provider's wording for "free for everyone", as opposed to free for infants, carers or parking.
+_FREE_IN_LISTING = re.compile(
     r"(?<!\bnot )(?<!\blonger )(?<!\bfeel )(?<!\btax )(?<!\ds )(?<!\bcarer )(?<!\bcarers )(?<!\bsiblings )\bfree"
     r"(?: of charge\b| to (?:use|join|attend|come|borrow|families|everyone|all|parents)\b|"
     r" for (?:families|everyone|all|parents|carers|children|disabled)\b| (?:and|sessions?|service|advice|support|drop|workshops?|"
@@ -55,39 +55,39 @@ _PRICE = re.compile(r"£(\d+(?:\.\d+)?)(?= (?:a|an|per|each|for) |$)")
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """A code of the facet cost, and whatever else also is as cheap as that; none for a limit that is above all of ours."""
+    """A `cost` code, which also covers anything cheaper. It is empty for a limit above the highest band."""
 
     span: Span
     code: str
 
 
-def costs(reading: Reading) -> Iterator[Cost]:
-    """Every cost in what is left of the question, but for "not free"; what was read is taken."""
+def find_costs(reading: TokenStream) -> Iterator[Cost]:
+    """Consume every cost in the query, and yield those that are not negated ("not free")."""
     for code, pattern in (("carer_free", _CARER), ("free", _FREE), ("under_10", _CHEAP)):
         for _, span in reading.find(pattern):
-            if is_wished(reading, span):
+            if consume_if_affirmed(reading, span):
                 yield Cost(span, code)
-    for found, span in reading.find(_UNDER):
+    for match, span in reading.find(_UNDER):
         reading.take(span)
-        code = _code(found["sum"])
-        # A sum by itself may be a benefit or a debt.
-        if (code or found[0] != found["sum"]) and not is_narrative(reading, span):
+        code = _code(match["sum"])
+        # An amount by itself may be a benefit or a debt.
+        if (code or match[0] != match["sum"]) and not is_narrative(reading, span):
             yield Cost(span, code)
 
 
-def _code(said: str) -> str:
-    """The smallest of our bounds that a sum stays under; none for what is dearer than all of them."""
-    digits = re.search(r"\d+(?:\.\d+)?", said)
-    amount = float(digits[0]) if digits else next(sum_ for word, sum_ in _SUMS.items() if word in said.split())
-    if re.search(r"\d ?(?:p|pence)$", said):
+def _code(text: str) -> str:
+    """Return the lowest price band that covers an amount, or "" if none does."""
+    digits = re.search(r"\d+(?:\.\d+)?", text)
+    amount = float(digits[0]) if digits else next(sum_ for word, sum_ in _SUMS.items() if word in text.split())
+    if re.search(r"\d ?(?:p|pence)$", text):
         amount /= 100
     if amount == 0:
         return "free"
     return "under_5" if amount <= 5 else "under_10" if amount <= 10 else ""
 
 
-def price(reading: Reading) -> tuple[str, ...]:
-    """What a sentence of a listing says that it costs, as codes of the facet cost."""
-    if sums := [float(each) for each in _PRICE.findall(reading.line) if float(each)]:
+def price(reading: TokenStream) -> tuple[str, ...]:
+    """Return the `cost` codes for a sentence of a listing."""
+    if sums := [float(amount) for amount in _PRICE.findall(reading.line) if float(amount)]:
         return tuple(code for code, limit in (("under_5", 5), ("under_10", 10)) if min(sums) < limit)
-    return ("free", "under_5", "under_10") if _GIVEN.search(reading.line) else ()
+    return ("free", "under_5", "under_10") if _FREE_IN_LISTING.search(reading.line) else ()

@@ -1,11 +1,11 @@
-"""Whether a question is about plans, boards or decisions: only then do decisions stand among its results (users F5)."""
+"""Detect queries about plans, boards or decisions. Only these include decisions in their results."""
 
 import re
 
 from search.lib.analysis import plain
 
 _COUNCIL = r"(?:the )?(?:council|local authority|la)"
-_ABOUT_THEM = re.compile(
+_GOVERNANCE_TERMS = re.compile(
     r"\b(?:decisions?|decid(?:e|es|ed|ing)|boards?|cabinet|committees?|scrutiny|strategy|quorum|resolutions?|vot(?:e|es|ed|ing)|"
     r"jsna|joint strategic needs|sef|self evaluation|agendas?|approv(?:al|e|es|ed)|governance|councillors?|schools forum|"
     r"(?:action|improvement|inclusion) plans?|plans? (?:to (?:build|open|close|cut)|for (?:more|new|a new))|priorities|"
@@ -14,8 +14,8 @@ _ABOUT_THEM = re.compile(
     rf"(?:is|are|was) {_COUNCIL} (?:going to |\w+ing\b)|why (?:did|has|have) {_COUNCIL} (?:\w+ )?(?:clos|cut|rais|chang|put|stop)\w*|"
     rf"{_COUNCIL}s? (?:is |are |has |have )?(?:plans?|planning|agreed?|doing about|building|closing|cutting))\b"
 )
-# The same words of a game, of what helps a child, and of what is decided about one child or by it.
-_OF_SOMETHING_ELSE = re.compile(
+# The same words used for games, aids, or decisions about or by one child.
+_OTHER_SENSES = re.compile(
     r"\bboard ?games?\b|\b(?:diving|white|communication|choice|notice|skate|paddle|body|picture|symbol|next|exam|on) boards?\b|"
     r"\b(?:coping|calming|behaviour|sleep|reading|exit) strategy\b|\b(?:dispute|disagreement) resolution\b|"
     r"\b(?:appeal\w*|challeng\w+|tribunal|dla|pip|ehcp|ehc plan|panel)(?: \w+){0,3} decisions?\b|\bdecision letter\b|"
@@ -25,5 +25,5 @@ _OF_SOMETHING_ELSE = re.compile(
 
 
 def asks_about_decisions(text: str) -> bool:
-    """Whether `text` is about what boards decide. Never raises."""
-    return bool(_ABOUT_THEM.search(_OF_SOMETHING_ELSE.sub("", " ".join(plain(text)))))
+    """Return whether `text` is about council decisions. Never raises."""
+    return bool(_GOVERNANCE_TERMS.search(_OTHER_SENSES.sub("", " ".join(plain(text)))))

@@ -1,97 +1,103 @@
-"""What nobody has understood: the words to look for, less those that people only say around a question."""
+"""Extract the search terms from the words that no recogniser consumed."""
 
 import re
 from collections.abc import Iterable
 
 from search.lib.analysis import stem, stop_words
 from search.parser import vocabulary
-from search.parser.state import SoFar
-from search.parser.tokens import Reading, Span
+from search.parser.state import ParserState
+from search.parser.tokens import Span, TokenStream
 
-# Where a child is while something is hard tells what for, but is not what is looked for.
+# Where a difficulty happens is context, not a required term.
 _CIRCUMSTANCE = re.compile(
     r"\b(?:at|in) (?:the |a |his |her |my |their |our )?(?:school|nursery|preschool|college|class|classroom|assembly|playground)\b"
     r"(?! (?:holidays?|uniforms?|meals?|dinners?|trips?|transport|places?|clubs?|run)\b)"
 )
-# What it is wanted for, once that is said: "somebody to sit with her so we can see a film".
+# A purpose clause: "somebody to sit with her so we can see a film".
 _PURPOSE = re.compile(
     r"\bso (?:that )?(?:i|we|he|she|they|mum|dad|me|us|everyone|(?:my|his|her|our|the) \w+)(?: and (?:i|\w+ \w+))? "
     r"(?:can|could|get|gets|have|has|dont|doesnt|wont|arent|isnt)\b.*$"
 )
-# Who asks works, and says so for the hours: no wish for work.
+# The parent's working hours are not a search for work.
 _AT_WORK = re.compile(
     r"\b(?:(?:because|cos|coz|cause|as|since|while|when) )?(?:i|we|both of us|(?:me and )?(?:his|her|their) (?:mum|dad)|(?:my )?(?:partner|husband|wife|hubby|other half))(?: both| all| also| have to| need to| m| am| re| are)? "
     r"(?:(?:start|finish|go(?:ing)? (?:back )?to) )?(?:work|works|working)\b(?: (?:full|part) time| shifts| nights| days| late| away| at \d+)?|\bwhile (?:im|i am|were|we are) (?:at work|working)\b"
 )
-# "8 weeks off", "2 hours a week" is how long, and no number to look for.
-_HOW_LONG = re.compile(
+# Durations are not search terms: "8 weeks off", "2 hours a week".
+_DURATION = re.compile(
     r"\b\d{1,3} (?:hours?|hrs?|minutes?|mins?|days?|weeks?|months?|mths?|times)\b"
     r"|\b(?:since|for the) (?:last |past )?(?:january|february|march|april|may|june|july|august|september|october|november|december|"
     r"week|month|year|term|summer|easter|christmas)\b"
 )
 _JUST_DIAGNOSED = re.compile(r"\b(?:just|newly|recently) (?:(?:been )?diagnosed|(?:got|had) (?:the|a) diagnosis)\b")
-_WHOM_A_THING_IS_FOR = frozenset({"girls", "boys"})
-_OWN = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
+_AUDIENCES = frozenset({"girls", "boys"})
+_POSSESSIVES = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
 
 
-def words_left(so_far: SoFar) -> list[str]:
-    """What is left to look for. Where nothing telling is left and nothing is understood, all of it is."""
+def extract_keywords(so_far: ParserState) -> list[str]:
+    """Return the required search terms. If there would be no terms and no filters, use all the remaining words."""
     left, typed = so_far.reading.left(), so_far.reading.words
-    said = {at for span in so_far.sayings() for at in range(span.first, span.end)}
-    for _, span in so_far.reading.find(_HOW_LONG):
-        if said.isdisjoint(range(span.first, span.end)):
+    in_phrase = {at for span in so_far.thesaurus_phrases() for at in range(span.first, span.end)}
+    for _, span in so_far.reading.find(_DURATION):
+        if in_phrase.isdisjoint(range(span.first, span.end)):
             so_far.reading.take(span)
-    _circumstances(so_far, said)
+    _demote_context(so_far, in_phrase)
     _just_diagnosed(so_far)
-    for found in list(vocabulary.stop_phrases().find(so_far.reading)):
-        if said.isdisjoint(range(found.span.first, found.span.end)):
-            so_far.reading.take(found.span)
-    telling = [at for at in so_far.reading.left() if at in said or typed[at] not in stop_words()]
-    saying = [at for at in telling if at in said or stem(typed[at]) not in vocabulary.generic_words()]
-    # What form it has, and a number nobody understood ("5 of us"), count where they are found.
-    beside = {
-        at for at in saying if at not in said and (typed[at].isdecimal() or stem(typed[at]) in vocabulary.form_words())
+    for match in list(vocabulary.stop_phrases().find(so_far.reading)):
+        if in_phrase.isdisjoint(range(match.span.first, match.span.end)):
+            so_far.reading.take(match.span)
+    content = [at for at in so_far.reading.left() if at in in_phrase or typed[at] not in stop_words()]
+    specific = [at for at in content if at in in_phrase or stem(typed[at]) not in vocabulary.generic_words()]
+    # Format words and unparsed numbers ("5 of us") are optional terms.
+    optional = {
+        at
+        for at in specific
+        if at not in in_phrase and (typed[at].isdecimal() or stem(typed[at]) in vocabulary.form_words())
     }
-    needed = [typed[at] for at in saying if at not in beside]
-    so_far.hints += [typed[at] for at in telling if at in beside or _is_for_them(so_far.reading, at)]
-    _topic(so_far, needed)
+    needed = [typed[at] for at in specific if at not in optional]
+    so_far.hints += [typed[at] for at in content if at in optional or _is_audience(so_far.reading, at)]
+    _recognise_topic(so_far, needed)
     if not needed and not any(part.preference for part in so_far.parts):
-        needed, so_far.hints = so_far.hints or [typed[at] for at in telling or left], []
+        needed, so_far.hints = so_far.hints or [typed[at] for at in content or left], []
     return needed
 
 
-def _is_for_them(reading: Reading, at: int) -> bool:
-    """Whether it says whom a thing is for ("girls group"), not who the family's own are ("my two girls")."""
+def _is_audience(reading: TokenStream, at: int) -> bool:
+    """Return whether the word names an audience ("girls group"), not the family's children ("my two girls")."""
     words = reading.words
-    return words[at] in _WHOM_A_THING_IS_FOR and not (at and (words[at - 1] in _OWN or words[at - 1].isdecimal()))
+    return words[at] in _AUDIENCES and not (at and (words[at - 1] in _POSSESSIVES or words[at - 1].isdecimal()))
 
 
-def _circumstances(so_far: SoFar, said: set[int]) -> None:
-    """What only goes with what is wanted counts where it is found. It is what is wanted when nothing else is left."""
+def _demote_context(so_far: ParserState, in_phrase: set[int]) -> None:
+    """Make context words optional. They become the search terms only if nothing else remains."""
     for pattern in (_AT_WORK, _CIRCUMSTANCE, _PURPOSE):
         for _, span in list(so_far.reading.find(pattern)):
-            its = [at for at in range(span.first, span.end) if at in so_far.reading.left() and at not in said]
-            for at in its:
-                if _tells(so_far.reading, at):
+            positions = [
+                at for at in range(span.first, span.end) if at in so_far.reading.left() and at not in in_phrase
+            ]
+            for at in positions:
+                if _is_content_word(so_far.reading, at):
                     so_far.hints.append(so_far.reading.words[at])
                 so_far.reading.take(Span(at, at + 1))
 
 
-def _just_diagnosed(so_far: SoFar) -> None:
-    """Beside a need it tells how new that is: a deaf baby is not helped by a course for those just told of autism."""
+def _just_diagnosed(so_far: ParserState) -> None:
+    """Make "just diagnosed" optional next to a need, so that a deaf baby does not match a post-diagnosis autism
+    course.
+    """
     if any(part.filter == "need" for part in so_far.parts):
         for _, span in so_far.reading.find(_JUST_DIAGNOSED):
             so_far.count(span)
             so_far.reading.take(span)
 
 
-def _tells(reading: Reading, at: int) -> bool:
+def _is_content_word(reading: TokenStream, at: int) -> bool:
     word = reading.words[at]
     return word not in stop_words() and stem(word) not in vocabulary.generic_words()
 
 
-def _topic(so_far: SoFar, needed: Iterable[str]) -> None:
-    """A topic is understood where it is all that is asked for; beside other words it is a word."""
+def _recognise_topic(so_far: ParserState, needed: Iterable[str]) -> None:
+    """Add a topic filter if the topic's name is the only search term."""
     stems = tuple(stem(word) for words in needed for word in words.split())
     meaning = vocabulary.names("topic", so_far.knowledge.terms.get("topic", ())).whole(stems)
     if meaning and stems:

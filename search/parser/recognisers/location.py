@@ -6,12 +6,12 @@ from dataclasses import dataclass
 
 from search.lib.analysis import common_stems, stem
 from search.parser.negation import with_not
-from search.parser.state import SoFar
-from search.parser.tokens import Reading, Span
+from search.parser.state import ParserState
+from search.parser.tokens import Span, TokenStream
 from search.parser.types import Note
 from search.query import Preference
 
-KM_A_MILE = 1.609
+KM_PER_MILE = 1.609
 _NUMBERS = {
     "half a": 0.5, "a": 1, "one": 1, "a couple of": 2, "two": 2, "three": 3, "a few": 3, "four": 4, "five": 5, "six": 6,
     "seven": 7, "eight": 8, "nine": 9, "ten": 10,
@@ -21,11 +21,11 @@ _AT_MOST = (
     r"(?:within|up to|under|less than|at most|max(?:imum)?|(?:no|not|nothing) (?:more|further|farther) than)"
     r"(?: (?:about|around|a radius of))?"
 )
-# Who lives within 2 miles of a school says where the child is, not how far to look.
+# "We live within 2 miles of the school" is not a search radius.
 _NOT_WHERE_SOMETHING_IS = r"(?<!live )(?<!lives )(?<!living )(?<!school )(?<!is )(?<!its )(?<!are )(?<!was )"
-# Nor does who cannot walk far ("he can walk, but not far"); a walk not far from home is another thing.
+# Nor is "he can walk, but not far", although "a walk not far from home" is.
 _NOT_HOW_SOMEBODY_WALKS = r"(?:(?<!walk )(?<!walks )(?<!walk but )(?<!walks but )|(?=not (?:too )?far from\b))"
-# What leads on to a place.
+# The words that link a distance to a place.
 _FROM = r"(?: away)?(?: (?:of|from)(?: (?:here|home|me|us|the))?)?"
 _MILES = re.compile(
     rf"{_NOT_WHERE_SOMETHING_IS}\b(?:(?P<at_most>{_AT_MOST}) )?(?P<miles>{_NUMBER}) ?(?:miles?|(?P<km>kms?|kilomet(?:re|er)s?))\b"
@@ -38,26 +38,26 @@ _IN_WORDS = (
 
 
 @dataclass(frozen=True, slots=True)
-class Nearness:
-    """So many miles at most. One that is not `certain` ("3 miles") is meant only beside the name of a place."""
+class Radius:
+    """A search radius in miles. If not `certain` ("3 miles"), it applies only next to a place name."""
 
     span: Span
     miles: float
     certain: bool = True
 
 
-def nearness(reading: Reading) -> Iterator[Nearness]:
-    """Everything that says how near, in what is left of the question. What is used is to be taken."""
-    for found, span in reading.find(_MILES):
-        said = found["miles"]
-        miles = _NUMBERS[said] if said in _NUMBERS else float(said)
-        if found["km"]:
-            miles = round(miles / KM_A_MILE, 1)
+def find_radii(reading: TokenStream) -> Iterator[Radius]:
+    """Yield each distance in the unconsumed words. The caller consumes what it uses."""
+    for match, span in reading.find(_MILES):
+        number = match["miles"]
+        miles = _NUMBERS[number] if number in _NUMBERS else float(number)
+        if match["km"]:
+            miles = round(miles / KM_PER_MILE, 1)
         if miles:
-            yield Nearness(span, miles, certain=bool(found["at_most"] or found["or_less"]))
+            yield Radius(span, miles, certain=bool(match["at_most"] or match["or_less"]))
     for miles, pattern in _IN_WORDS:
         for _, span in reading.find(pattern):
-            yield Nearness(span, miles)
+            yield Radius(span, miles)
 
 
 _NEAR_SOMEWHERE = re.compile(r"(?<!go )(?<!where )\b(?:near|nr) (?:the )?([a-z]{4,})$")
@@ -68,21 +68,21 @@ _BEFORE_A_PLACE = frozenset(
 _LEADING_TO_A_PLACE = _BEFORE_A_PLACE | {"the", "of", "next", "area"}
 
 
-def read_places(so_far: SoFar) -> None:
-    """Understands the first place that is named and how near it has to be, and notes postcodes that we do not know."""
+def read_places(so_far: ParserState) -> None:
+    """Recognise the first place and the search radius, and add a note for each unknown postcode."""
     places = so_far.knowledge.places(so_far.reading.words)
-    measured_from = _how_near(so_far, [named.span for named in places])
+    measured_from = _read_radius(so_far, [named.span for named in places])
     for named in places:
-        span = _with_lead(so_far.reading, named.span)
+        span = _with_preposition(so_far.reading, named.span)
         if not so_far.reading.is_free(span):
             continue
         typed = so_far.reading.typed(named.span)
         is_measured_from = named.span in measured_from
-        is_led_to = span != named.span or is_measured_from
-        if not (named.certain or is_led_to) or _MOVED_FROM.search(so_far.reading.before(named.span.first)):
+        has_preposition = span != named.span or is_measured_from
+        if not (named.certain or has_preposition) or _MOVED_FROM.search(so_far.reading.before(named.span.first)):
             continue
-        if not is_measured_from and (refused := with_not(so_far.reading, span)):
-            so_far.reading.take(refused)
+        if not is_measured_from and (negated := with_not(so_far.reading, span)):
+            so_far.reading.take(negated)
             so_far.notes.append(Note("near", f"We cannot leave out “{typed}”. Tell us where you want to be near."))
             continue
         if named.near is None:
@@ -95,7 +95,7 @@ def read_places(so_far: SoFar) -> None:
         ):
             so_far.count(named.span)
             so_far.reading.take(span)
-        elif is_led_to or so_far.is_wanted("near", named.near.label):
+        elif has_preposition or so_far.is_wanted("near", named.near.label):
             so_far.reading.take(span)
             if any(part.near for part in so_far.parts):
                 so_far.count(named.span)
@@ -104,41 +104,41 @@ def read_places(so_far: SoFar) -> None:
     _near_me(so_far)
 
 
-def note_unknown_place(so_far: SoFar) -> None:
-    """Says so where a question ends with a place that we do not know."""
-    if (found := _NEAR_SOMEWHERE.search(so_far.reading.line)) and not _is_a_word(so_far, found[1]):
+def note_unknown_place(so_far: ParserState) -> None:
+    """Add a note if the query ends with an unknown place."""
+    if (match := _NEAR_SOMEWHERE.search(so_far.reading.line)) and not _is_a_word(so_far, match[1]):
         so_far.notes.append(
-            Note("near", f"We do not know the place “{found[1]}”. Try a postcode or another place name.")
+            Note("near", f"We do not know the place “{match[1]}”. Try a postcode or another place name.")
         )
 
 
-def is_told_where(so_far: SoFar) -> bool:
-    """Whether a place was named, also one that we do not know or that the family has switched off."""
+def has_location(so_far: ParserState) -> bool:
+    """Return whether the query names a place, even one that is unknown or that the user has removed."""
     is_named = any(part.near for part in so_far.parts) or any(note.parameter == "near" for note in so_far.notes)
     return is_named or any(key.startswith("near:") for key in so_far.knowledge.without)
 
 
-def _is_a_word(so_far: SoFar, word: str) -> bool:
+def _is_a_word(so_far: ParserState, word: str) -> bool:
     return stem(word) in common_stems() or so_far.knowledge.is_a_saying(word)
 
 
-def _how_near(so_far: SoFar, places: list[Span]) -> list[Span]:
-    """Understands how near it has to be, and returns which of the `places` that is measured from."""
+def _read_radius(so_far: ParserState, places: list[Span]) -> list[Span]:
+    """Recognise the search radius, and return the `places` that it is measured from."""
     measured_from = []
-    for found in list(nearness(so_far.reading)):
-        beside = [place for place in places if place.first == found.span.end or place.end == found.span.first]
-        if not (found.certain or beside) or not so_far.reading.is_free(found.span):
+    for radius in list(find_radii(so_far.reading)):
+        adjacent = [place for place in places if place.first == radius.span.end or place.end == radius.span.first]
+        if not (radius.certain or adjacent) or not so_far.reading.is_free(radius.span):
             continue
-        measured_from += beside
-        so_far.reading.take(found.span)
+        measured_from += adjacent
+        so_far.reading.take(radius.span)
         so_far.asks_where = True
-        if so_far.is_wanted("miles", value := f"{found.miles:g}"):
-            name = f"Within {value} mile{'' if found.miles == 1 else 's'}"
-            so_far.add("miles", value, found.span, name, preference=Preference("miles", within=found.miles))
+        if so_far.is_wanted("miles", value := f"{radius.miles:g}"):
+            name = f"Within {value} mile{'' if radius.miles == 1 else 's'}"
+            so_far.add("miles", value, radius.span, name, preference=Preference("miles", within=radius.miles))
     return measured_from
 
 
-def _near_me(so_far: SoFar) -> None:
+def _near_me(so_far: ParserState) -> None:
     words = so_far.reading.words
     for at in so_far.reading.left():
         after = words[at + 1 : at + 2]
@@ -149,8 +149,8 @@ def _near_me(so_far: SoFar) -> None:
             so_far.reading.take(Span(at, at + (1 if words[at] in ("nearby", "locally") else 2)))
 
 
-def _with_lead(reading: Reading, span: Span) -> Span:
-    """With what leads to a place: "near the", "close to"."""
+def _with_preposition(reading: TokenStream, span: Span) -> Span:
+    """Extend a place's span over a preceding "near the" or "close to"."""
     first, lead = span.first, span.first
     words = reading.words
     while lead and words[lead - 1] in _LEADING_TO_A_PLACE and reading.is_free(Span(lead - 1, lead)):

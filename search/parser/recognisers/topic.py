@@ -1,73 +1,73 @@
-"""What is wanted and for whom, by the names of the directory's own vocabularies and by phrases of ours; and what is not wanted."""
+"""Recognise needs, types, access and other facets by taxonomy names and parser phrases, including negated ones."""
 
 import re
 
 from search.lib.analysis import stem, stop_words, tokens
 from search.parser import vocabulary
 from search.parser.narrative import is_narrative
-from search.parser.negation import refusals, unwanted, with_need_not, with_no_good, with_not
-from search.parser.state import SoFar
-from search.parser.tokens import Reading, Span
-from search.parser.types import REFUSED
+from search.parser.negation import find_negations, negated_delivery, with_need_not, with_no_good, with_not
+from search.parser.state import ParserState
+from search.parser.tokens import Span, TokenStream
+from search.parser.types import NEGATION_PREFIX
 from search.query import Preference
 
-# A short form's meaning is no filter: this names it among the parts.
+# The `filter` name of a part that expands an abbreviation. It is not a real filter.
 MEANING = "meaning"
 HAPPENING = ("activity", "event")
-# Facets whose terms are things that are written about, under other names too.
-NAMES_OF_THINGS = frozenset({"need", "access", "language", "diagnosis"})
+# Facets whose terms also appear in listings' text, possibly as synonyms.
+TEXT_FACETS = frozenset({"need", "access", "language", "diagnosis"})
 _INSTEAD = re.compile(
     r"\b(?:instead of|rather than|as an alternative to|in place of) (?:a |an |the |going to )?(?:special |mainstream )?\w+"
 )
 _HAS_NOT = re.compile(
     r"\b(?:isnt|is not|not|hasnt got|has not got|doesnt have|does not have) (?:for )?(?:a |an |any )?$"
 )
-# A helpline is open today, and is not "on".
+# "What's on" excludes helplines, which are open but not "on".
 _WHATS_ON = re.compile(r"\b(?:whats|what is|wats|wots)\b")
 _ON = re.compile(r" on\b(?! (?:offer|a|an|his|her|my|the (?!\d|week))\b)")
 _RULED_OUT = re.compile(r"(?: (?:was|has|been|is))* ruled out\b")
-# "Not autistic enough" and "not autism diagnosed yet" deny no need.
+# "Not autistic enough" and "not autism diagnosed yet" do not negate the need.
 _NOT_YET = frozenset({"enough", "yet", "diagnosed", "diagnosis", "assessed", "assessment"})
-# Who wonders whether a child has a need looks for somebody who can tell.
+# Wondering whether a child has a need implies looking for an assessment.
 _WONDERING = re.compile(
     r"\b(?:(?:could|might|may|can|must) (?:it |he |she |this |they )?(?:be|have|has)|(?:is|are|has|have) (?:it|this|he|she|they)(?: got)?|(?:think|thinks|reckon|reckons|sure|wonder|"
     r"wondering|suspect|suspects|suspected|worried)(?: if| that)?(?: it| he| she| they| hes| shes| its| theyre| my \w+)?(?: is| are| has| have| got| might be| may be| could be| might have| may have| could have)?|"
     r"signs of|symptoms of|looks like|test for|tested for|tests for) (?:a |an |the |some )?$"
 )
-# "Speaks at home, never at school" tells where, and asks for nobody to come.
+# "Speaks at home, never at school" does not ask for home visits.
 _IS_AT_HOME = re.compile(
     r"\b(?:fine|ok|okay|good|speaks?|talks?|eats?|only|lives?|living|stuck|sat|sits?|stays?|staying|still|happens?|violent|meltdowns?|is|hes|shes|theyre|im) $"
 )
-# What is to be got, mended or learnt is looked for by its name, and is no wish about something else.
-_TO_BE_GOT = re.compile(
+# Something to be borrowed, repaired or learnt is a search term, not a filter.
+_ACQUIRE_BEFORE = re.compile(
     r"\b(?:hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?|"
     r"learn(?:ing)?|teach(?:ing)?) (?:us |me |him |her |them )?(?:to |a |an |the |his |her |my |our |some )*$"
 )
-_GOT = re.compile(
+_ACQUIRE_AFTER = re.compile(
     r" (?:hire|loan|repairs?|(?:is )?broken?|too small|class(?:es)?|courses?|lessons?|training|workshops?)\b"
 )
 _SPOKEN = frozenset({"speaking", "speaker", "speakers", "spoken", "language"})
 _SPEAKS = frozenset({"speak", "speaks", "speaking", "talks"})
 _HAS = frozenset({"with", "has", "have", "got", "having"})
-# Who asks is worried, or the family is: that is no need of the child's.
+# A worried parent does not mean a child with anxiety.
 _WORRIED = frozenset({"worried", "worry", "worries", "worrying"})
 _SOMEBODY_ELSE_IS = re.compile(
     r"\b(?:i|im|ive|we|were|weve|mum|mom|mam|dad|parents?|nan|gran|grandma|grandad|husband|wife|partner|teachers?|school|nursery|everyone)"
     r"(?: (?:am|is|are|been|both|all|so|very|really|a bit|getting|now|just|still))* $"
 )
-# What stands beside "hearing" where somebody hears or is heard of.
+# Words that make a neighbouring "hearing" a verb.
 _HEARD = frozenset(
     {"of", "keep", "keeps", "been", "that", "about", "from", "back", "how", "things", "this", "nothing", "it"}
 )
-# "Not hearing school", "other hearing people": who hears. "His hearing, school says" is about a child who does not.
+# "Hearing" as an adjective ("other hearing people"), unlike "his hearing, school says".
 _HEARS = frozenset({"not", "a", "the", "other", "with", "all", "for", "only", "and", "mostly"})
 _WHO_HEAR = frozenset(
     {"school", "schools", "people", "children", "kids", "world", "brother", "sister", "friends", "parents", "family"}
 )
 _ARTICLES = frozenset({"a", "an", "the", "my", "his", "her", "their", "our"})
-_WHERE_ONE_IS = frozenset({"to", "at", "from", "in", "after", "before", "of", "into", "off"})
-# "Nursery funding" is no nursery, as "special school pupils" are no school.
-_WHAT_GOES_WITH_IT = frozenset({
+_PREPOSITIONS = frozenset({"to", "at", "from", "in", "after", "before", "of", "into", "off"})
+# Nouns that make the type a modifier: "nursery funding" and "special school pupils" are not schools.
+_HEAD_NOUNS = frozenset({
     "kid", "kids", "pupil", "pupils", "child", "children", "student", "students", "boy", "girl", "teacher", "teachers",
     "staff", "funding", "fees", "fee", "costs", "money", "hours", "grant", "bill", "bills", "transport", "bus", "taxi",
     "uniform",
@@ -75,83 +75,84 @@ _WHAT_GOES_WITH_IT = frozenset({
 _WHO_IS_COPED_WITH = _ARTICLES | {"him", "them", "this", "it", "life", "things", "everything", "being"}
 
 
-def read_phrases(so_far: SoFar, *, before_names: bool) -> None:
-    """Our own phrases. What a thing is called, such as a club, is read after the names of needs."""
-    for found in list(vocabulary.phrase_meanings().find(so_far.reading)):
-        is_kind = found.meaning.filter == "kind"
-        # Who asks how to get to a nursery, or for a club for special school pupils, is not looking for one.
-        if is_kind == before_names or _is_in_a_saying(so_far, found.span):
+def read_phrases(so_far: ParserState, *, before_names: bool) -> None:
+    """Recognise the parser phrases. Listing types such as "club" are matched after need names, and the rest before."""
+    for match in list(vocabulary.phrase_meanings().find(so_far.reading)):
+        is_kind = match.meaning.filter == "kind"
+        # "Transport to nursery" and "club for special school pupils" are not searches for a school.
+        if is_kind == before_names or _is_in_long_phrase(so_far, match.span):
             continue
         if not (
             is_kind
-            and (_is_a_place_elsewhere(so_far.reading, found.span) or _is_what_is_hard(so_far.reading, found.span))
+            and (_is_context_only(so_far.reading, match.span) or _describes_difficulty(so_far.reading, match.span))
         ):
-            _mean(so_far, found.span, found.meaning)
+            _apply_meaning(so_far, match.span, match.meaning)
 
 
-def read_names(so_far: SoFar) -> None:
-    """Needs, access points and languages, by all that the directory calls them."""
-    for facet in vocabulary.NAMED:
+def read_names(so_far: ParserState) -> None:
+    """Recognise needs, access features and languages by their names and aliases."""
+    for facet in vocabulary.NAMED_FACETS:
         terms = so_far.knowledge.terms.get(facet, ())
-        for found in list(vocabulary.names(facet, terms).find(so_far.reading)):
-            if _is_somebody_elses_worry(so_far.reading, found.span):
-                so_far.reading.take(found.span)
-            elif not _is_part_of_a_verb(so_far.reading, found.span):
-                _mean(so_far, found.span, found.meaning)
+        for match in list(vocabulary.names(facet, terms).find(so_far.reading)):
+            if _is_somebody_elses_worry(so_far.reading, match.span):
+                so_far.reading.take(match.span)
+            elif not _is_part_of_a_verb(so_far.reading, match.span):
+                _apply_meaning(so_far, match.span, match.meaning)
 
 
-def read_short_forms(so_far: SoFar) -> None:
-    """Puts what a short form means here in its place, unless the family has switched that off."""
+def read_abbreviations(so_far: ParserState) -> None:
+    """Expand abbreviations in context, unless the user has removed the expansion."""
     old = [part.preference.ages[1] for part in so_far.parts if part.preference and part.preference.ages]
     for span, meaning in reversed(list(vocabulary.expansions(so_far.reading, old))):
         if so_far.is_wanted(MEANING, meaning):
             typed = so_far.reading.typed(span)
             so_far.add(MEANING, meaning, span, f"{typed} as “{meaning}”")
-            so_far.reading.stand_for(span.first, meaning)
+            so_far.reading.substitute(span.first, meaning)
 
 
-def read_refusals(so_far: SoFar) -> None:
-    """What something is wanted instead of may be written about, but is not looked for."""
+def read_negations(so_far: ParserState) -> None:
+    """Recognise negated terms. The object of "instead of" becomes an optional term."""
     for _, span in so_far.reading.find(_INSTEAD):
         so_far.count(span)
         so_far.reading.take(span)
-    for thing, span in list(refusals(so_far.reading)):
-        _refuse(so_far, thing, span)
+    for term, span in list(find_negations(so_far.reading)):
+        _negate(so_far, term, span)
 
 
-def read_whats_on(so_far: SoFar) -> None:
-    """Who asks what is on looks for things to do."""
+def read_whats_on(so_far: ParserState) -> None:
+    """Treat "what's on" as a search for things to do."""
     for _, span in so_far.reading.find(_WHATS_ON):
-        # A date may have taken the "on".
+        # A date may have consumed the "on".
         if _ON.match(so_far.reading.after(span.end)):
             so_far.prefer("kind", so_far.known("kind", HAPPENING), span, name="Things to do")
 
 
-def _is_in_a_saying(so_far: SoFar, span: Span) -> bool:
-    return any(each.first <= span.first and span.end <= each.end and each != span for each in so_far.long_sayings)
+def _is_in_long_phrase(so_far: ParserState, span: Span) -> bool:
+    return any(
+        phrase.first <= span.first and span.end <= phrase.end and phrase != span for phrase in so_far.long_phrases
+    )
 
 
-def _is_what_is_hard(reading: Reading, span: Span) -> bool:
-    """Whether it is something that a child cannot cope with ("crowds"), and no cry for help."""
+def _describes_difficulty(reading: TokenStream, span: Span) -> bool:
+    """Return whether the phrase is "cannot cope with" something such as crowds, which is not a cry for help."""
     after = reading.words[span.end : span.end + 2]
     return len(after) == 2 and after[0] == "with" and after[1] not in _WHO_IS_COPED_WITH
 
 
-def _is_a_place_elsewhere(reading: Reading, span: Span) -> bool:
+def _is_context_only(reading: TokenStream, span: Span) -> bool:
     before = [word for word in reading.words[max(0, span.first - 2) : span.first] if word not in _ARTICLES]
     after = reading.words[span.end : span.end + 1]
-    return bool(before and before[-1] in _WHERE_ONE_IS) or bool(after and after[0] in _WHAT_GOES_WITH_IT)
+    return bool(before and before[-1] in _PREPOSITIONS) or bool(after and after[0] in _HEAD_NOUNS)
 
 
-def _is_somebody_elses_worry(reading: Reading, span: Span) -> bool:
+def _is_somebody_elses_worry(reading: TokenStream, span: Span) -> bool:
     return _WORRIED.issuperset(reading.words[span.first : span.end]) and bool(
         _SOMEBODY_ELSE_IS.search(reading.before(span.first))
     )
 
 
-def _is_part_of_a_verb(reading: Reading, span: Span) -> bool:
-    """Whether it is a verb's "down" ("turned down"), not what is short for a syndrome ("with down"); or "sick of hearing
-    that", not what a deaf child lacks."""
+def _is_part_of_a_verb(reading: TokenStream, span: Span) -> bool:
+    """Return whether "down" or "hearing" is not a need here: "turned down", "sick of hearing that"."""
     words = reading.words
     before, after = words[max(0, span.first - 1) : span.first], words[span.end : span.end + 1]
     if words[span.first : span.end] == ["hearing"]:
@@ -161,65 +162,65 @@ def _is_part_of_a_verb(reading: Reading, span: Span) -> bool:
     return words[span.first : span.end] == ["down"] and not (before and before[0] in _HAS)
 
 
-def _mean(so_far: SoFar, span: Span, meaning: vocabulary.Meaning) -> None:
+def _apply_meaning(so_far: ParserState, span: Span, meaning: vocabulary.Meaning) -> None:
     codes = so_far.known(meaning.filter, meaning.codes)
-    if not codes or not so_far.reading.is_free(span) or _is_to_be_got(so_far.reading, span, meaning):
+    if not codes or not so_far.reading.is_free(span) or _is_search_object(so_far.reading, span, meaning):
         return
-    # "A non autistic brother" may want a group for brothers of autistic children, or any other.
+    # "A non autistic brother" may want a siblings' group or any other, so add no filter.
     if so_far.reading.words[span.first - 1 : span.first] == ["non"]:
         so_far.reading.take(Span(span.first - 1, span.end))
         return
-    if whole := _refusing(so_far.reading, meaning.filter, span):
-        # Who needs no hoist has nothing against one.
+    if whole := _negation_span(so_far.reading, meaning.filter, span):
+        # Not needing a hoist does not exclude venues that have one.
         if meaning.filter != "access":
             so_far.prefer(meaning.filter, codes, whole, refused=True)
         so_far.reading.take(whole)
         return
-    # "Not just autism" is autism too.
+    # "Not just autism" still includes autism.
     if meaning.filter != "need" and (whole := with_need_not(so_far.reading, span)):
         so_far.reading.take(whole)
         return
     if meaning.filter == "need" and _WONDERING.search(so_far.reading.before(span.first)):
         so_far.asides.append("assessment")
-    if _only_tells_how(so_far.reading, span, meaning):
+    if _is_descriptive(so_far.reading, span, meaning):
         return
-    said = " ".join(_telling(so_far, span))
-    if meaning.counted and meaning.filter in NAMES_OF_THINGS:
-        said = _full_name(so_far, meaning.filter, codes[0], said)
-        so_far.asides.append(said)
+    text = " ".join(_content_words(so_far, span))
+    if meaning.counted and meaning.filter in TEXT_FACETS:
+        text = _full_name(so_far, meaning.filter, codes[0], text)
+        so_far.asides.append(text)
     elif meaning.counted:
         so_far.count(span)
     whole = _with_speaking(so_far.reading, span) if meaning.filter == "language" else span
-    so_far.prefer(meaning.filter, codes, whole, words=said if meaning.counted else "")
+    so_far.prefer(meaning.filter, codes, whole, words=text if meaning.counted else "")
     so_far.reading.take(whole)
 
 
-def _only_tells_how(reading: Reading, span: Span, meaning: vocabulary.Meaning) -> bool:
-    """Whether it tells how or where something happened, and asks for no help in that way."""
+def _is_descriptive(reading: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
+    """Return whether the phrase describes how or where something happened, instead of requesting it."""
     if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(reading.before(span.first)):
         return True
     return meaning.filter in ("delivery", "carer") and is_narrative(reading, span)
 
 
-def _refusing(reading: Reading, facet: str, span: Span) -> Span | None:
-    """All that says that what is named there is not wanted, or not so; None where nothing does."""
+def _negation_span(reading: TokenStream, facet: str, span: Span) -> Span | None:
+    """Return the span including its negation, or None if it is not negated."""
     if facet == "need":
-        return _denied(reading, span)
+        return _negated_need(reading, span)
     if facet == "delivery":
-        return unwanted(reading, span) or with_no_good(reading, span)
+        return negated_delivery(reading, span) or with_no_good(reading, span)
     return with_not(reading, span) if facet in ("kind", "access") else None
 
 
-def _is_to_be_got(reading: Reading, span: Span, meaning: vocabulary.Meaning) -> bool:
-    """Whether it is the thing itself that is looked for ("borrow a wheelchair", "sign language classes")."""
+def _is_search_object(reading: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
+    """Return whether the term is itself being sought: "borrow a wheelchair", "sign language classes"."""
     if meaning.filter not in ("access", "language"):
         return False
     after = reading.after(span.end)
-    return bool(_TO_BE_GOT.search(reading.before(span.first)) or _GOT.match(after))
+    return bool(_ACQUIRE_BEFORE.search(reading.before(span.first)) or _ACQUIRE_AFTER.match(after))
 
 
-def _with_speaking(reading: Reading, language: Span) -> Span:
-    """A language with what only says that it is one: "Polish speaking", "speaks Urdu"."""
+def _with_speaking(reading: TokenStream, language: Span) -> Span:
+    """Extend a language's span over "speaking" or "speaks"."""
     words, first, end = reading.words, language.first, language.end
     if words[end : end + 1] and words[end] in _SPOKEN and reading.is_free(Span(end, end + 1)):
         end += 1
@@ -228,44 +229,46 @@ def _with_speaking(reading: Reading, language: Span) -> Span:
     return Span(first, end)
 
 
-def _denied(reading: Reading, need: Span) -> Span | None:
-    """All that says that somebody has not got a need ("he isnt autistic"); None where nothing does."""
+def _negated_need(reading: TokenStream, need: Span) -> Span | None:
+    """Return the span that denies a need ("he isnt autistic"), or None."""
     if reading.words[need.end : need.end + 1] and reading.words[need.end] in _NOT_YET:
         return None
     if reading.words[need.first : need.end] in (["hearing"], ["hear"], ["seeing"], ["see"]):
-        return None  # who is not hearing has the need
+        return None  # "Not hearing" is the need itself.
     if ruled_out := _RULED_OUT.match(reading.after(need.end)):
         return Span(need.first, need.end + ruled_out[0].count(" "))
     before = reading.before(need.first)
-    found = _HAS_NOT.search(before)
-    whole = Span(before[: found.start()].count(" "), need.end) if found else None
+    match = _HAS_NOT.search(before)
+    whole = Span(before[: match.start()].count(" "), need.end) if match else None
     return whole if whole and reading.is_free(whole) else None
 
 
-def _full_name(so_far: SoFar, facet: str, code: str, said: str) -> str:
-    """The name of which `said` is a part, since "downs" alone is "down" too; `said` where the name is a list."""
+def _full_name(so_far: ParserState, facet: str, code: str, text: str) -> str:
+    """Expand part of a term's name to the whole, since "downs" alone stems to "down". Names that are lists are not
+    used.
+    """
     name = so_far.knowledge.name_of(facet, code)
-    if "," in name or " and " in name or not set(tokens(said)) < set(tokens(name)):
-        return said
+    if "," in name or " and " in name or not set(tokens(text)) < set(tokens(name)):
+        return text
     return name
 
 
-def _refuse(so_far: SoFar, thing: Span, span: Span) -> None:
-    """What is refused sinks: of a form, such as a club, by its codes, of anything else what is named so."""
+def _negate(so_far: ParserState, term: Span, span: Span) -> None:
+    """Add a negated preference: by code for a listing type such as "club", and otherwise by name."""
     if not so_far.reading.is_free(span):
         return
-    words = so_far.reading.words[thing.first : thing.end]
+    words = so_far.reading.words[term.first : term.end]
     form = vocabulary.phrase_meanings().whole(tuple(map(stem, words)))
     if form and form.filter == "kind":
         so_far.prefer("kind", form.codes, span, refused=True)
-    elif so_far.is_wanted("words", value := f"{REFUSED}{'-'.join(words)}"):
-        said = " ".join(words)
-        preference = Preference("words", words=said, concepts=so_far.knowledge.concepts(said), refused=True)
-        so_far.add("words", value, span, f"Not {said}", preference=preference)
+    elif so_far.is_wanted("words", value := f"{NEGATION_PREFIX}{'-'.join(words)}"):
+        text = " ".join(words)
+        preference = Preference("words", words=text, concepts=so_far.knowledge.concepts(text), refused=True)
+        so_far.add("words", value, span, f"Not {text}", preference=preference)
     so_far.reading.take(span)
 
 
-def _telling(so_far: SoFar, span: Span) -> list[str]:
+def _content_words(so_far: ParserState, span: Span) -> list[str]:
     words = so_far.reading.words[span.first : span.end]
     if so_far.knowledge.is_a_saying(" ".join(words)):
         return words

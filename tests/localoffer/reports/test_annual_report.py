@@ -45,7 +45,7 @@ from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.exports import as_csv
 from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need
-from search.unmet_needs.summary import Asking
+from search.unmet_needs.summary import SearchSummary
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
@@ -194,7 +194,7 @@ def test_unmet_needs_cover_the_year_and_suppress_small_numbers() -> None:
         (date(2026, 4, 1), "adhd", 3),
         (date(2026, 10, 1), "autism", 50),
     ):
-        count_unmet_need(asking=Asking((("need", code),), "5-10", "CV6"), month=month, times=times)
+        count_unmet_need(asking=SearchSummary((("need", code),), "5-10", "CV6"), month=month, times=times)
 
     values = figures()
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from search import registry
 from search.documents import FACETS
 from search.pipeline import filters
-from search.pipeline.parameters import CHOICES_READ
+from search.pipeline.parameters import MAX_CHOICES
 from tests.properties import examples
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -90,7 +90,7 @@ def test_invalid_page_number_returns_a_valid_page(client, page):
 def test_query_count_is_bounded_with_every_filter(client, django_assert_max_num_queries, url, queries):
     codes = [(facet, term.code) for facet in FACETS for term in registry.vocabulary(facet)]
     negated = [(facet, f"not-{code}") for facet, code in codes]
-    unwanted = [("words", f"not-{number}") for number in range(CHOICES_READ)]
+    unwanted = [("words", f"not-{number}") for number in range(MAX_CHOICES)]
 
     with django_assert_max_num_queries(queries):
         response = client.get(f"{url}?{urlencode([*codes, *negated, *unwanted])}")

@@ -69,7 +69,7 @@ def test_the_same_form_counts_once(client):
 
 
 def test_rate_limited_submission_is_explained(client, monkeypatch):
-    monkeypatch.setattr(unmet_need_actions, "MOST_AN_HOUR", 1)
+    monkeypatch.setattr(unmet_need_actions, "MAX_PER_HOUR", 1)
     tap(client, q="swimming for autism")
 
     _, _, response = tap(client, q="swimming for autism")

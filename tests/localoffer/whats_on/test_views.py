@@ -19,7 +19,7 @@ from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import MAX_DAYS, parse_selection
 from localoffer.whats_on.presenters import PAGE_SIZE
 from search.lib.dates import LONDON
-from search.pipeline.parameters import Asked
+from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest
 from tests.localoffer.support.council import TODAY, access_term, at, key, page, text, topics
 from tests.localoffer.support.feeds import a_service
@@ -166,7 +166,7 @@ def test_date_range_is_always_future_ordered_and_bounded(query: dict[str, str], 
     parameters = QueryDict(mutable=True)
     parameters.update(query)
 
-    with patch("localoffer.whats_on.filters.read_parameters", return_value=Asked(SearchRequest())):
+    with patch("localoffer.whats_on.filters.read_parameters", return_value=SearchParameters(SearchRequest())):
         parsed = parse_selection(parameters, today=today, breaks=())
 
     assert today <= parsed.span.first <= parsed.span.last < parsed.span.first + timedelta(days=MAX_DAYS)

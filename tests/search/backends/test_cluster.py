@@ -8,7 +8,7 @@ from search.backends.elasticsearch.backend import ClusterEngine
 from search.backends.elasticsearch.client import ClusterUnavailableError, connect
 from search.backends.elasticsearch.mapping import MAX_SORT_LENGTH
 from search.documents import SearchDocument
-from search.query import Concept, SearchRequest, Way
+from search.query import Concept, SearchRequest, Variant
 
 
 def guide(document_id: str, title: str = "Guide", **more) -> SearchDocument:
@@ -108,7 +108,7 @@ class TestOnACluster:
 
     def test_a_question_that_is_too_long_for_it_is_no_trouble_of_the_cluster(self, cluster):
         cluster.put("test", [guide("one")])
-        ways = tuple(Way((f"token{number}", "more"), apart=True) for number in range(3000))
+        ways = tuple(Variant((f"token{number}", "more"), apart=True) for number in range(3000))
 
         with pytest.raises(ClusterUnavailableError) as refused:
             cluster.search(SearchRequest("guide", concepts=(Concept(ways),)))

@@ -9,7 +9,7 @@ from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.embedded.columns import rows_of
 from search.backends.embedded.matching import ConceptMatcher
 from search.documents import SearchDocument
-from search.query import bare
+from search.query import literal_concepts
 from search.ranking import weights
 
 WORDS = ("swim", "music", "autism", "sleep", "court", "of")
@@ -43,8 +43,8 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
 
     with engine._snapshot() as (link, columns):
         for words in ("swim", "music sleep", "of"):
-            sought = ConceptMatcher(link, columns, bare(words))
-            query = " AND ".join(f'"{concept.ways[0].tokens[0]}"' for concept in bare(words))
+            sought = ConceptMatcher(link, columns, literal_concepts(words))
+            query = " AND ".join(f'"{concept.ways[0].tokens[0]}"' for concept in literal_concepts(words))
             theirs = dict(
                 link.execute(
                     "SELECT rowid, -bm25(text, ?, ?, ?, ?) FROM text WHERE text MATCH ?", (*weights().texts, query)
@@ -59,7 +59,7 @@ def test_what_is_said_in_the_long_text_alone_names_nothing(embedded):
     embedded.put("test", [document(1, ("swim", "", "", "music")), document(2, ("music", "", "", "swim"))])
 
     with embedded._snapshot() as (link, columns):
-        sought = ConceptMatcher(link, columns, bare("music"))
+        sought = ConceptMatcher(link, columns, literal_concepts("music"))
         [row] = rows_of(sought.with_all(naming=True)).tolist()
 
         assert link.execute("SELECT id FROM document WHERE row = ?", (row,)).fetchone() == ("2",)

@@ -206,7 +206,7 @@ def test_a_score_that_is_not_a_number_counts_as_danger(monkeypatch):
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 2
     assert not crisis_detection.detect_themes(ordinary)
 
-    monkeypatch.setattr(long_text, "judged", lambda said, weights: np.array([[np.nan]]))
+    monkeypatch.setattr(long_text, "classification_head", lambda said, weights: np.array([[np.nan]]))
 
     assert crisis_detection.detect_themes(ordinary)
 
@@ -376,7 +376,7 @@ def test_the_model_learns_which_words_tell(monkeypatch):
     told = [("she was wrecked", True), ("he was wrecked", True), ("she was happy", False), ("he was happy", False)]
     monkeypatch.setattr(crisis_classifier, "examples", lambda: told)
 
-    weights = crisis_classifier.learned()
+    weights = crisis_classifier.train()
 
     assert weights["wreck"] > 0 > weights["happi"]
 

@@ -218,7 +218,7 @@ def test_an_earlier_version_can_be_brought_back():
     SynonymGroup.objects.create(term="autism", same="ASD")
     synonym_actions.publish(by=None)
 
-    synonym_actions.bring_back(version=first)
+    synonym_actions.restore_version(version=first)
     third = synonym_actions.publish(by=None)
 
     assert (third.number, third.groups) == (3, first.groups)

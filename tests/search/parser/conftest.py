@@ -3,7 +3,7 @@ from datetime import date
 import pytest
 
 from search.documents import Point
-from search.parser import Knowledge, PlaceNamed
+from search.parser import ParserContext, PlaceMention
 from search.parser.tokens import Span
 from search.query import Near
 from search.registry import SchoolBreak, Term
@@ -41,12 +41,12 @@ def places(typed):
             name = " ".join(typed[first : first + length])
             if name in PLACES:
                 near = Near(Point(52.4, -1.5), name.upper() if name[:2] == "cv" else name.title())
-                found.append(PlaceNamed(Span(first, first + length), near, PLACES[name]))
+                found.append(PlaceMention(Span(first, first + length), near, PLACES[name]))
             if name == "cv6 9zz":
-                found.append(PlaceNamed(Span(first, first + length), None, certain=True))
+                found.append(PlaceMention(Span(first, first + length), None, certain=True))
     return found
 
 
 @pytest.fixture(scope="session")
-def knowledge() -> Knowledge:
-    return Knowledge(today=TODAY, terms=TERMS, breaks=BREAKS, places=places, area="Coventry")
+def knowledge() -> ParserContext:
+    return ParserContext(today=TODAY, terms=TERMS, breaks=BREAKS, places=places, area="Coventry")

@@ -4,12 +4,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.parser.recognisers.age import OLDEST_UNSAID, ages, impossible
-from search.parser.tokens import Reading
+from search.parser.recognisers.age import MAX_IMPLICIT_AGE, find_ages, find_invalid_ages
+from search.parser.tokens import TokenStream
 
 
 def read(text):
-    return [each.value for each in ages(Reading(text))]
+    return [each.value for each in find_ages(TokenStream(text))]
 
 
 @pytest.mark.parametrize(
@@ -97,13 +97,13 @@ def test_other_numbers_are_no_ages(typed):
 
 @pytest.mark.parametrize("typed", ["age 400", "aged 121", "999 year old"])
 def test_an_age_nobody_has_is_said(typed):
-    reading = Reading(typed)
+    reading = TokenStream(typed)
 
-    assert [said for said, _ in impossible(reading)]
-    assert list(ages(reading)) == []
+    assert [said for said, _ in find_invalid_ages(reading)]
+    assert list(find_ages(reading)) == []
 
 
-@given(st.integers(0, OLDEST_UNSAID))
+@given(st.integers(0, MAX_IMPLICIT_AGE))
 def test_every_age_of_a_young_person_is_read(age):
     assert read(f"{age} year old") == [str(age)]
     assert read(f"aged {age}") == [str(age)]
@@ -111,7 +111,7 @@ def test_every_age_of_a_young_person_is_read(age):
 
 @given(st.text())
 def test_no_text_breaks_it_and_ranges_are_in_order(text):
-    for found in ages(Reading(text)):
+    for found in find_ages(TokenStream(text)):
         assert 0 <= found.lowest <= found.highest
         assert found.name
 
@@ -121,4 +121,4 @@ def test_no_text_breaks_it_and_ranges_are_in_order(text):
     [("14 with reading age of 7", 14), ("hes 15 but like a 5 year old", 15), ("he is 19 day activities", 19)],
 )
 def test_how_old_somebody_seems_is_not_their_age(typed, age):
-    assert [each.lowest for each in ages(Reading(typed))] == [age]
+    assert [each.lowest for each in find_ages(TokenStream(typed))] == [age]

@@ -5,12 +5,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.parser import parse_query
-from search.parser.recognisers.cost import costs
-from search.parser.tokens import Reading
+from search.parser.recognisers.cost import find_costs
+from search.parser.tokens import TokenStream
 
 
 def read(text):
-    return [each.code for each in costs(Reading(text)) if each.code]
+    return [each.code for each in find_costs(TokenStream(text)) if each.code]
 
 
 @pytest.mark.parametrize(

@@ -9,19 +9,19 @@ from hypothesis import strategies as st
 from search.parser import parse_query
 from search.parser.dates.days import DAYS, find_days
 from search.parser.dates.school_holidays import named_day
-from search.parser.tokens import Reading
+from search.parser.tokens import TokenStream
 from tests.search.parser.conftest import BREAKS, TODAY
 
 
 def read(text, today=TODAY):
     return [
         (("not ", "")[not each.refused] + each.filter, each.codes)
-        for each in find_days(Reading(text), today=today, breaks=BREAKS)
+        for each in find_days(TokenStream(text), today=today, breaks=BREAKS)
     ]
 
 
 def dates(text, today=TODAY):
-    return [each.dates for each in find_days(Reading(text), today=today, breaks=BREAKS)]
+    return [each.dates for each in find_days(TokenStream(text), today=today, breaks=BREAKS)]
 
 
 @pytest.mark.parametrize(
@@ -131,7 +131,7 @@ def test_english_holidays_fall_on_their_days(name, year, day):
 
 @given(st.text(), st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)))
 def test_no_text_and_no_day_breaks_it(text, today):
-    for found in find_days(Reading(text), today=today, breaks=BREAKS):
+    for found in find_days(TokenStream(text), today=today, breaks=BREAKS):
         assert found.codes
         assert all(first <= last for first, last in found.dates)
 

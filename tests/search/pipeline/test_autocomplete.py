@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from search import registry
 from search.indexing import outbox
 from search.models import SynonymGroup, SynonymVersion
-from search.pipeline.autocomplete import MOST, suggestions
+from search.pipeline.autocomplete import MAX_SUGGESTIONS, suggestions
 from search.registry import Term
 from search.synonyms.actions import publish
 from tests.properties import examples
@@ -102,7 +102,7 @@ def test_a_slip_that_editors_noted_is_not_offered():
 @settings(max_examples=examples(60), suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.text(max_size=60))
 def test_no_text_raises(typed):
-    assert len(suggestions(typed)) <= MOST
+    assert len(suggestions(typed)) <= MAX_SUGGESTIONS
 
 
 @pytest.mark.urls("cms.urls")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from search.pipeline.exact_title import named_first
+from search.pipeline.exact_title import promote_title_matches
 from search.query import Hit, SearchRequest, SearchResult
 
 
@@ -10,7 +10,7 @@ def shown(question, *titles, total=2, sort="best", closed=False):
     hits = tuple(
         Hit(title, "service", title, "/", "", "place", closed=closed and at > 0) for at, title in enumerate(titles)
     )
-    result = named_first(SearchResult(total, 1, 1, hits), SearchRequest(question=question, sort=sort))
+    result = promote_title_matches(SearchResult(total, 1, 1, hits), SearchRequest(question=question, sort=sort))
     return [hit.title for hit in result.hits]
 
 

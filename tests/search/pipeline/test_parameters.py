@@ -11,7 +11,7 @@ from search import registry
 from search.documents import SearchDocument
 from search.pipeline import parameters as pipeline_parameters
 from search.pipeline.parameters import read_parameters
-from search.query import bare
+from search.query import literal_concepts
 from search.registry import Term
 
 PARAMETERS = ["q", "near", "miles", "age", "need", "topic", "kind", "access", "day", "cost", "sort", "page", "literal"]
@@ -127,19 +127,19 @@ def test_an_age_that_makes_no_sense_leaves_the_one_in_the_question():
 
 @pytest.mark.parametrize("page", ["-1", "0", "abc", "", "1.5", "inf", "9" * 5000])
 def test_a_page_that_is_none_is_the_first(page):
-    assert read(f"page={page}").request.page in (1, pipeline_parameters.LAST_PAGE)
+    assert read(f"page={page}").request.page in (1, pipeline_parameters.MAX_PAGE)
 
 
 def test_of_a_repeated_single_parameter_the_last_counts():
     assert read("q=one&q=zither&age=3&age=4").request == pipeline_parameters.SearchRequest(
-        words="zither", concepts=bare("zither"), question="zither", age=4
+        words="zither", concepts=literal_concepts("zither"), question="zither", age=4
     )
 
 
 def test_too_many_words_are_cut_and_said():
     asked = read("q=" + "+".join(["word"] * 10_000))
 
-    assert len(asked.request.meant) <= pipeline_parameters.LONGEST_QUESTION
+    assert len(asked.request.meant) <= pipeline_parameters.MAX_QUERY_LENGTH
     assert [problem.parameter for problem in asked.problems] == ["q"]
 
 

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.documents import DAY_PARTS, FACETS, DocumentPlace, Point, SearchDocument
-from search.query import FILL_BELOW, PAGE_SIZE, Near, Preference, SearchRequest, bare
+from search.query import BACKFILL_THRESHOLD, PAGE_SIZE, Near, Preference, SearchRequest, literal_concepts
 from tests.search.support import brute_force
 
 CODES = {
@@ -69,7 +69,7 @@ preferences = st.one_of(
     st.builds(Preference, st.just("day"), st.just(("saturday",)), refused=st.just(True)),
     st.just(Preference("time", ("morning",), on_days=("monday",))),
     st.just(Preference("miles", within=3.0)),
-    st.just(Preference("words", words="swimming", concepts=bare("swimming"), refused=True)),
+    st.just(Preference("words", words="swimming", concepts=literal_concepts("swimming"), refused=True)),
     st.builds(
         Preference,
         st.just("day"),
@@ -134,8 +134,8 @@ def _equals_brute_force(answer, held, request):
     assert len(shown) == len(set(shown))
     full = [document for document in chosen if brute_force.has_all_words(document, request)]
     enough = full if request.sort == "best" else chosen
-    assert expected.issuperset(shown) or len(enough) < FILL_BELOW
-    if len(expected) < FILL_BELOW:
+    assert expected.issuperset(shown) or len(enough) < BACKFILL_THRESHOLD
+    if len(expected) < BACKFILL_THRESHOLD:
         assert expected.issubset(shown)
     for hit in answer.hits:
         document = by_id[hit.id]
@@ -209,7 +209,7 @@ def test_what_is_refused_by_name_stands_last(index):
     for name, title in (("pool", "Swimming club"), ("gym", "Gym club")):
         index.put("test", [SearchDocument(id=name, kind="activity", url="/", title=title)])
 
-    refused = Preference("words", words="swimming", concepts=bare("swimming"), refused=True)
+    refused = Preference("words", words="swimming", concepts=literal_concepts("swimming"), refused=True)
     answer = index.search(SearchRequest("club", preferences=(refused,)))
 
     assert [(hit.id, hit.lacks) for hit in answer.hits] == [("gym", ()), ("pool", (refused,))]

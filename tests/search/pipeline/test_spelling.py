@@ -35,7 +35,7 @@ def directory(db, shelf):
 
 
 def corrected(text):
-    found = spelling.corrected(text)
+    found = spelling.correct_spelling(text)
     return found.text if found else text
 
 
@@ -194,7 +194,7 @@ def test_a_place_is_no_slip_of_two_words(directory):
 
 @pytest.mark.usefixtures("directory")
 def test_what_understanding_knows_is_left_alone():
-    assert spelling.corrected("dislexia", also_known=frozenset({"dislexia"})) is None
+    assert spelling.correct_spelling("dislexia", also_known=frozenset({"dislexia"})) is None
 
 
 def test_no_text_raises(directory):

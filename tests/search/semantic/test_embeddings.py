@@ -21,14 +21,14 @@ def document(document_id: str, title: str, **more) -> SearchDocument:
 
 
 def nearness(question: str, title: str) -> float:
-    asked = embeddings.of(question)
+    asked = embeddings.embed_query(question)
     assert asked is not None
-    return embeddings.nearness(asked, embeddings.as_rows([embeddings.of_document(document("it", title))]))[0]
+    return embeddings.cosine_similarity(asked, embeddings.as_rows([embeddings.embed_document(document("it", title))]))[0]
 
 
 @given(st.text(max_size=400))
 def test_every_text_has_a_direction_of_one_unit_or_none(text):
-    direction = embeddings.of(text)
+    direction = embeddings.embed_query(text)
 
     assert direction is None or np.linalg.norm(direction) == pytest.approx(1, abs=1e-3)
 
@@ -39,14 +39,14 @@ def test_every_text_has_a_direction_of_one_unit_or_none(text):
     )
 )
 def test_in_a_short_question_the_order_of_words_says_nothing(said):
-    assert np.allclose(embeddings.of(" ".join(said)), embeddings.of(" ".join(reversed(said))), atol=1e-4)
+    assert np.allclose(embeddings.embed_query(" ".join(said)), embeddings.embed_query(" ".join(reversed(said))), atol=1e-4)
 
 
 @given(st.text(max_size=80), st.text(max_size=80), st.floats(0, 50), st.floats(0, 1))
 def test_what_a_text_is_about_never_takes_worth_away(question, title, score, left):
-    kept = embeddings.as_rows([embeddings.of_document(document("it", title))])
-    if (asked := embeddings.of(question)) is not None:
-        assert embeddings.worth(np.array([score]), np.array([left]), embeddings.nearness(asked, kept))[0] >= score
+    kept = embeddings.as_rows([embeddings.embed_document(document("it", title))])
+    if (asked := embeddings.embed_query(question)) is not None:
+        assert embeddings.hybrid_score(np.array([score]), np.array([left]), embeddings.cosine_similarity(asked, kept))[0] >= score
 
 
 @given(st.binary(min_size=embeddings.width(), max_size=embeddings.width()))
@@ -71,8 +71,8 @@ NOTHING_KNOWN = "zzzz qqqq"
 
 
 def test_words_that_nobody_knows_mean_nothing():
-    assert embeddings.of(NOTHING_KNOWN) is None
-    assert embeddings.of_document(document("it", NOTHING_KNOWN)) == bytes(embeddings.width())
+    assert embeddings.embed_query(NOTHING_KNOWN) is None
+    assert embeddings.embed_document(document("it", NOTHING_KNOWN)) == bytes(embeddings.width())
 
 
 def shown(index, request: SearchRequest) -> list[str]:

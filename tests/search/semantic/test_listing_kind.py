@@ -18,17 +18,17 @@ from search.semantic import listing_kind, topics
     ],
 )
 def test_a_listing_reads_like_its_kind(text, told):
-    assert told in listing_kind.told(text)
+    assert told in listing_kind.infer_kinds(text)
 
 
 @pytest.mark.parametrize("text", ["Wheelchair Service. Repairs and new cushions.", "Appeals to the tribunal.", "", "?"])
 def test_what_is_none_of_them_reads_like_none(text):
-    assert listing_kind.told(text) == frozenset()
+    assert listing_kind.infer_kinds(text) == frozenset()
 
 
 @given(st.text())
 def test_no_text_raises(text):
-    listing_kind.told(text)
+    listing_kind.infer_kinds(text)
 
 
 def test_each_kind_is_made_of_things_that_are_known():

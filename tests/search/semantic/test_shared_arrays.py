@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from search.semantic import long_query_topics, shared_arrays, shared_layers
-from search.semantic.shared_arrays import shared
+from search.semantic.shared_arrays import load_shared
 
 
 @pytest.fixture
@@ -34,8 +34,8 @@ def is_mapped(array) -> bool:
 
 
 def test_what_one_process_made_the_next_maps(packed):
-    shared(packed, made)
-    again = shared(packed, never)
+    load_shared(packed, made)
+    again = load_shared(packed, never)
     assert {name: array.tolist() for name, array in again.items()} == {
         name: array.tolist() for name, array in made().items()
     }
@@ -43,26 +43,26 @@ def test_what_one_process_made_the_next_maps(packed):
 
 
 def test_another_file_is_made_anew_and_takes_the_place_of_the_old(packed, settings):
-    shared(packed, made)
+    load_shared(packed, made)
     np.savez_compressed(packed, small=np.arange(7, dtype=np.int8))
-    assert shared(packed, lambda: {"new": np.ones(2)})["new"].tolist() == [1, 1]
+    assert load_shared(packed, lambda: {"new": np.ones(2)})["new"].tolist() == [1, 1]
     assert len(list(settings.DATA_DIR.iterdir())) == 1
 
 
 def test_every_account_of_the_machine_may_read_what_one_wrote(packed, settings):
-    shared(packed, made)
+    load_shared(packed, made)
     [written] = settings.DATA_DIR.iterdir()
     assert written.stat().st_mode & 0o444 == 0o444
 
 
 def test_what_cannot_be_read_is_no_trouble(packed, monkeypatch):
-    shared(packed, made)
+    load_shared(packed, made)
 
     def refused(*_, **__):
         raise PermissionError("Permission denied")
 
     monkeypatch.setattr(shared_arrays.np, "load", refused)
-    assert shared(packed, made)["odd"].tolist() == [0, 1, 2, 3, 4]
+    assert load_shared(packed, made)["odd"].tolist() == [0, 1, 2, 3, 4]
 
 
 def test_where_nothing_can_be_written_each_process_holds_its_own(packed, monkeypatch, settings):
@@ -70,7 +70,7 @@ def test_where_nothing_can_be_written_each_process_holds_its_own(packed, monkeyp
         raise OSError("No space left on device")
 
     monkeypatch.setattr(shared_arrays.os, "fsync", full)
-    assert shared(packed, made)["odd"].tolist() == [0, 1, 2, 3, 4]
+    assert load_shared(packed, made)["odd"].tolist() == [0, 1, 2, 3, 4]
     assert not list(settings.DATA_DIR.iterdir())
 
 

@@ -18,10 +18,10 @@ from search.training import topics, word_vectors
     ],
 )
 def test_a_text_is_about_a_thing_whatever_words_it_has(text, thing):
-    direction = embeddings.direction(text)
+    direction = embeddings.word_vector(text)
     assert direction is not None
 
-    shares = semantic_topics.shares(direction)
+    shares = semantic_topics.probabilities(direction)
 
     assert semantic_topics.names()[int(shares.argmax())] == thing
     assert shares.sum() == pytest.approx(1)
@@ -34,7 +34,7 @@ def test_every_thing_that_is_asked_for_is_known():
 def test_things_are_told_apart_by_what_was_said_of_each():
     said = np.eye(3, dtype=np.float32)[[0, 0, 1, 1, 2, 2]]
 
-    weights, bias = topics.learned(said, np.array([0, 0, 1, 1, 2, 2]))
+    weights, bias = topics.train(said, np.array([0, 0, 1, 1, 2, 2]))
 
     assert (said @ weights.T + bias).argmax(axis=1).tolist() == [0, 0, 1, 1, 2, 2]
 
@@ -48,7 +48,7 @@ def test_things_are_told_apart_by_what_was_said_of_each():
     ],
 )
 def test_a_long_question_is_about_a_thing_that_no_word_of_it_names(text, thing):
-    shares = long_query_topics.shares(text)
+    shares = long_query_topics.probabilities(text)
 
     assert semantic_topics.names()[int(shares.argmax())] == thing
     assert shares.sum() == pytest.approx(1, abs=1e-4)
@@ -57,7 +57,7 @@ def test_a_long_question_is_about_a_thing_that_no_word_of_it_names(text, thing):
 def test_what_else_helps_is_looked_for_too():
     friendship = np.array([name == "friendship" for name in semantic_topics.names()], np.float32)
 
-    shares = dict(zip(semantic_topics.names(), semantic_topics.with_what_else_helps(friendship), strict=True))
+    shares = dict(zip(semantic_topics.names(), semantic_topics.with_related_topics(friendship), strict=True))
 
     assert shares["friendship"] > shares["youth club"] > shares["haircuts"] == 0
     assert sum(shares.values()) == pytest.approx(1)
@@ -67,7 +67,7 @@ def test_a_reader_learns_what_tells_things_apart():
     meant = np.eye(4, dtype=np.float32)[[0, 1, 2, 3]].repeat(20, axis=0)
     things_of = np.array([0, 1, 1, 0]).repeat(20)  # which no line parts
 
-    weights = training_long_query_topics.learned(meant, things_of, steps=40)
+    weights = training_long_query_topics.train(meant, things_of, steps=40)
 
-    between = np.maximum(long_query_topics.LOUDNESS * meant @ weights["between.weight"].T + weights["between.bias"], 0)
+    between = np.maximum(long_query_topics.INPUT_SCALE * meant @ weights["between.weight"].T + weights["between.bias"], 0)
     assert ((between @ weights["thing.weight"].T + weights["thing.bias"]).argmax(axis=1) == things_of).all()

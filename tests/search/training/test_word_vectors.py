@@ -15,7 +15,7 @@ def directions() -> np.ndarray:
 def test_what_is_asked_for_turns_towards_what_is_offered_and_away_from_the_rest():
     things = [([np.array([COT])], [np.array([CLINIC])]), ([np.array([BALL])], [np.array([TEAM])])]
 
-    turned = word_vectors.learned(directions(), things)
+    turned = word_vectors.train(directions(), things)
 
     assert turned[COT] @ turned[CLINIC] > 0.1 > turned[COT] @ turned[TEAM]
     assert np.allclose(turned[RARE], directions()[RARE])

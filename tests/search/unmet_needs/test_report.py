@@ -16,9 +16,9 @@ from search.models import UnmetNeed
 from search.pipeline.parameters import read_parameters
 from search.registry import Term
 from search.unmet_needs import actions as unmet_need_actions
-from search.unmet_needs.actions import MONTHS_KEPT, MOST_AN_HOUR, count_unmet_need, months_before, refusals_to_count
-from search.unmet_needs.report import HELD_BACK, unmet_needs
-from search.unmet_needs.summary import Asking, come_down, opened, sealed
+from search.unmet_needs.actions import RETENTION_MONTHS, MAX_PER_HOUR, count_unmet_need, months_before, claim_token
+from search.unmet_needs.report import SUPPRESSED, unmet_needs
+from search.unmet_needs.summary import SearchSummary, summarize_search, unsign_summary, sign_summary
 
 pytestmark = pytest.mark.django_db
 REPORT = "/admin/reports/unmet-needs/"
@@ -31,12 +31,12 @@ def lists(only_our_sources, own_index) -> None:
     registry.register_vocabulary("day", lambda: [Term("saturday", "Saturday"), Term("sunday", "Sunday")])
 
 
-def ask(address: str) -> Asking:
-    return come_down(read_parameters(QueryDict(address)))
+def ask(address: str) -> SearchSummary:
+    return summarize_search(read_parameters(QueryDict(address)))
 
 
 def counted(times: int, *codes: tuple[str, str], area: str = "CV6", age_band: str = "5-10", month: date | None = None):
-    asking = Asking(codes, age_band, area)
+    asking = SearchSummary(codes, age_band, area)
     count_unmet_need(asking=asking, month=month or dates.today(), times=times)
 
 
@@ -68,22 +68,22 @@ def test_a_named_place_is_told_as_the_district_around_it(places):
 
 
 def test_the_form_holds_what_is_counted_and_nothing_else_can_be_sent():
-    asking = Asking((AUTISM,), "5-10", "CV6")
+    asking = SearchSummary((AUTISM,), "5-10", "CV6")
 
-    seal = sealed(asking)
+    seal = sign_summary(asking)
 
-    assert opened(seal)[0] == asking
-    assert opened(seal)[1] != opened(sealed(asking))[1]
-    assert opened(seal[:-1] + ("a" if seal[-1] != "a" else "b")) is None
-    assert opened("") is None
+    assert unsign_summary(seal)[0] == asking
+    assert unsign_summary(seal)[1] != unsign_summary(sign_summary(asking))[1]
+    assert unsign_summary(seal[:-1] + ("a" if seal[-1] != "a" else "b")) is None
+    assert unsign_summary("") is None
 
 
 def test_a_form_counts_once_and_a_flood_does_not(monkeypatch):
-    assert refusals_to_count("one-form") == []
+    assert claim_token("one-form") == []
     cache.clear()  # as for another process of the site, whose memory is its own
-    assert refusals_to_count("one-form") == ["This was counted already."]
-    monkeypatch.setattr(unmet_need_actions, "MOST_AN_HOUR", 2)
-    marks = [refusals_to_count(f"form-{number}") for number in range(MOST_AN_HOUR)]
+    assert claim_token("one-form") == ["This was counted already."]
+    monkeypatch.setattr(unmet_need_actions, "MAX_PER_HOUR", 2)
+    marks = [claim_token(f"form-{number}") for number in range(MAX_PER_HOUR)]
     assert sum(not refusals for refusals in marks) <= 2
 
 
@@ -96,7 +96,7 @@ def test_the_family_is_counted_once_and_each_thing_it_asked_for():
 
 
 def test_counts_are_deleted_after_three_years():
-    counted(7, AUTISM, month=months_before(dates.today(), MONTHS_KEPT + 1))
+    counted(7, AUTISM, month=months_before(dates.today(), RETENTION_MONTHS + 1))
     counted(7, AUTISM)
 
     assert set(UnmetNeed.objects.values_list("month", flat=True)) == {dates.today().replace(day=1)}
@@ -110,7 +110,7 @@ def test_a_table_tells_counts_by_area_and_holds_back_small_ones():
     table = unmet_needs(facet="need", by="area", only={})
 
     assert table.headings == ("CV1", "CV2", "CV6", "All")
-    assert [(line.name, line.numbers) for line in table.lines[1:]] == [("Autism", (HELD_BACK, HELD_BACK, 9, 18))]
+    assert [(line.name, line.numbers) for line in table.lines[1:]] == [("Autism", (SUPPRESSED, SUPPRESSED, 9, 18))]
 
 
 def test_narrowing_a_table_gives_away_no_more():
@@ -120,8 +120,8 @@ def test_narrowing_a_table_gives_away_no_more():
     by_age = unmet_needs(facet="need", by="age_band", only={}).lines[1].numbers
     narrowed = unmet_needs(facet="need", by="area", only={"age_band": "0-4"}).lines[1].numbers
 
-    assert by_age[0] == HELD_BACK
-    assert set(narrowed) == {HELD_BACK}
+    assert by_age[0] == SUPPRESSED
+    assert set(narrowed) == {SUPPRESSED}
 
 
 def test_one_family_cannot_be_worked_out_from_the_needs_of_others_or_from_zeros():
@@ -132,8 +132,8 @@ def test_one_family_cannot_be_worked_out_from_the_needs_of_others_or_from_zeros(
     by_area = unmet_needs(facet="need", by="area", only={})
     where_it_lives = unmet_needs(facet="need", by="age_band", only={"area": "CV7"})
 
-    assert [line.numbers[:3] for line in by_area.lines[:2]] == [(40, HELD_BACK, HELD_BACK)] * 2
-    assert [set(line.numbers) for line in where_it_lives.lines] == [{HELD_BACK}] * 3
+    assert [line.numbers[:3] for line in by_area.lines[:2]] == [(40, SUPPRESSED, SUPPRESSED)] * 2
+    assert [set(line.numbers) for line in where_it_lives.lines] == [{SUPPRESSED}] * 3
 
 
 def reader(django_user_model):
@@ -155,7 +155,7 @@ def test_the_report_can_be_read_and_taken_away(client, django_user_model):
     assert "Autism" in page
     assert 'name="export" value="csv"' in page
     assert rows[0] == ["Need", "CV2", "CV6", "All"]
-    assert ["ADHD", HELD_BACK, HELD_BACK, HELD_BACK] in rows
+    assert ["ADHD", SUPPRESSED, SUPPRESSED, SUPPRESSED] in rows
     assert client.get(REPORT, {"export": "xlsx"}).status_code == 200
 
 
