@@ -61,7 +61,7 @@ def person_of(actor: Actor) -> Person | None:
 def declare_actor(actor: str) -> Iterator[None]:
     """Declare the actor of this transaction to the database. Raise ValueError if the reference is malformed."""
     if not _REFERENCE.fullmatch(actor):
-        raise ValueError(f"“{actor}” names nobody who could change the record.")
+        raise ValueError(f"“{actor}” is not a valid actor reference.")
     if _current_actor.get() == actor and connection.in_atomic_block:  # already declared
         yield
         return

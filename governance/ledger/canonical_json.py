@@ -48,7 +48,7 @@ def _serialize(value: Any) -> str:
 def _utf16(key: Any) -> bytes:
     """Return the sort key that RFC 8785 specifies for object keys."""
     if not isinstance(key, str):
-        raise TypeError(f"{key!r} is no key of a JSON object")
+        raise TypeError(f"{key!r} is not a valid JSON object key")
     return key.encode("utf-16-be")
 
 

@@ -83,7 +83,9 @@ def save_with_entry(row: Row, *, action: str, by: Actor, why: str = "") -> Row:
 def _in_actor_transaction(actor: str) -> Iterator[None]:
     """Declare `actor`, and require a transaction so that a change and its entry are committed together."""
     if not connection.in_atomic_block:
-        raise transaction.TransactionManagementError("A ledger entry is written in the transaction of its change.")
+        raise transaction.TransactionManagementError(
+            "A ledger entry must be written in the same transaction as its change."
+        )
     with declare_actor(actor):
         yield
 
@@ -117,16 +119,16 @@ def _append(actor: str, action: str, subject: str, payload: dict[str, Any]) -> L
     return entry
 
 
-def matches_ledger(*kept: models.Model) -> bool:
+def matches_ledger(*rows: models.Model) -> bool:
     """Return whether each row matches its latest ledger entry in the columns that affect publication.
 
     A row alone is not proof. A withheld or erased payload cannot be compared, and counts as a match.
     """
-    subjects = {subject_of(row) for row in kept}
+    subjects = {subject_of(row) for row in rows}
     payloads = _prefetched.get()
     if not subjects <= payloads.keys():
         payloads = _latest_payloads(subjects)
-    return all(subject_of(row) in payloads and _matches_payload(row, payloads[subject_of(row)]) for row in kept)
+    return all(subject_of(row) in payloads and _matches_payload(row, payloads[subject_of(row)]) for row in rows)
 
 
 @contextmanager

@@ -15,16 +15,21 @@ from typing import Any
 from django.conf import settings
 
 from governance import verify
+from governance.exceptions import ActionError
 from governance.ledger import chain, signing_keys
 from governance.ledger.merkle import Tree
 from governance.models import LedgerEntry
 from signpost.durable_files import write_durably
+from signpost.errors import ErrorDetail
 
 _MAILED = "mailed.json"
 
 
-class InconsistentLedgerError(Exception):
+class InconsistentLedgerError(ActionError):
     """The ledger has lost an entry or contradicts a checkpoint."""
+
+    def __init__(self, message: str, code: str = "ledger_inconsistent") -> None:
+        super().__init__([ErrorDetail(message, code=code)])
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +89,9 @@ def cosign(text: bytes) -> tuple[Checkpoint, list[str]]:
     sent = verify.Checkpoint(text)
     stored = load_checkpoint(sent.size)
     if stored is None or verify.Checkpoint(stored.text.encode()).body != sent.body:
-        raise InconsistentLedgerError("This checkpoint was not made here, so its signatures are not kept.")
+        raise InconsistentLedgerError(
+            "This checkpoint was not issued by this site, so its signatures were not saved.", code="unknown_checkpoint"
+        )
     new = [key for key in signing_keys.partner_keys() if key.signed(sent) and key.name not in stored.signed_by]
     lines = [
         f"— {name} {base64.b64encode(signature).decode()}\n"
@@ -114,11 +121,11 @@ def find_inconsistencies(tree: Tree) -> Iterator[str]:
     for size in _sizes():
         checkpoint = load_checkpoint(size)
         if checkpoint is None:
-            yield f"The checkpoint over {size} entries was damaged: its file cannot be read any more."
+            yield f"The checkpoint over {size} entries is damaged and cannot be read."
         elif size > len(tree):
-            yield f"There are {len(tree)} entries, and a checkpoint over {size} was made: entries were cut off."
+            yield f"The ledger has been truncated: it has {len(tree)} entries, but a checkpoint covers {size}."
         elif tree.root(size) != checkpoint.root:
-            yield f"The first {size} entries are not those that the checkpoint over them was made of."
+            yield f"The first {size} entries do not match their checkpoint."
 
 
 def inclusion_proof(entry: LedgerEntry, *, size: int | None = None) -> dict[str, Any] | None:
@@ -204,7 +211,9 @@ class _TreeCache:
                     break
                 self._tree.append(bytes.fromhex(entry_hash))
             if len(self._tree) < size:
-                raise InconsistentLedgerError(f"Entry {len(self._tree) + 1} is missing from the ledger.")
+                raise InconsistentLedgerError(
+                    f"Entry {len(self._tree) + 1} is missing from the ledger.", code="entry_missing"
+                )
             return self._tree
 
     def _matches_chain(self) -> bool:

@@ -92,7 +92,7 @@ def _parse_key(text: str) -> SigningKey:
             raise ValueError
     except (ValueError, verify.InvalidDataError):
         # Never include the input in the error: it may be most of a secret key.
-        raise ImproperlyConfigured("The key for checkpoints is not one that `manage.py ledger key` made.") from None
+        raise ImproperlyConfigured("The checkpoint key is invalid. Create one with `manage.py ledger key`.") from None
     return SigningKey(name, private)
 
 

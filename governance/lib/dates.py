@@ -28,9 +28,7 @@ def ambiguous_time_warning(moment: datetime) -> str:
     """Return a warning if the time is ambiguous, or ""."""
     if not is_ambiguous(moment):
         return ""
-    return (
-        f" The clocks go back in that night, and {moment:%H:%M} comes twice: the first is entered, before they go back."
-    )
+    return f" The clocks go back that night, so {moment:%H:%M} occurs twice. The earlier time has been used."
 
 
 _DAY = timedelta(days=1)

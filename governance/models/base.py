@@ -18,8 +18,8 @@ class UngovernedWriteError(TypeError):
 
 def _reject_write(model: type[models.Model], verb: str) -> NoReturn:
     raise UngovernedWriteError(
-        f"{model.__name__} is part of the record: {verb} would leave no trace in its history or ledger. "
-        "Call the function of the module that makes this change (submitting, convening, deciding, ...)."
+        f"{model.__name__} is audited: {verb} would bypass its history and the ledger. "
+        "Use a function from the relevant actions module instead."
     )
 
 
@@ -65,7 +65,7 @@ class Ledgered(models.Model):
 
     def save(self, *args: Any, **options: Any) -> None:
         if self.__dict__.get("_held"):
-            _reject_write(type(self), "save() of a row as the public reads it")
+            _reject_write(type(self), "save() of a redacted row")
         super().save(*args, **options)
 
     @classmethod

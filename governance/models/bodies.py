@@ -67,7 +67,13 @@ class Dated(Ledgered):
 
     def clean(self) -> None:
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
-            raise ValidationError({"valid_to": "The end date must be on or after the start date."})
+            raise ValidationError(
+                {
+                    "valid_to": ValidationError(
+                        "The end date must be on or after the start date.", code="end_before_start"
+                    )
+                }
+            )
 
 
 class LegalKind(models.TextChoices):

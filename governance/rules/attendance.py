@@ -239,7 +239,7 @@ def _roll_entry(membership: Membership, standing: Eligibility | None, state: str
         return RollEntry(membership, standing is Eligibility.COUNTS, _EXPLANATIONS[standing])
     if state == Attendance.State.PRESENT:
         return RollEntry(membership, False, "Present, but not a voting member.")
-    return RollEntry(membership, False, f"{Attendance.State(state).label}." if state else "Not said.")
+    return RollEntry(membership, False, f"{Attendance.State(state).label}." if state else "Not recorded.")
 
 
 def _by_name(memberships: Iterable[Membership]) -> list[Membership]:

@@ -5,7 +5,7 @@ from datetime import date, time
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Q, QuerySet
+from django.db.models import Model, Q, QuerySet
 from django.utils import timezone
 
 from governance import permissions
@@ -101,7 +101,7 @@ def agree_terms(
             call_in_until=call_in_until,
             call_in_members=call_in_members,
         )
-        raise_if_errors(_model_errors(agreed) + validate_register_access(by=by, body=body) + validate_terms(agreed))
+        raise_if_errors(model_errors(agreed) + validate_register_access(by=by, body=body) + validate_terms(agreed))
         return chain.save_with_entry(agreed, action="terms.agreed", by=by)
 
 
@@ -113,7 +113,7 @@ def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Te
         in_time = _timely_call_ins(row.body)
         for name, value in agreed.items():
             setattr(row, name, value)
-        raise_if_errors(_model_errors(row) + validate_terms(row))
+        raise_if_errors(model_errors(row) + validate_terms(row))
         chain.save_with_entry(row, action="terms.amended", by=by)
         raise_if_errors(_late_call_in_errors(in_time - _timely_call_ins(row.body)))
         return row
@@ -230,7 +230,7 @@ def appoint(
     with chain.write_transaction():
         appointment = Appointment(person=person, body=body, post=post, valid_from=valid_from, valid_to=valid_to)
         raise_if_errors(
-            _model_errors(appointment)
+            model_errors(appointment)
             + _validate_can_change(appointment, by)
             + validate_not_self_appointment(person=person, by=by)
         )
@@ -291,7 +291,7 @@ def seat_member(
             valid_from=valid_from,
             valid_to=valid_to,
         )
-        raise_if_errors(_model_errors(membership) + validate_register_access(by=by, body=body))
+        raise_if_errors(model_errors(membership) + validate_register_access(by=by, body=body))
         raise_if_errors(validate_seat(membership) + _validate_not_self_membership(membership, by))
         return chain.save_with_entry(membership, action="membership.began", by=by)
 
@@ -496,9 +496,11 @@ def validate_end_date(dated: Dated, *, on: date) -> list[str]:
     return []
 
 
-def _model_errors(row: Dated) -> list[str]:
+def model_errors(row: Model) -> list[str]:
+    """Return the errors from `full_clean()`, keeping their codes."""
     try:
         row.full_clean()
     except ValidationError as invalid:
-        return list(invalid.messages)
+        errors = [error for field_errors in invalid.error_dict.values() for error in field_errors]
+        return [ErrorDetail(message, code=error.code or "invalid") for error in errors for message in error.messages]
     return []

@@ -7,7 +7,6 @@ details, so that they can be erased.
 from collections.abc import Iterable
 from typing import Any, TypeVar
 
-from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.text import slugify
@@ -33,7 +32,7 @@ def save_record(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False)
     with chain.write_transaction():
         if isinstance(row, Body) and not is_respelt:
             _store_former_name(row)
-        raise_if_errors(_model_errors(row) + validate_record(row=row, by=by))
+        raise_if_errors(appointments.model_errors(row) + validate_record(row=row, by=by))
         if isinstance(row, Person):
             row.salt = new_salt()
         verb = "entered" if row._state.adding else "changed"
@@ -198,11 +197,3 @@ def _validate_stage_position(stage: RouteStage) -> list[str]:
         return []
     stages = [*stage.route.stages.standing().exclude(pk=stage.pk), stage]
     return approval_routes.validate_no_loops(stages) + approval_routes.validate_workshop_position(stages)
-
-
-def _model_errors(row: Row) -> list[str]:
-    try:
-        row.full_clean()
-    except ValidationError as invalid:
-        return list(invalid.messages)
-    return []

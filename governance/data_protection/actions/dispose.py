@@ -17,7 +17,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.models import Erasure, ErasureRequest, LegalHold, Person, RetentionRule
-from signpost.errors import ErrorDetail
+from signpost.errors import ErrorDetail, error_codes
 
 
 def create_default_rules(*, by: Actor) -> None:
@@ -97,7 +97,7 @@ def validate_disposal_batch(*, rows: Sequence[Model], by: Person, reason: str | 
         for error in erase.validate_erasure_request(
             subject=row, basis=ErasureRequest.Basis.RETENTION, reason=reason, by=by
         ):
-            errors[error if len(rows) == 1 else f"{row}: {error}"] = None
+            errors[error if len(rows) == 1 else _with_prefix(str(row), error)] = None
     return list(errors)
 
 
@@ -111,9 +111,13 @@ def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
         try:
             receipts += erase.approve_erasure(request=request, by=by)
         except ActionError as error:
-            errors += [f"{request.subject}: {reason}" for reason in error.reasons]
+            errors += [_with_prefix(request.subject, reason) for reason in error.reasons]
     raise_if_errors(errors)
     return receipts
+
+
+def _with_prefix(prefix: str, error: str) -> ErrorDetail:
+    return ErrorDetail(f"{prefix}: {error}", code=error_codes([error])[0])
 
 
 def place_hold(*, subject: Model, reason: str, by: Person, until: date | None = None) -> LegalHold:
@@ -171,5 +175,5 @@ def validate_hold_change(*, placed: LegalHold, by: Person, why: str | None = Non
     if placed.lifted_at:
         errors.append(ErrorDetail("This legal hold has already been lifted.", code="hold_already_lifted"))
     if why is not None and not why.strip():
-        errors.append("Say why.")
+        errors.append(ErrorDetail("Enter a reason.", code="reason_required"))
     return errors

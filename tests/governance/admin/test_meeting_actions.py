@@ -206,7 +206,7 @@ def test_postponing_handles_clock_changes(clerk, upcoming_meeting):
 
     assert f"on {spring.day} March {year}, so there is no 01:30" in rejected
     assert f'value="{spring}"' in rejected
-    assert "01:30 comes twice: the first is entered" in officers.text(done)
+    assert "01:30 occurs twice. The earlier time" in officers.text(done)
 
 
 def test_postponed_meeting_keeps_its_agenda(clerk, upcoming_meeting):

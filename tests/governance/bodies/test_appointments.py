@@ -1,6 +1,5 @@
 """Terms of reference, appointments and seats."""
 
-import re
 from datetime import date, time, timedelta
 
 import pytest
@@ -80,7 +79,7 @@ def test_any_clerk_can_appoint_when_body_has_no_clerk(send_board, wellbeing):
 
 
 def test_end_before_start_is_rejected(send_board):
-    with pytest.raises(ActionError, match="on or after the start date"):
+    with raises_code(ActionError, "end_before_start"):
         appointments.appoint(
             person=person("Deputy"),
             body=send_board.body,
@@ -151,7 +150,7 @@ def replace_terms(body, **terms):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(
-    ("rule", "said"),
+    ("rule", "expected"),
     [
         ({"at_least": 3}, "has 2 members with a vote, so 3 can never be present"),
         (
@@ -161,13 +160,14 @@ def replace_terms(body, **terms):
         ({"at_least": 2, "among_them": [{"seat": "nhs", "at_least": 1}]}, ""),
     ],
 )
-def test_unreachable_quorum_is_rejected(rule, said):
+def test_unreachable_quorum_is_rejected(rule, expected):
     body = board("Schools Forum", seats=(Seat.NHS, Seat.COUNCILLOR)).body
     terms = {"quorum_setting": Terms.Quorum.RULE, "quorum_rule": rule}
 
-    if said:
-        with pytest.raises(ActionError, match=re.escape(said)):
+    if expected:
+        with raises_code(ActionError, "quorum_unreachable") as raised:
             replace_terms(body, **terms)
+        assert expected in str(raised.value)
     else:
         assert replace_terms(body, **terms).quorum_rule == rule
 
@@ -179,7 +179,7 @@ def test_backdated_quorum_is_checked_against_current_seats(send_board):
     since = timezone.localdate() - timedelta(days=700)
     appointments.end(dated=send_board.body.terms.get(), on=since - timedelta(days=1), by=BY)
 
-    with pytest.raises(ActionError, match="so 70 can never be present"):
+    with raises_code(ActionError, "quorum_unreachable"):
         appointments.agree_terms(
             body=send_board.body,
             legal_kind=LegalKind.PARTNERSHIP,
@@ -191,7 +191,7 @@ def test_backdated_quorum_is_checked_against_current_seats(send_board):
 
 
 @pytest.mark.parametrize(
-    ("terms", "said"),
+    ("terms", "expected"),
     [
         ({"call_in_days": 5}, "call_in_not_applicable"),
         ({"call_in_until": time(16)}, "call_in_days_required"),
@@ -200,9 +200,9 @@ def test_backdated_quorum_is_checked_against_current_seats(send_board):
         ({"casting_vote": True, "substitutes": True}, ""),
     ],
 )
-def test_terms_must_suit_type_of_body(send_board, terms, said):
-    if said:
-        with raises_code(ActionError, said):
+def test_terms_must_suit_type_of_body(send_board, terms, expected):
+    if expected:
+        with raises_code(ActionError, expected):
             replace_terms(send_board.body, **terms)
     else:
         assert replace_terms(send_board.body, **terms)
@@ -271,12 +271,12 @@ def test_only_command_ends_council_wide_post(send_board, monitoring):
 
 
 @pytest.mark.parametrize(
-    ("told", "because"),
+    ("options", "message"),
     [
         ({"post": Post.CLERK}, "--body is required"),
         ({"post": Post.MONITORING_OFFICER, "body": "Board"}, "Omit --body"),
     ],
 )
-def test_command_validates_body_option(db, told, because):
-    with pytest.raises(CommandError, match=because):
-        call_command("appoint", person("Mona", signs_in=True).user.email, **told)
+def test_command_validates_body_option(db, options, message):
+    with pytest.raises(CommandError, match=message):
+        call_command("appoint", person("Mona", signs_in=True).user.email, **options)

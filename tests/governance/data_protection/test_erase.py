@@ -78,8 +78,8 @@ def withhold(row, by, part=""):
     return redaction_actions.withhold(subject=row, part=part, ground=Withholding.Ground.PERSONAL, by=by)
 
 
-def erase_row(row, monitoring, protection, **asked):
-    request = erase.request_erasure(subject=row, by=protection, **REQUEST_DETAILS | asked)
+def erase_row(row, monitoring, protection, **overrides):
+    request = erase.request_erasure(subject=row, by=protection, **REQUEST_DETAILS | overrides)
     return erase.approve_erasure(request=request, by=monitoring)
 
 
@@ -293,7 +293,7 @@ class TestValidation:
     def test_legal_hold_blocks_erasure(self, monitoring, protection, decision):
         withhold(decision, monitoring)
         placed = dispose.place_hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
-        with pytest.raises(ActionError, match="An inquiry sits"):
+        with raises_code(ActionError, "legal_hold"):
             erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
@@ -308,7 +308,7 @@ class TestValidation:
         assert todo.get_tasks(protection) == []
 
         with making.clock(timezone.now() + timedelta(days=10)):
-            with pytest.raises(ActionError, match="An inquiry sits"):
+            with raises_code(ActionError, "legal_hold"):
                 erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
             (due,) = todo.get_tasks(protection)
             assert due.subject == placed
@@ -326,7 +326,7 @@ class TestValidation:
         request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=decision, reason="A claim came in.", by=monitoring)
 
-        with pytest.raises(ActionError, match="A claim came in"):
+        with raises_code(ActionError, "legal_hold"):
             erase.approve_erasure(request=request, by=monitoring)
 
     def test_hold_on_row_repeating_text_blocks_erasure(self, monitoring, protection, send_board):
@@ -342,7 +342,7 @@ class TestValidation:
         request = erase.request_erasure(subject=person, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=minutes, reason="A claim came in.", by=protection)
 
-        with pytest.raises(ActionError, match="A claim came in"):
+        with raises_code(ActionError, "related_record_needed"):
             erase.approve_erasure(request=request, by=monitoring)
 
     def test_hold_on_paper_with_same_file_blocks_erasure(self, monitoring, protection, send_board):
@@ -362,7 +362,7 @@ class TestValidation:
         request = erase.request_erasure(subject=paper, by=protection, **REQUEST_DETAILS)
         dispose.place_hold(subject=other.meeting, reason="A claim came in.", by=protection)
 
-        with pytest.raises(ActionError, match="A claim came in"):
+        with raises_code(ActionError, "related_record_needed"):
             erase.approve_erasure(request=request, by=monitoring)
         assert storage.path(same.sha256).exists()
 
@@ -565,7 +565,7 @@ class TestDisposal:
         line = next(line for line in retention.due_for_disposal() if line.row == seat)
 
         assert error_codes(line.kept_because) == ["legal_hold"]
-        with pytest.raises(ActionError, match="A claim"):
+        with raises_code(ActionError, "legal_hold"):
             dispose.request_disposal(rows=[seat], reason="Over.", by=protection)
 
 

@@ -1,4 +1,4 @@
-"""A name is erased for good, wherever it stands; the texts in which it stood are still decided on."""
+"""A name is erased everywhere, and texts that contained it can still be decided on."""
 
 import re
 from datetime import date
@@ -68,28 +68,28 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
     assert integrity.verify().problems == ()
 
 
-def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send_board):
+def test_namesake_keeps_their_name_and_mentions(monitoring, protection, send_board):
     gone, chair = (registers.save_record(row=Person(name="David Smith"), by=BY) for _ in range(2))
-    said_by_gone, said_by_chair = (
+    mentions_gone, mentions_chair = (
         minutes_actions.write_minutes(
             meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk
         )
         for _ in range(2)
     )
 
-    erase_row(gone, monitoring, protection, also_in=[f"minutes:{said_by_gone.pk}"])
+    erase_row(gone, monitoring, protection, also_in=[f"minutes:{mentions_gone.pk}"])
 
-    for row in (gone, chair, said_by_gone, said_by_chair):
+    for row in (gone, chair, mentions_gone, mentions_chair):
         row.refresh_from_db()
-    assert (gone.name, said_by_gone.text) == (ERASED, f"{ERASED} spoke.")
-    assert (chair.name, said_by_chair.text) == ("David Smith", "David Smith spoke.")
+    assert (gone.name, mentions_gone.text) == (ERASED, f"{ERASED} spoke.")
+    assert (chair.name, mentions_chair.text) == ("David Smith", "David Smith spoke.")
     assert integrity.verify().problems == ()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("since", ["a text", "a namesake"])
-def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send_board, since):
-    """Also of one that was written after the erasure was asked for, or when nobody else had the name yet."""
+def test_mentions_of_shared_name_must_be_reviewed(monitoring, protection, send_board, since):
+    """This includes text written after the request, and a namesake added after it."""
     gone, meeting = registers.save_record(row=Person(name="David Smith"), by=BY), making.item(send_board).meeting
 
     def enter_a_namesake():
@@ -103,8 +103,9 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
     request = erase.request_erasure(subject=gone, by=protection, **REQUEST_DETAILS)
     then()
     minutes = Minutes.objects.get()
-    with pytest.raises(ActionError, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
+    with raises_code(ActionError, "namesakes_unreviewed") as raised:
         erase.approve_erasure(request=request, by=monitoring)
+    assert f"(minutes:{minutes.pk})" in str(raised.value)
 
     erase.refuse_erasure(request=request, why="To be asked anew.", by=monitoring)
     erase_row(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
@@ -113,7 +114,7 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
 
 
 @pytest.mark.slow
-def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(monitoring, protection, cast, lead):
+def test_name_is_erased_from_page_which_can_be_resubmitted(monitoring, protection, cast, lead):
     person = registers.save_record(row=Person(name="Zoé Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
     submission = approval_rounds.submit(cast, edition)
@@ -138,9 +139,7 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
 
 
 @pytest.mark.slow
-def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_was_erased_from_it(
-    monitoring, protection, cast
-):
+def test_decision_can_be_confirmed_and_corrected_after_name_is_erased(monitoring, protection, cast):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
     approval_rounds.submit(cast, edition)
@@ -149,8 +148,8 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
     erase_row(person, monitoring, protection)
 
     again = {"agenda_item": draft.agenda_item, "submission": draft.submission, "replaces": draft}
-    said = {"outcome": draft.outcome, "decided_on": draft.decided_on, "wording": "That it be approved."}
-    decision = making.record_decision(**again, **said, by=cast.clerk)
+    resolution = {"outcome": draft.outcome, "decided_on": draft.decided_on, "wording": "That it be approved."}
+    decision = making.record_decision(**again, **resolution, by=cast.clerk)
     confirm.confirm_decision(decision=decision, by=cast.chair)
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=making.recent_start_time(), in_the_past=True, by=cast.clerk
@@ -158,14 +157,14 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
     item = agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     corrected = making.record_decision(
-        agenda_item=item, **said, kind="correction", concerns=decision, reasons="A slip.", by=cast.clerk
+        agenda_item=item, **resolution, kind="correction", concerns=decision, reasons="A slip.", by=cast.clerk
     )
     assert confirm.confirm_decision(decision=corrected, by=cast.chair)
     assert integrity.verify().problems == ()
 
 
 @pytest.mark.slow
-def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitoring, protection, cast):
+def test_tampering_after_erasure_is_detected(monitoring, protection, cast):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
     pin = approval_rounds.submit(cast, edition).pin
@@ -181,10 +180,11 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
     assert snapshots.validate_integrity(pin) == [f"The submitted version of {pin.title} no longer matches its hash."]
 
 
-def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send_board):
+def test_error_lists_seats_where_name_is_public(protection, send_board):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
     seat = appointments.seat_member(person=person, body=send_board.body, seat=Seat.NHS, by=BY, **over)
 
-    with pytest.raises(ActionError, match=rf"{send_board.body} \(membership:{seat.pk}\)\. Withhold it first"):
+    with raises_code(ActionError, "still_public") as raised:
         erase.request_erasure(subject=person, basis="person", reason="They asked.", by=protection)
+    assert f"{send_board.body} (membership:{seat.pk})" in str(raised.value)

@@ -25,8 +25,8 @@ def module_data(module_db):
     return {"send": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
 
 
-def add(about, by, **told):
-    return rectify.add_note(**{"about": about, "note": NOTE, "asked_on": timezone.localdate(), "by": by} | told)
+def add(about, by, **overrides):
+    return rectify.add_note(**{"about": about, "note": NOTE, "asked_on": timezone.localdate(), "by": by} | overrides)
 
 
 def test_note_is_shown_with_unchanged_decision(client, protection, decision):
@@ -48,15 +48,15 @@ def test_note_is_shown_with_meeting(client, protection, decision):
 
 
 @pytest.mark.parametrize(
-    ("told", "because"),
+    ("overrides", "code"),
     [
         ({"note": "  "}, "note_required"),
         ({"asked_on": timezone.localdate() + timedelta(days=2)}, "date_in_future"),
     ],
 )
-def test_invalid_note_is_rejected(protection, decision, told, because):
-    with raises_code(ActionError, because):
-        add(decision, protection, **told)
+def test_invalid_note_is_rejected(protection, decision, overrides, code):
+    with raises_code(ActionError, code):
+        add(decision, protection, **overrides)
 
 
 def test_clerk_cannot_add_note(send_board, decision):

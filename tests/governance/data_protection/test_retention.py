@@ -15,6 +15,7 @@ from governance.exports import minutes as printed
 from governance.exports.outline import Paragraph
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Person, RetentionRule, Seat
+from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
@@ -46,10 +47,9 @@ def test_rule_change_is_validated(send_board, protection):
     dispose.create_default_rules(by=making.BY)
     minutes = RetentionRule.objects.get(record_class="minutes")
 
-    assert (
-        "Only the data protection officer"
-        in dispose.validate_rule_change(retention_rule=minutes, by=send_board.clerk)[0]
-    )
+    assert error_codes(dispose.validate_rule_change(retention_rule=minutes, by=send_board.clerk)) == [
+        "not_data_protection_officer"
+    ]
     with raises_code(ActionError, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
     with raises_code(ActionError, "authority_required"):

@@ -122,7 +122,7 @@ class TestActor:
 
     @pytest.mark.parametrize("actor", ["", "somebody", "person:", "person:0", "person:x", "command:", "root:1"])
     def test_invalid_actor_is_rejected(self, send_board, actor):
-        with pytest.raises(ValueError, match="names nobody"), transaction.atomic():
+        with pytest.raises(ValueError, match="not a valid actor"), transaction.atomic():
             chain.append(actor=actor, action="test", subject="test:1", payload={})
 
     @pytest.mark.parametrize("actor", ["", "command:tests", "person:1"])

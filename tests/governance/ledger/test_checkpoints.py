@@ -107,7 +107,7 @@ class TestIssue:
 
         status, lines = command(capsys, "checkpoint")
 
-        message = f"The first {checkpoint.size} entries are not those that the checkpoint over them was made of."
+        message = f"The first {checkpoint.size} entries do not match their checkpoint."
         assert (status, lines) == (2, [message])
         assert message in integrity.verify().problems
 
@@ -120,9 +120,9 @@ class TestIssue:
             "governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", checkpoint.size
         )
 
-        with pytest.raises(checkpoints.InconsistentLedgerError, match="entries were cut off"):
+        with pytest.raises(checkpoints.InconsistentLedgerError, match="has been truncated"):
             checkpoints.issue()
-        assert any("entries were cut off" in problem for problem in integrity.verify().problems)
+        assert any("has been truncated" in problem for problem in integrity.verify().problems)
 
     def test_ledger_with_gap_is_rejected(self, decision):
         cut, _ = append_entry().seq, append_entry()
@@ -139,7 +139,7 @@ class TestIssue:
         checkpoint.file.write_text("something else")
 
         assert integrity.verify().problems == (
-            f"The checkpoint over {checkpoint.size} entries was damaged: its file cannot be read any more.",
+            f"The checkpoint over {checkpoint.size} entries is damaged and cannot be read.",
         )
         assert checkpoints.latest() is None
 

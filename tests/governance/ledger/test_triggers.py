@@ -273,7 +273,7 @@ class TestInPython:
         ],
     )
     def test_writes_that_bypass_ledger_are_rejected(self, submission, write):
-        with pytest.raises(UngovernedWriteError, match="Call the function of the module"):
+        with pytest.raises(UngovernedWriteError, match="relevant actions module"):
             write(Edition.objects.get())
 
     @pytest.mark.parametrize("command", ["clean_old_history", "clean_duplicate_history"])

@@ -337,7 +337,7 @@ def test_roll_describes_each_members_status(send_board, agenda_item):
         head: "Declared an interest and left for this item.",
         parent: "Apologies.",
         observer: "Present, but not a voting member.",
-        silent: "Not said.",
+        silent: "Not recorded.",
     }
 
 

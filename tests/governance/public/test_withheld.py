@@ -33,7 +33,7 @@ from tests import answers
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
 from tests.governance.support import marked_text
-from tests.governance.support.public_pages import public_urls, crawl, urls_containing
+from tests.governance.support.public_pages import crawl, public_urls, urls_containing
 
 pytestmark = pytest.mark.django_db
 
@@ -95,7 +95,9 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
         redaction_actions.withhold(subject=row, ground=PERSONAL, by=officer)
 
     after = crawl(client)
-    assert {name: urls_containing(after, words) for name, words in planted_words.items() if urls_containing(after, words)} == {}
+    assert {
+        name: urls_containing(after, words) for name, words in planted_words.items() if urls_containing(after, words)
+    } == {}
     assert urls_containing(after, "Sam Jones in") == []
     assert urls_containing(after, "sam-jones-in") == []
     assert any(url.startswith("/strategies/document-") for url in after)
@@ -260,7 +262,7 @@ def test_redacted_instance_cannot_be_saved(officer, send_board):
     with as_the_public():
         item = AgendaItem.objects.get(pk=decision.agenda_item_id)
 
-    with pytest.raises(UngovernedWriteError, match="as the public reads it"):
+    with pytest.raises(UngovernedWriteError, match="a redacted row"):
         item.save()
 
 

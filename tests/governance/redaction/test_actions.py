@@ -283,14 +283,14 @@ def test_lifting_requires_reason(client, officer, decision):
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "code"),
     [
-        ({"part": "outcome"}, "no field “outcome”"),
-        ({"ground": "because"}, "Enter the ground"),
+        ({"part": "outcome"}, "unknown_part"),
+        ({"ground": "because"}, "ground_required"),
     ],
 )
-def test_invalid_withholding_is_rejected(officer, decision, changed, because):
-    with pytest.raises(ActionError, match=because):
+def test_invalid_withholding_is_rejected(officer, decision, changed, code):
+    with raises_code(ActionError, code):
         redaction_actions.withhold(**{"subject": decision, "ground": PERSONAL, "by": officer} | changed)
 
     assert not Withholding.objects.exists()
@@ -309,9 +309,9 @@ def test_withholding_twice_is_rejected(officer, decision):
 
 
 def test_unknown_reference_is_rejected(db):
-    with pytest.raises(ActionError, match="There is no record “decision:99”"):
+    with raises_code(ActionError, "unknown_reference"):
         references.row_of("decision:99")
-    with pytest.raises(ActionError, match="There is no record “person:1”"):
+    with raises_code(ActionError, "unknown_reference"):
         references.row_of("person:1")
 
 

@@ -134,9 +134,9 @@ def text_corrected(send):
     return edition
 
 
-@pytest.mark.parametrize("said_again", [noted, noted_later, corrected])
-def test_dependent_rows_are_withheld_and_erased_with_decision(client, monitoring, protection, send_board, said_again):
-    decision = said_again(send_board)
+@pytest.mark.parametrize("repeat", [noted, noted_later, corrected])
+def test_dependent_rows_are_withheld_and_erased_with_decision(client, monitoring, protection, send_board, repeat):
+    decision = repeat(send_board)
     assert is_published(client, NAME)
 
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=monitoring)
@@ -151,9 +151,9 @@ def test_dependent_rows_are_withheld_and_erased_with_decision(client, monitoring
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.parametrize("said_again", [condition_discharged, text_corrected])
-def test_later_decisions_do_not_reveal_withheld_edition(client, monitoring, send_board, said_again):
-    edition = said_again(send_board)
+@pytest.mark.parametrize("repeat", [condition_discharged, text_corrected])
+def test_later_decisions_do_not_reveal_withheld_edition(client, monitoring, send_board, repeat):
+    edition = repeat(send_board)
     assert is_published(client, NAME)
 
     redaction_actions.withhold(subject=edition, ground=PERSONAL, by=monitoring)

@@ -109,7 +109,7 @@ def test_no_combining_characters_below_u0300():
 
 
 @pytest.mark.parametrize(
-    "said",
+    "line",
     [
         "Approved.",
         "Agreed as recommended.",
@@ -138,15 +138,15 @@ def test_no_combining_characters_below_u0300():
         "The Monitoring Officer",
     ],
 )
-def test_boilerplate_has_no_matcher(said):
-    assert not list(matchers_for(said, notice="withheld"))
-    assert [each.said for each in matchers_for(f"{said}\nTo place Sam Jones.", notice="withheld")][
+def test_boilerplate_has_no_matcher(line):
+    assert not list(matchers_for(line, notice="withheld"))
+    assert [each.said for each in matchers_for(f"{line}\nTo place Sam Jones.", notice="withheld")][
         -1
     ] == "To place Sam Jones."
 
 
 @pytest.mark.parametrize(
-    "said",
+    "line",
     [
         "The officers made the decision without the committee.",
         "The chair did this without the board.",
@@ -155,17 +155,17 @@ def test_boilerplate_has_no_matcher(said):
         "To accept the offer of 41500.",
     ],
 )
-def test_distinctive_text_has_matcher(said):
-    assert [each.said for each in matchers_for(said, notice="withheld")] == [said]
+def test_distinctive_text_has_matcher(line):
+    assert [each.said for each in matchers_for(line, notice="withheld")] == [line]
 
 
 @pytest.mark.parametrize(
-    "said", ["{}", "Approval of the {}", "That the {} be approved.", "That the Board approves the {}."]
+    "line", ["{}", "Approval of the {}", "That the {} be approved.", "That the Board approves the {}."]
 )
-def test_public_title_with_boilerplate_has_no_matcher(said):
+def test_public_title_with_boilerplate_has_no_matcher(line):
     title = "Draft SEND and AP Strategy"
     assert not list(
-        matchers_for(said.format(title), notice="withheld", titles=[normalize_text(f"{title} (title not stated)")])
+        matchers_for(line.format(title), notice="withheld", titles=[normalize_text(f"{title} (title not stated)")])
     )
 
 

@@ -126,7 +126,9 @@ def test_general_exception_needs_five_days_and_informed_chair():
 
     assert validate_key_decision_notice(informed, decided_on=date(2026, 11, 24)) == []
     assert "4 clear days" in validate_key_decision_notice(informed, decided_on=date(2026, 11, 23))[0]
-    assert "chair of scrutiny" in validate_key_decision_notice(not_informed, decided_on=date(2026, 11, 24))[0]
+    assert error_codes(validate_key_decision_notice(not_informed, decided_on=date(2026, 11, 24))) == [
+        "scrutiny_chair_not_informed"
+    ]
 
 
 def test_an_exception_does_not_matter_when_notice_was_long_enough():

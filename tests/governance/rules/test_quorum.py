@@ -28,7 +28,7 @@ def presences(*seats, **options):
 
 
 def quorum_for(
-    present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, setting=Terms.Quorum.RULE, **told
+    present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, setting=Terms.Quorum.RULE, **options
 ):
     return calculate_quorum(
         setting=setting,
@@ -37,12 +37,12 @@ def quorum_for(
         presences=present,
         taken_at=taken_at,
         in_the_room_only=in_the_room_only,
-        **told,
+        **options,
     )
 
 
 @pytest.mark.parametrize(
-    ("seats", "met", "said"),
+    ("seats", "met", "expected"),
     [
         (SEATS, True, "The meeting was quorate."),
         ((Seat.COUNCILLOR, Seat.NHS, Seat.SCHOOL), True, "The meeting was quorate."),
@@ -52,11 +52,11 @@ def quorum_for(
         ((), False, "The meeting was 3 members short of a quorum."),
     ],
 )
-def test_a_quorum_counts_members_and_seats(seats, met, said):
+def test_a_quorum_counts_members_and_seats(seats, met, expected):
     result = quorum_for(presences(*seats))
 
     assert result.met is met
-    assert said in result.sentences
+    assert expected in result.sentences
     assert (result.present, result.members, result.required) == (len(seats), 4, 3)
 
 
@@ -126,18 +126,18 @@ def test_online_member_and_substitute_count_once(in_the_room_only):
 
 
 @pytest.mark.parametrize(
-    ("setting", "said"),
+    ("setting", "expected"),
     [
         (Terms.Quorum.NONE, "The terms of reference set no quorum."),
         (Terms.Quorum.NOT_RECORDED, "The quorum is not recorded."),
     ],
 )
-def test_no_rule_gives_unknown_result(setting, said):
+def test_no_rule_gives_unknown_result(setting, expected):
     result = quorum_for(presences(*SEATS), setting=setting, rule={})
 
     assert result.met is None
     assert result.required is None
-    assert said in result.sentences
+    assert expected in result.sentences
 
 
 def test_a_person_in_two_seats_counts_once_and_fills_both():

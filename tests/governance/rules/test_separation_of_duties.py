@@ -103,7 +103,7 @@ def test_interest_cannot_be_overridden(send_board):
     attendance.declare_interest(agenda_item=agenda_item, membership=seat, by=send_board.clerk)
     grant_override(send_board, agenda_item, person=seat.person)
 
-    assert "You declared an interest" in " ".join(recording_errors(agenda_item=agenda_item, by=seat.person))
+    assert "interest_conflict" in error_codes(recording_errors(agenda_item=agenda_item, by=seat.person))
 
 
 def test_request_validation(send_board, wellbeing, written_by_the_clerk):

@@ -42,7 +42,7 @@ def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
 
 
 @pytest.mark.parametrize(
-    ("votes", "outcome", "said"),
+    ("votes", "outcome", "code"),
     [
         (Votes(votes_for=3, votes_against=1), Outcome.APPROVED, ""),
         (Votes(votes_for=4, votes_against=0, abstentions=1), Outcome.APPROVED, "too_many_votes"),
@@ -60,19 +60,20 @@ def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
         (Votes(votes_for=2, votes_against=2, casting_vote=True), None, "no_casting_vote"),
     ],
 )
-def test_votes_must_match_attendance_and_outcome(agenda_item, votes, outcome, said):
+def test_votes_must_match_attendance_and_outcome(agenda_item, votes, outcome, code):
     errors = voting.validate_votes(item=agenda_item, votes=votes, outcome=outcome)
 
-    assert error_codes(errors) == ([said] if said else [])
+    assert error_codes(errors) == ([code] if code else [])
 
 
-@pytest.mark.parametrize(("votes_for", "said"), [(2, ""), (3, "only when the vote is tied")])
-def test_casting_vote_requires_tie(send_board, agenda_item, votes_for, said):
+@pytest.mark.parametrize(("votes_for", "code"), [(2, ""), (3, "casting_vote_not_tied")])
+def test_casting_vote_requires_tie(send_board, agenda_item, votes_for, code):
     agree(send_board.body, casting_vote=True)
     votes = Votes(votes_for=votes_for, votes_against=4 - votes_for, casting_vote=True)
 
-    assert said in " ".join(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED))
-    assert bool(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED)) is bool(said)
+    assert error_codes(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED)) == (
+        [code] if code else []
+    )
 
 
 def test_committee_chair_has_casting_vote_by_law(db):
@@ -106,7 +107,7 @@ def test_member_with_interest_cannot_vote_or_move(send_board, agenda_item):
 def test_seconder_must_differ_from_mover(send_board, agenda_item):
     mover = send_board.members[0]
 
-    assert "seconder must be different" in " ".join(
+    assert "seconder_is_mover" in error_codes(
         voting.validate_votes(item=agenda_item, votes=Votes(mover=mover, seconder=mover))
     )
     assert "mover_required" in error_codes(voting.validate_votes(item=agenda_item, votes=Votes(seconder=mover)))

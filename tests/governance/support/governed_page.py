@@ -77,8 +77,8 @@ def public_responses(edition: Edition) -> Responses:
     return {url: read(url) for url in sorted(urls)}
 
 
-def read(address: str) -> tuple[int, bytes]:
-    response = Client().get(address)
+def read(url: str) -> tuple[int, bytes]:
+    response = Client().get(url)
     return response.status_code, response.content
 
 

@@ -44,12 +44,12 @@ def _fetch_pages(client):
             yield url, answers.response_text(response)
 
 
-def urls_containing(said, words):
-    return [url for url, text in said.items() if words in text]
+def urls_containing(pages, words):
+    return [url for url, text in pages.items() if words in text]
 
 
-def text_at(client, address):
+def text_at(client, url):
     """Return the content of a page that must exist."""
-    response = client.get(address)
-    assert response.status_code == 200, address
+    response = client.get(url)
+    assert response.status_code == 200, url
     return response.content.decode()
