@@ -25,7 +25,7 @@ def _check_search() -> bool:
 
 def _check_triggers() -> bool:
     """Check that the governance triggers are installed. Writes are not allowed without them."""
-    return all(table.stands for table in triggers.table_statuses()) and triggers.are_revisions_protected()
+    return all(table.is_intact for table in triggers.table_statuses()) and triggers.are_revisions_protected()
 
 
 CHECKS: dict[str, Callable[[], bool]] = {

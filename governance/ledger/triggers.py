@@ -53,7 +53,7 @@ class TableStatus:
     missing: list[str] = field(default_factory=list)
 
     @property
-    def stands(self) -> bool:
+    def is_intact(self) -> bool:
         return not self.missing
 
 
@@ -80,7 +80,7 @@ def table_statuses(using: str = DEFAULT_DB_ALIAS) -> list[TableStatus]:
 def are_revisions_protected(using: str = DEFAULT_DB_ALIAS) -> bool:
     """Return whether the triggers on snapshot revisions are intact."""
     status = _statuses(connections[using]).get(REVISIONS)
-    return status is not None and status.stands
+    return status is not None and status.is_intact
 
 
 def unprotected_tables(using: str = DEFAULT_DB_ALIAS) -> list[str]:
@@ -90,7 +90,7 @@ def unprotected_tables(using: str = DEFAULT_DB_ALIAS) -> list[str]:
 
 def failing_statuses(using: str = DEFAULT_DB_ALIAS) -> list[TableStatus]:
     """Return the status of each existing table with missing or altered triggers."""
-    return [status for status in _statuses(connections[using]).values() if not status.stands]
+    return [status for status in _statuses(connections[using]).values() if not status.is_intact]
 
 
 def _append_only_tables() -> list[str]:
@@ -120,7 +120,7 @@ def _mutable_tables() -> list[MutableTable]:
     ]
 
 
-def _written_once_tables() -> list[str]:
+def _write_once_tables() -> list[str]:
     return [model._meta.db_table for model in registry.write_once_models()]
 
 
@@ -146,7 +146,7 @@ def _existing_tables(connection: BaseDatabaseWrapper) -> set[str]:
 def _expected_triggers(connection: BaseDatabaseWrapper, existing: set[str]) -> Iterator[Trigger]:
     tables = [table for table in _append_only_tables() if table in existing]
     declared = [mutable for mutable in _mutable_tables() if mutable.table in existing]
-    written_once = [table for table in _written_once_tables() if table in existing]
+    written_once = [table for table in _write_once_tables() if table in existing]
     pins = Pin._meta.db_table
     has_pins = pins in existing and REVISIONS in existing
     if connection.vendor == "postgresql":

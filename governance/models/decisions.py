@@ -74,7 +74,7 @@ class DecisionQuerySet(GovernedQuerySet):
     def unconfirmed(self) -> "DecisionQuerySet":
         """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
         drafts = self.standing().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
-        return drafts.exclude(pk__in=Decision.objects.without_ground().values("pk"))
+        return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
 
     def made_private(self) -> dict[int, dict[str, str]]:
         """Map the ID of each open decision later re-recorded as private between meetings to its notices, by field.
@@ -114,7 +114,7 @@ class DecisionQuerySet(GovernedQuerySet):
             )
         return queryset.exclude(pk__in=later.values("concerns"))
 
-    def without_ground(self) -> "DecisionQuerySet":
+    def moot(self) -> "DecisionQuerySet":
         """Return decisions that depend on an earlier one that was rescinded, corrected or referred back.
 
         If such a decision is still unconfirmed, it is moot.

@@ -181,7 +181,7 @@ class AgendaItem(Ledgered):
         return self.state == ItemState.TAKEN_OFF
 
     @property
-    def is_of_a_mistake(self) -> bool:
+    def notes_voided_decision(self) -> bool:
         """Whether the item was to note a decision between meetings that has since been voided."""
         planned = getattr(self, "work_item", None)
         return planned is not None and planned.decision is not None and planned.decision.is_mistake
@@ -193,7 +193,7 @@ class AgendaItem(Ledgered):
         This is so if the submission was withdrawn, left its route, was withdrawn by the chair between meetings, or
         was already decided according to corrected minutes; or if the item was to note a voided decision.
         """
-        if self.is_of_a_mistake:
+        if self.notes_voided_decision:
             return not self.decisions.exists()
         submission = self.submission
         if submission is None or submission.state not in (SubmissionState.WITHDRAWN, SubmissionState.DECIDED):

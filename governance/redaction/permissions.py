@@ -311,9 +311,9 @@ class OfficerRedactor(Redactor):
             return f"<p>{self.rights.wholly[f'{kind}:{row.pk}']}</p>"
         return str(row.__dict__.get(PUBLIC_SUBSTITUTES.get((kind, column), ""), ""))
 
-    def _without_copies(self, row: Any, text: str) -> str:
+    def _redact_repeats(self, row: Any, text: str) -> str:
         """Leave the text of the user's own bodies unchanged, even if it repeats withheld text."""
-        read = super()._without_copies(row, text)
+        read = super()._redact_repeats(row, text)
         return text if read != text and self.can_read(f"{row._meta.model_name}:{row.pk}") else read
 
 

@@ -96,16 +96,16 @@ def assess_eligibility(
     in.
     """
 
-    def is_there(presence: Presence) -> bool:
+    def is_present(presence: Presence) -> bool:
         """If only the room counts, an online member is absent and may be substituted."""
         stretch = presence.at(taken_at)
         return stretch is not None and not (in_the_room_only and stretch.online)
 
-    present_people = {presence.person for presence in presences if presence.stands_for is None and is_there(presence)}
+    present_people = {presence.person for presence in presences if presence.stands_for is None and is_present(presence)}
     withdrawn = {presence.person for presence in presences if presence.left_for_item}
     barred = {presence.person for presence in presences if presence.is_barred}
 
-    def standing(presence: Presence) -> Eligibility:
+    def eligibility_of(presence: Presence) -> Eligibility:
         stretch = presence.at(taken_at)
         if stretch is None:
             return Eligibility.NOT_THERE
@@ -113,11 +113,11 @@ def assess_eligibility(
             return Eligibility.LEFT_FOR_IT
         if presence.person in barred:
             return Eligibility.BARRED
-        if not is_there(presence):
+        if not is_present(presence):
             return Eligibility.ONLINE
         return Eligibility.MEMBER_IS_THERE if presence.stands_for in present_people else Eligibility.COUNTS
 
-    return [(presence, standing(presence)) for presence in presences]
+    return [(presence, eligibility_of(presence)) for presence in presences]
 
 
 def members(meeting: Meeting) -> QuerySet[Membership]:

@@ -161,7 +161,7 @@ def affected_rows(request: ErasureRequest) -> list[Model]:
     if row is None:
         return []
     return _other_affected_rows(
-        row, _repeated(request, row, erasure_scope.target_for(row, request.part)), _files(request, row)
+        row, _repeats_to_erase(request, row, erasure_scope.target_for(row, request.part)), _files(request, row)
     )
 
 
@@ -278,7 +278,7 @@ def _is_disposal(request: ErasureRequest) -> bool:
 def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     own = erasure_scope.target_for(row, request.part)
     files = _files(request, row)
-    repeated = _repeated(request, row, own)
+    repeated = _repeats_to_erase(request, row, own)
     raise_if_errors(_related_hold_errors(_other_affected_rows(row, repeated, files)))
     others = erasure_scope.namesakes(own)
     pages = _pages(row, is_over=_is_disposal(request))
@@ -301,13 +301,13 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
             _rename_page(edition, item.words)
     if isinstance(row, _LOGGED):
         _clear_logs(own.words, but_of=others)
-    transaction.on_commit(lambda: _finish(hashes))
+    transaction.on_commit(lambda: _clean_up_after_commit(hashes))
     for pk in _decisions_to_reindex(targets):
         record_changed.send(sender=Decision, pk=pk)
     return receipts
 
 
-def _repeated(request: ErasureRequest, row: Model, own: ErasureTarget) -> list[ErasureTarget]:
+def _repeats_to_erase(request: ErasureRequest, row: Model, own: ErasureTarget) -> list[ErasureTarget]:
     """Return the text to erase from other rows. A disposal covers only rows with no retention period of their own."""
     if _is_disposal(request):
         return [each for each in map(erasure_scope.target_for, erasure_scope.disposed_with(row)) if each.words]
@@ -548,7 +548,7 @@ def _decisions_to_reindex(targets: list[ErasureTarget]) -> list[int]:
     return sorted(own | set(Decision.objects.filter(pin__in=pins).values_list("pk", flat=True)))
 
 
-def _finish(hashes: set[str]) -> None:
+def _clean_up_after_commit(hashes: set[str]) -> None:
     """After the commit, delete the files and truncate SQLite's write-ahead log, which still holds the old pages."""
     for sha256 in hashes:
         storage.path(sha256).unlink(missing_ok=True)

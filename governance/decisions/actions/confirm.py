@@ -45,7 +45,7 @@ from governance.rules import (
     separation_of_duties,
     terms_of_reference,
 )
-from governance.rules.resolutions import validate_postponement, validate_rescission_outcome, validate_kind_quorum
+from governance.rules.resolutions import validate_kind_quorum, validate_postponement, validate_rescission_outcome
 from governance.signals import record_changed
 from signpost.errors import ErrorDetail, error_codes
 
@@ -235,10 +235,10 @@ def _validate_method(decision: Decision, manner: Terms.Confirming) -> list[str]:
     given = terms_of_reference.confirmation_method(decision.body, effective_dates.day_of(decision))
     if given == manner:
         return []
-    usual = given.label[0].lower() + given.label[1:]
+    label = given.label[0].lower() + given.label[1:]
     return [
         ErrorDetail(
-            f"The terms of reference of the {decision.body} set a different way of confirming decisions: {usual}.",
+            f"The terms of reference of the {decision.body} set a different way of confirming decisions: {label}.",
             code="wrong_confirmation_method",
         )
     ]
@@ -314,7 +314,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
 def _has_lost_basis(decision: Decision) -> bool:
     if decision.concerns_id is None or decision.is_settled:
         return False
-    return Decision.objects.without_ground().filter(pk=decision.pk).exists()
+    return Decision.objects.moot().filter(pk=decision.pk).exists()
 
 
 def _revalidate_decision(decision: Decision) -> list[str]:

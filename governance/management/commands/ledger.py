@@ -83,8 +83,8 @@ class Command(BaseCommand):
     def tables(self, **options: Any) -> int:
         statuses = triggers.table_statuses()
         for table in statuses:
-            self.stdout.write(f"{table.table} {'guarded' if table.stands else 'NOT GUARDED'}")
-        guarded = sum(table.stands for table in statuses)
+            self.stdout.write(f"{table.table} {'guarded' if table.is_intact else 'NOT GUARDED'}")
+        guarded = sum(table.is_intact for table in statuses)
         self.stdout.write(f"{len(statuses)} tables, {guarded} guarded, {len(statuses) - guarded} not")
         return 0 if guarded == len(statuses) else 1 if guarded else 2
 

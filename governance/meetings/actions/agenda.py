@@ -242,7 +242,7 @@ def remove_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaIt
         if work_item := WorkItem.objects.filter(agenda_item=item).first():
             # Keep the link to the agenda item, so that a private item stays private in the programme.
             work_item.meeting = None
-            work_item.state = WorkItem.State.DROPPED if item.is_of_a_mistake else WorkItem.State.PLANNED
+            work_item.state = WorkItem.State.DROPPED if item.notes_voided_decision else WorkItem.State.PLANNED
             chain.save_with_entry(work_item, action="work.freed", by=by, why=reason)
         # It may since have been decided, when an adjourned meeting was written up.
         if item.submission and item.submission.state in ON_AN_AGENDA:

@@ -366,7 +366,7 @@ def outstanding_items(meeting: Meeting, onto: Meeting | None = None) -> list[Age
     return [
         item
         for item in _untaken_items(meeting)
-        if not item.is_of_a_mistake
+        if not item.notes_voided_decision
         and (
             item.submission.state == SubmissionState.PROPOSED if item.submission else item.title not in existing_titles
         )

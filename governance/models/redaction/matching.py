@@ -147,7 +147,7 @@ class TextMatcher:
         """Return whether `text` contains a match and its row is in scope. `belongs` is called only if needed."""
         return self.is_in(text) and (not self.within or bool(self.within & belongs()))
 
-    def is_named_in(self, address: str, belongs: Callable[[], frozenset[str]]) -> bool:
+    def is_in_slug(self, address: str, belongs: Callable[[], frozenset[str]]) -> bool:
         """Return whether a slug contains the text and its row is in scope."""
         is_part = has_letters(self.address) and f"-{self.address}-" in f"-{address}-"
         return is_part and (not self.within or bool(self.within & belongs()))
@@ -159,7 +159,7 @@ class TextMatcher:
         another.
         """
         characters = list(text)
-        for places in self._places(text):
+        for places in self._match_positions(text):
             first, last = places[0], places[-1]
             before = ("\n" if first <= _LOOKBEHIND else "") + text[max(0, first - _LOOKBEHIND) : first]
             begins = _SENTENCE_START.search(before)
@@ -172,10 +172,10 @@ class TextMatcher:
 
     def find_in(self, text: str) -> list[str]:
         """Return each match exactly as it appears in `text`."""
-        places = self._places(text) if self.is_in(text) else ()
+        places = self._match_positions(text) if self.is_in(text) else ()
         return [text[each[0] : each[-1] + 1] for each in places]
 
-    def _places(self, text: str) -> Iterator[list[int]]:
+    def _match_positions(self, text: str) -> Iterator[list[int]]:
         """Yield the character indexes of each match in `text`."""
         token_indexes: list[int] = []
         ends = [0]

@@ -43,7 +43,7 @@ class Redactor:
                 set_redacted(row, column, read)
         for column in COMPUTED.get(kind, ()):
             if text := json.dumps(row.__dict__.get(column), ensure_ascii=False):
-                read = self._without_copies(row, text)
+                read = self._redact_repeats(row, text)
                 if read != text:
                     set_redacted(row, column, json.loads(read))
         return row
@@ -53,7 +53,7 @@ class Redactor:
         slug, parts = str(stored_value(row, SLUG_COLUMN)), self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
         is_withheld = any(part in parts for part in ("", "title", SLUG_COLUMN))
         is_withheld = is_withheld or any(
-            matcher.is_named_in(slug, lambda: _cached_scopes(row)) for matcher in self.hidden.copies
+            matcher.is_in_slug(slug, lambda: _cached_scopes(row)) for matcher in self.hidden.copies
         )
         return neutral_slug(row) if is_withheld and has_letters(slug) else slug
 
@@ -70,9 +70,9 @@ class Redactor:
                 return _marked_up(column, text)
         if notice:
             return _marked_up(column, notice)
-        return self._without_copies(row, text)
+        return self._redact_repeats(row, text)
 
-    def _without_copies(self, row: Any, text: str) -> str:
+    def _redact_repeats(self, row: Any, text: str) -> str:
         for matcher in self.hidden.copies:
             if matcher.is_repeated_in(text, lambda: _cached_scopes(row)):
                 text = matcher.replace_in(text)

@@ -159,7 +159,7 @@ class TestPinnedRevisions:
 
 class TestInstallation:
     def test_triggers_are_installed_by_migrate(self, db):
-        assert all(standing.stands for standing in triggers.table_statuses())
+        assert all(status.is_intact for status in triggers.table_statuses())
         assert triggers.are_revisions_protected()
         assert run_checks(databases=["default"], tags=["database"]) == []
 
@@ -168,9 +168,7 @@ class TestInstallation:
         name = "governance_append_only" if connection.vendor == "postgresql" else "governance_decision_no_delete"
         sql(f'DROP TRIGGER "{name}"{on_table}')
 
-        assert [standing.table for standing in triggers.table_statuses() if not standing.stands] == [
-            "governance_decision"
-        ]
+        assert [status.table for status in triggers.table_statuses() if not status.is_intact] == ["governance_decision"]
         assert [warning.id for warning in run_checks(databases=["default"], tags=["database"])] == ["governance.W001"]
 
         triggers.install()
