@@ -51,12 +51,12 @@ def _describe_condition(condition: Condition) -> str:
     owner = condition.owner_title or str(condition.owner or "not assigned")
     due = f", by {format_date(condition.due_on)}" if condition.due_on else ", with no due date"
     discharger = str(condition.discharger or condition.get_discharging_display())
-    waits = (
+    effect = (
         "The document cannot proceed until it is met."
         if condition.suspensive
         else "The document can proceed before it is met."
     )
-    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {discharger}. {waits}"
+    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {discharger}. {effect}"
 
 
 def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:

@@ -139,7 +139,11 @@ def _describe_call_ins(status: FollowUp) -> list[str]:
         match call_in.state:
             case CallInState.REFUSED:
                 # The reason may say what a private decision was about.
-                reason = "" if exempt_information.is_private_decision(status.decision) else f": {call_in.answer.strip().rstrip('.')}"
+                reason = (
+                    ""
+                    if exempt_information.is_private_decision(status.decision)
+                    else f": {call_in.answer.strip().rstrip('.')}"
+                )
                 messages.append(f"A call-in request was ruled invalid{reason}.")
             case CallInState.RECEIVED if not effective_dates.was_received_in_time(call_in):
                 messages.append(

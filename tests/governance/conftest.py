@@ -35,7 +35,7 @@ def module_data():
 @pytest.fixture(scope="module")
 def one_board(module_db):
     """Module data with one board."""
-    return {"send": making.board("SEND Board")}
+    return {"send_board": making.board("SEND Board")}
 
 
 @pytest.fixture(scope="module")
@@ -45,7 +45,7 @@ def submitted_edition_data(module_db):
     route, edition = making.route(send, wellbeing), making.draft(send)
     submission = making.submit(edition, route, send)
     edition.refresh_from_db()
-    return {"send": send, "wellbeing": wellbeing, "route": route, "edition": edition, "submission": submission}
+    return {"send_board": send, "wellbeing": wellbeing, "route": route, "edition": edition, "submission": submission}
 
 
 @pytest.fixture(scope="module")
@@ -67,7 +67,7 @@ def initial_data(module_data, db):
 
 @pytest.fixture
 def send_board(initial_data):
-    return initial_data.get("send") or making.board("SEND Board")
+    return initial_data.get("send_board") or making.board("SEND Board")
 
 
 @pytest.fixture

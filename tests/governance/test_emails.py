@@ -161,7 +161,7 @@ def test_responder_is_reminded_of_unanswered_recommendation(sent):
     )
     asked_at = making.item(scrutiny, days_ago=90)
     day = timezone.localdate(asked_at.meeting.starts_at)
-    asked, answered = (
+    unanswered, answered = (
         recommendations.recommend(
             agenda_item=asked_at, to=executive.body, text=text, received_on=day, by=scrutiny.clerk
         )
@@ -172,8 +172,8 @@ def test_responder_is_reminded_of_unanswered_recommendation(sent):
     (mail,) = sent(call_command, command_name="remind", stdout=StringIO())
 
     assert mail[0] == responder.user.email
-    asked.refresh_from_db()
-    assert asked.chased_on == timezone.localdate()
+    unanswered.refresh_from_db()
+    assert unanswered.chased_on == timezone.localdate()
 
 
 def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent):
@@ -203,8 +203,8 @@ def test_condition_discharged_during_reminder_run_stays_met(send_board, submissi
 
     def tell(people, subject, message):
         monkeypatch.undo()
-        found = making.record_discharge(send_board, second)
-        making.settle(send_board, found)
+        discharge = making.record_discharge(send_board, second)
+        making.settle(send_board, discharge)
 
     monkeypatch.setattr(emails, "notify", tell)
     assert reminders.send_reminders(by=making.BY).conditions == 1

@@ -56,11 +56,11 @@ def held_meeting(cast, members, count: int) -> Meeting:
     return meeting
 
 
-def count_queries(client, address: str) -> int:
+def count_queries(client, url: str) -> int:
     """Return the number of queries that a page makes with warm caches."""
-    client.get(address)
+    client.get(url)
     with CaptureQueriesContext(connection) as queries:
-        assert client.get(address).status_code == 200, address
+        assert client.get(url).status_code == 200, url
     return len(queries)
 
 
@@ -106,9 +106,9 @@ def test_meeting_queries_are_constant(query_counts, page):
     assert for_many <= for_few + 2, f"{for_few} for {FEW} items, {for_many} for {MANY}"
 
 
-@pytest.mark.parametrize("address", REGISTERS)
-def test_register_queries_are_constant(query_counts, address):
-    for_few, for_many = query_counts[address]
+@pytest.mark.parametrize("url", REGISTERS)
+def test_register_queries_are_constant(query_counts, url):
+    for_few, for_many = query_counts[url]
 
     # The second meeting adds a row.
     assert for_many <= for_few + 3, f"{for_few} for {FEW} items"
@@ -118,7 +118,7 @@ def test_register_queries_do_not_grow_with_editions(client, send_board):
     """Visibility is fetched in bulk for current, superseded and imported editions."""
     for slug in ("2020", "2021"):
         making.adopted(send_board, slug=slug)
-    for_two = {address: count_queries(client, address) for address in ("/decisions.json", "/decisions.csv")}
+    for_two = {url: count_queries(client, url) for url in ("/decisions.json", "/decisions.csv")}
     for slug in ("2022", "2023"):
         making.adopted(send_board, slug=slug)
     for year in range(2000, 2016):
@@ -134,19 +134,19 @@ def test_register_queries_do_not_grow_with_editions(client, send_board):
             edition=edition, body=send_board.body, outcome=Outcome.APPROVED, source="A paper", by=making.BY
         )
 
-    for_twenty = {address: count_queries(client, address) for address in for_two}
+    for_twenty = {url: count_queries(client, url) for url in for_two}
 
     assert client.get("/decisions.json").json()["total"] == 20
-    assert all(for_twenty[address] <= for_two[address] + 2 for address in for_two), (for_two, for_twenty)
+    assert all(for_twenty[url] <= for_two[url] + 2 for url in for_two), (for_two, for_twenty)
 
 
 def test_confirmation_queries_do_not_grow_with_conditions(send_board):
     chair, owner = officers.signed_in(send_board.chair, role="Chair"), making.person("Head of Finance")
-    owed = making.condition(owner=owner, discharging=Condition.Discharging.OFFICER, discharger=send_board.lead)
+    new_condition = making.condition(owner=owner, discharging=Condition.Discharging.OFFICER, discharger=send_board.lead)
 
     def count_with(count: int) -> int:
         item = making.item(send_board)
-        making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed] * count)
+        making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[new_condition] * count)
         return count_queries(chair, f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}")
 
     assert count_with(MANY) <= count_with(FEW)

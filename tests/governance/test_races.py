@@ -66,9 +66,9 @@ def test_two_confirmations_at_once(committed):
 @pytest.mark.slow
 def test_two_submissions_at_once(committed):
     send = board()
-    edition, along = draft(send), route(send)
+    edition, approval_route = draft(send), route(send)
 
-    results = run_concurrently(*[lambda: submit(edition, along, send)] * 2)
+    results = run_concurrently(*[lambda: submit(edition, approval_route, send)] * 2)
 
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Submission"]
 

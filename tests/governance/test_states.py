@@ -80,9 +80,9 @@ def transitions_in(rows):
 
 @pytest.mark.slow
 def test_states_only_change_as_the_tables_allow(send_board, wellbeing):
-    along = making.route(send_board, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
+    approval_route = making.route(send_board, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
     edition = making.draft(send_board)
-    submission = making.submit(edition, along, send_board)
+    submission = making.submit(edition, approval_route, send_board)
     called_off = making.item(send_board, submission, held=False)
     schedule.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send_board.clerk)
     held = making.item(send_board, submission)

@@ -269,9 +269,9 @@ def test_out_of_sequence_entry_is_caught_after_rehashing(key, value, sentence):
         entry["hash"] = digest({each: entry[each] for each in HASHED_FIELDS})
     lines = [line_of(entry) for entry in entries]
 
-    found = findings(b"".join(lines) + checkpoint_line(lines, 200, entries[-1]["hash"]))
+    messages = findings(b"".join(lines) + checkpoint_line(lines, 200, entries[-1]["hash"]))
 
-    assert any(sentence in each for each in found)
+    assert any(sentence in each for each in messages)
 
 
 def test_fast_path_catches_invalid_utf8():
@@ -284,9 +284,9 @@ def test_fast_path_catches_invalid_utf8():
         canonical(entry | {"hash": digest(entry), "payload": payload}).replace(canonical(payload), broken) + b"\n"
     )
 
-    found = findings(b"".join(lines))
+    messages = findings(b"".join(lines))
 
-    assert found[0] == "Line 150, which should be entry 150, is damaged and cannot be parsed."
+    assert messages[0] == "Line 150, which should be entry 150, is damaged and cannot be parsed."
 
 
 def rewritten(change):
@@ -360,9 +360,9 @@ def test_wrong_field_types_are_caught_after_rehashing(key, value):
     ],
 )
 def test_findings_name_the_entry_and_cause(damage, sentence):
-    found = findings(b"".join(damage(EXPORT.splitlines(keepends=True))))
+    messages = findings(b"".join(damage(EXPORT.splitlines(keepends=True))))
 
-    assert any(sentence in each for each in found), found
+    assert any(sentence in each for each in messages), messages
 
 
 def test_deep_nesting_is_reported_without_crashing():

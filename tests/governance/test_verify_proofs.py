@@ -127,9 +127,9 @@ def with_payload(change):
 
 class TestOneDecision:
     def test_record_verifies_without_ledger(self):
-        found, verdict = verify.check_record(json.dumps(RECORD, indent=2).encode(), None, [])
+        messages, verdict = verify.check_record(json.dumps(RECORD, indent=2).encode(), None, [])
 
-        assert found == []
+        assert messages == []
         assert "The record is whole: decision 7 says what was entered" in verdict
         assert "entry 4 of 7 in the ledger council.example/ledger" in verdict
         assert "could have made its checkpoint too" in verdict
@@ -188,9 +188,9 @@ class TestOneDecision:
     def test_rehashed_entry_is_caught(self):
         forged = ledger_of(row=ROW | {"wording": "No."})[DECIDED - 1]
 
-        found = findings(changed(wording="No.", entry=forged, record=forged["hash"]))
+        messages = findings(changed(wording="No.", entry=forged, record=forged["hash"]))
 
-        assert found == [
+        assert messages == [
             "The proof does not lead from the entry to the checkpoint: that ledger does not include this entry."
         ]
 
@@ -299,9 +299,9 @@ class TestTwoCheckpoints:
 
     @pytest.mark.parametrize("old", range(8))
     def test_a_later_one_contains_an_earlier_one(self, old):
-        found, verdict = self.check(checkpoint_of(LEDGER, old), checkpoint_of(LEDGER), export_of(LEDGER))
+        messages, verdict = self.check(checkpoint_of(LEDGER, old), checkpoint_of(LEDGER), export_of(LEDGER))
 
-        assert found == []
+        assert messages == []
         assert verdict == (
             f"The newer checkpoint contains the older one: the first {old} of its 7 entries are unchanged."
         )
@@ -309,13 +309,13 @@ class TestTwoCheckpoints:
     def test_a_rewritten_ledger_does_not_contain_it(self):
         rewritten = ledger_of(row=ROW | {"wording": "No."})
 
-        found, verdict = self.check(checkpoint_of(LEDGER, 5), checkpoint_of(rewritten), export_of(rewritten))
+        messages, verdict = self.check(checkpoint_of(LEDGER, 5), checkpoint_of(rewritten), export_of(rewritten))
 
-        assert "The older checkpoint does not match this ledger." in found[0]
+        assert "The older checkpoint does not match this ledger." in messages[0]
         assert "BROKEN" in verdict
 
     @pytest.mark.parametrize(
-        ("old", "new", "export", "said"),
+        ("old", "new", "export", "message"),
         [
             (checkpoint_of(LEDGER), checkpoint_of(LEDGER, 5), export_of(LEDGER), "the newer one of only 5"),
             (checkpoint_of(LEDGER, 5), checkpoint_of(ledger_of(9)), export_of(LEDGER), "9 entries, and there are 7"),
@@ -328,8 +328,8 @@ class TestTwoCheckpoints:
             ),
         ],
     )
-    def test_inconsistency_is_explained(self, old, new, export, said):
-        assert any(said in sentence for sentence in self.check(old, new, export)[0])
+    def test_inconsistency_is_explained(self, old, new, export, message):
+        assert any(message in sentence for sentence in self.check(old, new, export)[0])
 
     def proof(self, old, entries):
         path = tree_of(entries).consistency(old)

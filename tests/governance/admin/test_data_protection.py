@@ -39,7 +39,7 @@ def module_data(module_db):
     protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
     decision = making.settle(send, making.record(send, making.item(send), wording=f"That {SECRET} be placed."))
     redaction_actions.withhold(subject=decision, ground=Withholding.Ground.PERSONAL, by=monitoring)
-    return {"send": send, "monitoring": monitoring, "protection": protection, "decision": decision}
+    return {"send_board": send, "monitoring": monitoring, "protection": protection, "decision": decision}
 
 
 def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, monitoring, decision):

@@ -37,7 +37,7 @@ def module_data(module_db):
     for row in rows:
         note = f"As {SECRET} this asked."
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, note=note, by=monitoring)
-    return {"send": send, "monitoring": monitoring, "withheld": item}
+    return {"send_board": send, "monitoring": monitoring, "withheld": item}
 
 
 @pytest.fixture

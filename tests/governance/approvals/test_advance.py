@@ -20,11 +20,11 @@ from tests.factories.governance import (
     decide,
     draft,
     item,
+    pending_submission,
     record,
     record_discharge,
     settle,
     submit,
-    pending_submission,
     write,
 )
 
@@ -66,7 +66,9 @@ def test_outcome_short_of_approval_leaves_submission_waiting(send_board, edition
 
 @pytest.mark.slow
 def test_condition_on_agreement_in_principle_has_no_effect_after_approval(send_board, wellbeing, edition, submission):
-    agreed = decide(send_board, edition, Outcome.AGREED_IN_PRINCIPLE, conditions=[condition(suspensive=True, **BY_THE_CHAIR)])
+    agreed = decide(
+        send_board, edition, Outcome.AGREED_IN_PRINCIPLE, conditions=[condition(suspensive=True, **BY_THE_CHAIR)]
+    )
     decide(send_board, edition)
     pending = pending_submission(edition)
     assert pending.body == wellbeing.body
@@ -175,15 +177,15 @@ class TestSubmitting:
     @pytest.mark.slow
     def test_adopted_or_rejected_edition_cannot_be_resubmitted(self, send_board, wellbeing, route):
         """Otherwise the lead officer alone could undo an adoption that awaits its effective date."""
-        waits, rejected = (draft(send_board, slug=slug) for slug in ("2030", "2031"))
-        for edition in (waits, rejected):
+        awaiting_date, rejected = (draft(send_board, slug=slug) for slug in ("2030", "2031"))
+        for edition in (awaiting_date, rejected):
             submit(edition, route, send_board)
-        decide(send_board, waits)
-        decide(wellbeing, waits, effective_on=timezone.localdate() + timedelta(days=14))
+        decide(send_board, awaiting_date)
+        decide(wellbeing, awaiting_date, effective_on=timezone.localdate() + timedelta(days=14))
         decide(send_board, rejected, Outcome.REJECTED)
 
-        assert (waits.state, rejected.state) == (EditionState.ADOPTED, EditionState.REJECTED)
-        for edition in (waits, rejected):
+        assert (awaiting_date.state, rejected.state) == (EditionState.ADOPTED, EditionState.REJECTED)
+        for edition in (awaiting_date, rejected):
             with raises_code(ActionError, "edition_not_draft"):
                 submit(edition, route, send_board)
 
@@ -233,4 +235,6 @@ class TestSubmitting:
 def test_unsubmitted_draft_can_be_withdrawn(send_board):
     edition = draft(send_board, slug="2030")
 
-    assert submit_actions.withdraw_edition(edition=edition, reason="Not needed.", by=send_board.lead).state == "withdrawn"
+    assert (
+        submit_actions.withdraw_edition(edition=edition, reason="Not needed.", by=send_board.lead).state == "withdrawn"
+    )

@@ -32,7 +32,7 @@ from tests.factories.governance import (
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
-    return {"send": board("SEND Board"), "wellbeing": board("Health and Wellbeing Board")}
+    return {"send_board": board("SEND Board"), "wellbeing": board("Health and Wellbeing Board")}
 
 
 def test_edition_waits_for_route_effective_date(send_board, wellbeing):
@@ -62,11 +62,11 @@ def test_edition_supersedes_previous_on_effective_date(send_board, wellbeing):
 @pytest.mark.slow
 def test_delayed_edition_does_not_supersede_newer_one(db, client):
     executive = cabinet()
-    along = route(executive)
+    approval_route = route(executive)
     older, newer = (draft(executive, slug=slug) for slug in ("2026", "2027"))
     decisions = []
     for edition in (older, newer):
-        submit(edition, along, executive)
+        submit(edition, approval_route, executive)
         decisions.append(decide(executive, edition, reasons="It is due.", alternatives="None."))
     publish.publish_notice(decision=decisions[1], by=executive.clerk)
     with clock(timezone.now() + timedelta(days=30)):

@@ -203,9 +203,9 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     assert lead.post(plan, {"held_on": HELD_ON, "venue": "Town hall"}).status_code == 302
     assert "Town hall" in lead.get(url).text
 
-    refused = lead.post(url, DETAILS | {"held_on": "2999-01-01"})
-    assert list(refused.context["form"].errors) == ["held_on"]
-    assert "Early help" in refused.text
+    response = lead.post(url, DETAILS | {"held_on": "2999-01-01"})
+    assert list(response.context["form"].errors) == ["held_on"]
+    assert "Early help" in response.text
 
     page = lead.post(url, DETAILS, follow=True).text
     assert "Parent carer forum" in page

@@ -31,7 +31,7 @@ STATES = {"edition": EditionState, "meeting": MeetingState}
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
     """The edition is in force."""
-    for board in (submitted_edition_data["send"], submitted_edition_data["wellbeing"]):
+    for board in (submitted_edition_data["send_board"], submitted_edition_data["wellbeing"]):
         making.decide(board, submitted_edition_data["edition"])
     return submitted_edition_data
 

@@ -59,7 +59,7 @@ def module_data(module_db):
     send = making.board("SEND Board")
     text = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
     return {
-        "send": send,
+        "send_board": send,
         "monitoring": making.council_officer(Post.MONITORING_OFFICER),
         "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
         "decision": making.settle(send, making.record(send, making.item(send), **text)),

@@ -22,7 +22,7 @@ NOTE = "Sam Jones was not there. It was Sam Johnson."
 def module_data(module_db):
     """A confirmed decision and the data protection officer."""
     send, protection = board("SEND Board"), council_officer(Post.DATA_PROTECTION_OFFICER)
-    return {"send": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
+    return {"send_board": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
 
 
 def add(about, by, **overrides):

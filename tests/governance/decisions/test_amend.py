@@ -24,12 +24,12 @@ from tests.factories.governance import (
     decide,
     draft,
     item,
+    pending_submission,
     record,
+    recording_errors,
     route,
     settle,
     submit,
-    pending_submission,
-    recording_errors,
     write,
 )
 from tests.governance.support.rejections import assert_rejected
@@ -54,12 +54,12 @@ def resubmitted(send, edition):
     return amend_actions.resubmit_as_minor(edition=edition, reason="Parents are named; nothing else.", by=send.lead)
 
 
-def amend(send, before, edition, words=AMENDED, outcome=Outcome.APPROVED):
+def amend(send, deciding_board, edition, words=AMENDED, outcome=Outcome.APPROVED):
     """Amend the text in a meeting and confirm the decision on it."""
-    agenda_item = item(before, pending_submission(edition))
+    agenda_item = item(deciding_board, pending_submission(edition))
     write(edition, words, author=send.lead)
     amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
-    decision = settle(before, record(before, agenda_item, outcome, amended=amended))
+    decision = settle(deciding_board, record(deciding_board, agenda_item, outcome, amended=amended))
     edition.refresh_from_db()
     return decision
 
@@ -69,9 +69,9 @@ class TestMinorAndMaterial:
     @classmethod
     def module_data(cls, module_data):
         """The second body has referred the edition back, and the lead officer has revised it."""
-        made = deepcopy(module_data)
+        data = deepcopy(module_data)
         with databases.rolled_back():
-            yield made | {"referral": referred_back(made["send"], made["wellbeing"], made["edition"])}
+            yield data | {"referral": referred_back(data["send_board"], data["wellbeing"], data["edition"])}
 
     @pytest.fixture
     def referral(self, initial_data):
@@ -141,7 +141,9 @@ class TestMinorAndMaterial:
             reason="A slip.",
             by=wellbeing.clerk,
         )
-        assert_rejected("reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send_board.lead)
+        assert_rejected(
+            "reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send_board.lead
+        )
 
     def test_first_draft_cannot_be_a_minor_change(self, send_board):
         first = draft(send_board, slug="2030")
@@ -179,14 +181,14 @@ def test_unauthorised_amendment_is_not_adopted(send_board, wellbeing, edition, s
     assert_rejected(
         "different_versions_approved",
         confirm_for_board,
-        before=wellbeing,
+        deciding_board=wellbeing,
         decision=decision,
     )
     assert approval_status.adopted_pin(edition) is None
 
 
-def confirm_for_board(*, before, decision):
-    settle(before, decision)
+def confirm_for_board(*, deciding_board, decision):
+    settle(deciding_board, decision)
 
 
 class TestInTheMeeting:
@@ -202,8 +204,12 @@ class TestInTheMeeting:
         decide(send_board, edition)
         decision = amend(send_board, wellbeing, edition)
 
-        asked = pending_submission(edition)
-        assert (asked.body, asked.pin, asked.passage.change) == (send_board.body, decision.pin, Passage.Change.AGAIN)
+        pending = pending_submission(edition)
+        assert (pending.body, pending.pin, pending.passage.change) == (
+            send_board.body,
+            decision.pin,
+            Passage.Change.AGAIN,
+        )
         assert approval_status.adopted_pin(edition) is None
         decide(send_board, edition)
 
@@ -215,7 +221,7 @@ class TestInTheMeeting:
     def test_correcting_minutes_does_not_move_edition(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         amend(send_board, wellbeing, edition)
-        asked = pending_submission(edition)
+        pending = pending_submission(edition)
 
         correction = record(
             send_board,
@@ -227,7 +233,7 @@ class TestInTheMeeting:
         settle(send_board, correction)
 
         page = Page.objects.get(pk=edition.page_id)
-        assert pending_submission(edition) == asked
+        assert pending_submission(edition) == pending
         assert page.locked
         assert page.current_workflow_task.body == send_board.body
 
@@ -285,7 +291,9 @@ class TestInTheMeeting:
         agenda_item = item(send_board, pending_submission(edition))
         write(edition, AMENDED, author=send_board.lead)
 
-        assert_rejected("amendment_not_allowed", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send_board.lead)
+        assert_rejected(
+            "amendment_not_allowed", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send_board.lead
+        )
 
     def test_nothing_is_amended_before_the_meeting(self, send_board, edition, submission):
         agenda_item = item(send_board, submission, held=False)
@@ -310,8 +318,8 @@ class TestInTheMeeting:
         write(edition, AMENDED, author=send_board.clerk)
         amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send_board.lead)
 
-        assert recording_errors(agenda_item=agenda_item, by=send_board.clerk, amended=amended) == [
-            "You helped to write this document, so someone else must record the decision on it."
+        assert error_codes(recording_errors(agenda_item=agenda_item, by=send_board.clerk, amended=amended)) == [
+            "author_conflict"
         ]
 
 
@@ -320,17 +328,17 @@ class TestClericalCorrection:
     @classmethod
     def module_data(cls, module_data):
         """The last body has approved, and the edition is in force."""
-        made = deepcopy(module_data)
+        data = deepcopy(module_data)
         with databases.rolled_back():
-            decide(made["send"], made["edition"])
-            yield made | {"approved": decide(made["wellbeing"], made["edition"])}
+            decide(data["send_board"], data["edition"])
+            yield data | {"approved": decide(data["wellbeing"], data["edition"])}
 
     @pytest.fixture
     def approved(self, initial_data):
         return initial_data["approved"]
 
     def corrected(self, wellbeing, approved, amended, **changed):
-        usual = {
+        defaults = {
             "decision": approved,
             "amended": amended,
             "wording": "“Chlid” is corrected to “child”.",
@@ -339,7 +347,7 @@ class TestClericalCorrection:
             "decided_by": wellbeing.chair,
             "by": wellbeing.clerk,
         }
-        return amend_actions.correct_text(**usual | changed)
+        return amend_actions.correct_text(**defaults | changed)
 
     def test_confirmed_correction_replaces_public_text(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)

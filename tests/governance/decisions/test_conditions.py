@@ -22,13 +22,13 @@ from tests.factories.governance import (
     decide,
     item,
     override,
+    pending_submission,
     person,
     record,
     record_decision,
+    recording_errors,
     settle,
     submit,
-    pending_submission,
-    recording_errors,
     write,
 )
 from tests.governance.support import officers
@@ -48,10 +48,10 @@ def approved_with(send, edition, **changed):
     return decision.conditions.get()
 
 
-def discharge(send, owed, **changed):
+def discharge(send, recorded_condition, **changed):
     """Record that the chair discharged the condition, and confirm it."""
     defaults = {
-        "condition": owed,
+        "condition": recorded_condition,
         "wording": "The condition is met.",
         "decided_on": timezone.localdate(),
         "evidence": "The finance officer wrote on 3 March.",
@@ -84,7 +84,7 @@ def test_conditions_are_not_allowed_on_a_rejection(send_board, item):
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "message"),
     [
         ({"text": " "}, "enter what must be done"),
         ({"owner_title": ""}, "choose an owner"),
@@ -93,7 +93,7 @@ def test_conditions_are_not_allowed_on_a_rejection(send_board, item):
         ({"discharging": Condition.Discharging.OFFICER}, "choose the officer"),
     ],
 )
-def test_condition_fields_are_validated(send_board, item, changed, because):
+def test_condition_fields_are_validated(send_board, item, changed, message):
     errors = recording_errors(
         agenda_item=item,
         by=send_board.clerk,
@@ -103,18 +103,22 @@ def test_condition_fields_are_validated(send_board, item, changed, because):
     )
 
     assert len(errors) == 1
-    assert because in errors[0]
+    assert message in errors[0]
 
 
 def test_suspensive_condition_blocks_edition_until_met(send_board, wellbeing, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
     assert approval_status.acceptances(submission.passage) == {}
 
-    decision = discharge(send_board, owed)
+    decision = discharge(send_board, recorded_condition)
 
-    owed.refresh_from_db()
-    assert (owed.state, owed.discharge, decision.kind) == (ConditionState.MET, decision, Decision.Kind.DISCHARGE)
+    recorded_condition.refresh_from_db()
+    assert (recorded_condition.state, recorded_condition.discharge, decision.kind) == (
+        ConditionState.MET,
+        decision,
+        Decision.Kind.DISCHARGE,
+    )
     assert pending_submission(edition).body == wellbeing.body
 
 
@@ -126,15 +130,15 @@ def test_non_suspensive_condition_does_not_block(send_board, wellbeing, edition,
 
 @pytest.mark.slow
 def test_edition_page_links_to_blocking_condition(send_board, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=True)
+    recorded_condition = approved_with(send_board, edition, suspensive=True)
 
     page = reverse("governance_admin:edition", args=[edition.pk])
     shown = officers.text(officers.signed_in(send_board.clerk, role="Governance officer").get(page))
 
     now = shown.partition("Next step")[2].partition("</section>")[0]
-    assert owed.text in now
+    assert recorded_condition.text in now
     assert "(Director of Education, by " in now
-    assert reverse("governance_admin:act", args=["condition", owed.pk, "discharge"]) in now
+    assert reverse("governance_admin:act", args=["condition", recorded_condition.pk, "discharge"]) in now
     assert "Confirm decision" not in now
 
 
@@ -153,13 +157,13 @@ def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, editi
 @pytest.mark.slow
 def test_suspensive_condition_at_last_stage_blocks_adoption(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
-    owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert edition.state == EditionState.IN_GOVERNANCE
     (error,) = adopt.validate_adoption(passage=submission.passage)
     assert error.code == "stage_not_approved"
     assert "Health and Wellbeing Board" in error
 
-    discharge(wellbeing, owed)
+    discharge(wellbeing, recorded_condition)
 
     edition.refresh_from_db()
     assert edition.state == EditionState.IN_FORCE
@@ -167,9 +171,11 @@ def test_suspensive_condition_at_last_stage_blocks_adoption(send_board, wellbein
 
 
 def test_owner_cannot_discharge_without_override(send_board, edition, submission):
-    owed = approved_with(send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(
+        send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.CHAIR
+    )
     recording = {
-        "condition": owed,
+        "condition": recorded_condition,
         "wording": "Met.",
         "evidence": "A letter.",
         "decided_on": timezone.localdate(),
@@ -180,7 +186,7 @@ def test_owner_cannot_discharge_without_override(send_board, edition, submission
     assert_rejected("owner_conflict", conditions.discharge_condition, **recording)
 
     override(
-        owed.decision.agenda_item,
+        recorded_condition.decision.agenda_item,
         send_board.chair,
         Override.Duty.DISCHARGE,
         asked_by=send_board.lead,
@@ -194,12 +200,12 @@ def test_owner_cannot_confirm_discharge(
 ):
     """Otherwise the edition could advance on the sign-off of the condition's own owner."""
     finance = person("Finance officer", signs_in=True)
-    owed = approved_with(
+    recorded_condition = approved_with(
         send_board, edition, owner=send_board.chair, discharging=Condition.Discharging.OFFICER, discharger=finance
     )
     with django_capture_on_commit_callbacks(execute=True):
         met = conditions.discharge_condition(
-            condition=owed,
+            condition=recorded_condition,
             wording="Met.",
             evidence="A letter.",
             decided_on=timezone.localdate(),
@@ -214,24 +220,26 @@ def test_owner_cannot_confirm_discharge(
 
 def test_named_officer_discharges_condition(send_board, edition, submission):
     finance = person("Finance officer")
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
+    recorded_condition = approved_with(
+        send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=finance
+    )
 
     assert_rejected(
         "discharge_reserved_to_officer",
         conditions.discharge_condition,
-        condition=owed,
+        condition=recorded_condition,
         wording="Met.",
         evidence="A letter.",
         decided_on=timezone.localdate(),
         decided_by=send_board.chair,
         by=send_board.clerk,
     )
-    assert discharge(send_board, owed, decided_by=finance).decided_by == finance
+    assert discharge(send_board, recorded_condition, decided_by=finance).decided_by == finance
 
 
 def test_body_discharges_condition_at_meeting(send_board, edition, submission):
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.BODY)
-    recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send_board.clerk}
+    recorded_condition = approved_with(send_board, edition, discharging=Condition.Discharging.BODY)
+    recording = {"condition": recorded_condition, "wording": "Met.", "evidence": "A letter.", "by": send_board.clerk}
 
     assert_rejected(
         "discharge_reserved_to_body",
@@ -244,15 +252,17 @@ def test_body_discharges_condition_at_meeting(send_board, edition, submission):
     day = timezone.localdate(agenda_item.meeting.starts_at)
     settle(send_board, conditions.discharge_condition(agenda_item=agenda_item, decided_on=day, **recording))
 
-    owed.refresh_from_db()
-    assert owed.state == ConditionState.MET
+    recorded_condition.refresh_from_db()
+    assert recorded_condition.state == ConditionState.MET
 
 
 def test_body_can_discharge_instead_of_named_officer(send_board, edition, submission):
     officer = person("Finance officer")
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=officer)
+    recorded_condition = approved_with(
+        send_board, edition, discharging=Condition.Discharging.OFFICER, discharger=officer
+    )
     agenda_item = item(send_board)
-    url = reverse("governance_admin:act", args=["condition", owed.pk, "discharge"])
+    url = reverse("governance_admin:act", args=["condition", recorded_condition.pk, "discharge"])
     data = {
         "is_met": "approved",
         "wording": "The condition is met.",
@@ -264,34 +274,34 @@ def test_body_can_discharge_instead_of_named_officer(send_board, edition, submis
 
     officers.signed_in(send_board.clerk, role="Governance officer").post(url, data)
 
-    owed.refresh_from_db()
-    settle(send_board, owed.discharge)
-    owed.refresh_from_db()
-    assert (owed.state, owed.discharge.agenda_item) == (ConditionState.MET, agenda_item)
+    recorded_condition.refresh_from_db()
+    settle(send_board, recorded_condition.discharge)
+    recorded_condition.refresh_from_db()
+    assert (recorded_condition.state, recorded_condition.discharge.agenda_item) == (ConditionState.MET, agenda_item)
 
 
 def test_discharge_requires_evidence_text_or_file(send_board, edition, submission):
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
     assert_rejected(
         "evidence_required",
         conditions.discharge_condition,
-        condition=owed,
+        condition=recorded_condition,
         wording="Met.",
         decided_on=timezone.localdate(),
         decided_by=send_board.chair,
         by=send_board.clerk,
     )
     letter = file_actions.store_file(name="letter.txt", data=b"We agree to the costs.", by=send_board.clerk)
-    discharge(send_board, owed, evidence="", evidence_file=letter, reasons="See the letter.")
-    owed.refresh_from_db()
-    assert owed.evidence_file == letter
+    discharge(send_board, recorded_condition, evidence="", evidence_file=letter, reasons="See the letter.")
+    recorded_condition.refresh_from_db()
+    assert recorded_condition.evidence_file == letter
 
 
 def test_condition_is_met_once_on_confirmation(send_board, edition, submission):
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
     recording = {
-        "condition": owed,
+        "condition": recorded_condition,
         "wording": "Met.",
         "evidence": "A letter.",
         "decided_on": timezone.localdate(),
@@ -299,61 +309,65 @@ def test_condition_is_met_once_on_confirmation(send_board, edition, submission):
         "by": send_board.clerk,
     }
     first = conditions.discharge_condition(**recording)
-    owed.refresh_from_db()
-    assert owed.state == ConditionState.OPEN
+    recorded_condition.refresh_from_db()
+    assert recorded_condition.state == ConditionState.OPEN
 
-    assert_rejected("discharge_pending", conditions.discharge_condition, **recording | {"condition": owed})
+    assert_rejected(
+        "discharge_pending", conditions.discharge_condition, **recording | {"condition": recorded_condition}
+    )
     settle(send_board, first)
-    owed.refresh_from_db()
-    assert_rejected("condition_closed", conditions.discharge_condition, **recording | {"condition": owed})
+    recorded_condition.refresh_from_db()
+    assert_rejected("condition_closed", conditions.discharge_condition, **recording | {"condition": recorded_condition})
 
 
 @pytest.mark.slow
 def test_rejected_evidence_leaves_condition_open(send_board, edition, submission):
-    owed = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
-    discharge(send_board, owed, outcome=Outcome.REJECTED)
-    owed.refresh_from_db()
-    assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
+    discharge(send_board, recorded_condition, outcome=Outcome.REJECTED)
+    recorded_condition.refresh_from_db()
+    assert (recorded_condition.state, recorded_condition.discharge) == (ConditionState.OPEN, None)
 
-    discharge(send_board, owed)
-    owed.refresh_from_db()
-    assert owed.state == ConditionState.MET
+    discharge(send_board, recorded_condition)
+    recorded_condition.refresh_from_db()
+    assert recorded_condition.state == ConditionState.MET
 
 
 @pytest.mark.slow
 def test_text_amended_for_condition_replaces_original(send_board, wellbeing, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
-    amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
+    amended = amend.amend_under(decision=recorded_condition.decision, by=send_board.lead)
 
-    discharge(send_board, owed, amended=amended)
-    asked = pending_submission(edition)
+    discharge(send_board, recorded_condition, amended=amended)
+    pending = pending_submission(edition)
     decide(wellbeing, edition)
 
-    assert (amended.amends, asked.pin) == (submission.pin, amended)
+    assert (amended.amends, pending.pin) == (submission.pin, amended)
     assert approval_status.adopted_pin(edition) == amended
     assert integrity.verify().is_whole
 
 
 @pytest.mark.slow
 def test_cannot_amend_after_next_stage_is_reached(send_board, wellbeing, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=False)
+    recorded_condition = approved_with(send_board, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
 
-    assert_rejected("later_stage_reached", amend.amend_under, decision=owed.decision, by=send_board.lead)
+    assert_rejected("later_stage_reached", amend.amend_under, decision=recorded_condition.decision, by=send_board.lead)
 
 
 def test_register_lists_due_and_overdue_conditions(send_board, edition, submission):
     today = timezone.localdate()
-    owed = approved_with(send_board, edition, due_on=today + timedelta(days=5), discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(
+        send_board, edition, due_on=today + timedelta(days=5), discharging=Condition.Discharging.CHAIR
+    )
 
-    assert [each.condition for each in decision_selectors.conditions()] == [owed]
+    assert [each.condition for each in decision_selectors.conditions()] == [recorded_condition]
     assert decision_selectors.conditions_due() == []
     assert [each.is_overdue for each in decision_selectors.conditions_due(within=timedelta(days=5))] == [False]
     late = decision_selectors.conditions_due(on=today + timedelta(days=6))
-    assert [(each.condition, each.is_overdue) for each in late] == [(owed, True)]
-    discharge(send_board, owed)
+    assert [(each.condition, each.is_overdue) for each in late] == [(recorded_condition, True)]
+    discharge(send_board, recorded_condition)
     assert decision_selectors.conditions() == []
 
 
@@ -396,8 +410,8 @@ def test_rerecording_lapses_conditions(send_board, item):
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [Decision.Kind.RESCISSION, Decision.Kind.CORRECTION])
 def test_reversing_discharge_reopens_condition(send_board, edition, submission, kind):
-    owed = approved_with(send_board, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
-    found_met = discharge(send_board, owed)
+    recorded_condition = approved_with(send_board, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
+    found_met = discharge(send_board, recorded_condition)
     outcome = Outcome.APPROVED if kind == Decision.Kind.RESCISSION else Outcome.REJECTED
 
     settle(
@@ -405,9 +419,9 @@ def test_reversing_discharge_reopens_condition(send_board, edition, submission, 
         record(send_board, item(send_board), outcome, kind=kind, concerns=found_met, reasons="It was another letter."),
     )
 
-    owed.refresh_from_db()
-    assert (owed.state, owed.discharge) == (ConditionState.OPEN, None)
-    assert [each.condition for each in decision_selectors.conditions()] == [owed]
+    recorded_condition.refresh_from_db()
+    assert (recorded_condition.state, recorded_condition.discharge) == (ConditionState.OPEN, None)
+    assert [each.condition for each in decision_selectors.conditions()] == [recorded_condition]
     assert integrity.verify().is_whole
 
 
@@ -415,10 +429,10 @@ def test_reversing_discharge_reopens_condition(send_board, edition, submission, 
 def test_correcting_discharge_keeps_amended_text(send_board, wellbeing, submission):
     edition = submission.passage.edition
     decide(send_board, edition)
-    owed = approved_with(wellbeing, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(wellbeing, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
-    amended = amend.amend_under(decision=owed.decision, by=send_board.lead)
-    found_met = discharge(wellbeing, owed, amended=amended)
+    amended = amend.amend_under(decision=recorded_condition.decision, by=send_board.lead)
+    found_met = discharge(wellbeing, recorded_condition, amended=amended)
 
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": found_met, "reasons": "A slip in the date."}
     settle(wellbeing, record(wellbeing, item(wellbeing), **correction))
@@ -428,10 +442,10 @@ def test_correcting_discharge_keeps_amended_text(send_board, wellbeing, submissi
 
 @pytest.mark.slow
 def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    recorded_condition = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     taking_back = {
         "kind": Decision.Kind.RESCISSION,
-        "concerns": discharge(send_board, owed),
+        "concerns": discharge(send_board, recorded_condition),
         "reasons": "It was another letter.",
     }
 
@@ -440,9 +454,11 @@ def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, e
 
 @pytest.mark.slow
 def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, route, edition, submission):
-    owed = approved_with(send_board, edition, suspensive=True)
-    assert owed.text in " ".join(blockers.get_blockers(edition))
-    assert erasure_scope.still_needed_errors(owed.decision) == ["A condition of the decision is still open."]
+    recorded_condition = approved_with(send_board, edition, suspensive=True)
+    assert recorded_condition.text in " ".join(blockers.get_blockers(edition))
+    assert erasure_scope.still_needed_errors(recorded_condition.decision) == [
+        "A condition of the decision is still open."
+    ]
 
     submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send_board.lead)
     edition.refresh_from_db()
@@ -450,5 +466,5 @@ def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, 
     submit(edition, route, send_board)
     edition.refresh_from_db()
 
-    assert owed.text not in " ".join(blockers.get_blockers(edition))
-    assert erasure_scope.still_needed_errors(owed.decision) == []
+    assert recorded_condition.text not in " ".join(blockers.get_blockers(edition))
+    assert erasure_scope.still_needed_errors(recorded_condition.decision) == []

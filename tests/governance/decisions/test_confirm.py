@@ -150,11 +150,11 @@ class TestByLink:
         assert "Correction of the minutes." in shown
         assert f"This relates to the decision taken on {first.decided_on:%-d %B %Y}: {first.title}, approved." in shown
 
-    @pytest.mark.parametrize("typed", ["", "ABCD-EFGH-JKLM-NPQR", "\x00"])
-    def test_wrong_code_shows_and_confirms_nothing(self, client, sent, typed):
+    @pytest.mark.parametrize("code", ["", "ABCD-EFGH-JKLM-NPQR", "\x00"])
+    def test_wrong_code_shows_and_confirms_nothing(self, client, sent, code):
         decision, url, _ = sent
 
-        page = client.post(url, {"code": typed} | CONFIRMS)
+        page = client.post(url, {"code": code} | CONFIRMS)
 
         assert page.status_code == 403
         assert decision.title not in page.content.decode()
@@ -353,7 +353,9 @@ class TestBySheet:
     def test_text_file_is_rejected(self, by_sheet, decision):
         text = file_actions.store_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
 
-        assert_rejected("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
+        assert_rejected(
+            "sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead
+        )
 
     def test_sheet_older_than_decision_is_rejected(self, by_sheet, decision, sheet):
         later = record(by_sheet, item(by_sheet))
@@ -383,7 +385,9 @@ class TestBySheet:
         paper = file_actions.store_file(name="paper.pdf", data=pdf("paper"), by=by_sheet.clerk)
         papers.attach_paper(agenda_item=item(by_sheet, held=False), title="A paper", file=paper, by=by_sheet.clerk)
 
-        assert_rejected("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
+        assert_rejected(
+            "sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead
+        )
 
 
 class TestAttendanceChanges:
@@ -426,11 +430,11 @@ class TestConfirmationSummary:
 
     @pytest.fixture
     def recorded(self):
-        def by(before):
+        def by(deciding_board):
             today = timezone.localdate()
             return record(
-                before,
-                item(before),
+                deciding_board,
+                item(deciding_board),
                 Outcome.APPROVED_WITH_CONDITIONS,
                 conditions=[condition(due_on=today + timedelta(days=30), suspensive=True)],
                 effective_on=today + timedelta(days=3),

@@ -39,12 +39,12 @@ from tests.factories.governance import (
     decide_between_meetings,
     item,
     member,
+    pending_submission,
     person,
     record,
     record_decision,
-    settle,
-    pending_submission,
     recording_errors,
+    settle,
 )
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
@@ -85,8 +85,8 @@ def decision_kwargs(for_board, **changed):
     return defaults | changed
 
 
-def record_delegated(before, **changed):
-    return decide_between_meetings(**decision_kwargs(before, **changed))
+def record_delegated(deciding_board, **changed):
+    return decide_between_meetings(**decision_kwargs(deciding_board, **changed))
 
 
 def test_chairs_action_is_recorded_with_its_authority(send_board):
@@ -97,10 +97,10 @@ def test_chairs_action_is_recorded_with_its_authority(send_board):
     assert decision.quorum["sentences"] == ["It was decided outside a meeting, so no quorum applies."]
 
 
-def named_councillor_kwargs(before):
+def named_councillor_kwargs(deciding_board):
     seat = appointments.seat_member(
         person=person("Ada Okafor"),
-        body=before.body,
+        body=deciding_board.body,
         seat=Seat.COUNCILLOR,
         public_form=Membership.PublicForm.NAME,
         valid_from=LONG_AGO,
@@ -113,19 +113,25 @@ def named_councillor_kwargs(before):
     ("kind", "who_decides", "read"),
     [
         (LegalKind.EXECUTIVE, named_councillor_kwargs, "Ada Okafor decided this."),
-        (LegalKind.EXECUTIVE, lambda before: {"basis": Basis.DELEGATED, "decided_by": before.lead}, "The lead officer"),
-        (LegalKind.PARTNERSHIP, lambda before: {"decided_by": before.chair}, "The chair decided this."),
+        (
+            LegalKind.EXECUTIVE,
+            lambda deciding_board: {"basis": Basis.DELEGATED, "decided_by": deciding_board.lead},
+            "The lead officer",
+        ),
+        (LegalKind.PARTNERSHIP, lambda deciding_board: {"decided_by": deciding_board.chair}, "The chair decided this."),
     ],
 )
 def test_decision_maker_is_named_only_if_seat_is_public_by_name(client, db, kind, who_decides, read):
-    before = board("Cabinet", kind=kind)
-    decision = settle(before, record_delegated(before, alternatives="None.", **who_decides(before)))
+    deciding_board = board("Cabinet", kind=kind)
+    decision = settle(
+        deciding_board, record_delegated(deciding_board, alternatives="None.", **who_decides(deciding_board))
+    )
 
     page = client.get(decision.get_absolute_url()).content.decode()
 
     assert read in page
     assert read.startswith(client.get(f"{decision.get_absolute_url()[:-1]}.json").json()["decided_by"])
-    assert before.lead.name not in page
+    assert deciding_board.lead.name not in page
 
 
 def test_decision_is_listed_for_noting_at_next_meeting(send_board):
@@ -190,7 +196,9 @@ class TestDelegatingResolution:
         until = timezone.localdate() + timedelta(days=40)
 
         assert_rejected("outcome_cannot_delegate", lambda: record(send_board, listed, Outcome.REJECTED, **power))
-        assert_rejected("delegation_ends_too_early", lambda: record(send_board, listed, delegates_until=yesterday, **power))
+        assert_rejected(
+            "delegation_ends_too_early", lambda: record(send_board, listed, delegates_until=yesterday, **power)
+        )
         assert_rejected("delegation_missing", lambda: record(send_board, listed, delegates_until=until))
         decision = record(send_board, listed, delegates_until=until, **power)
 
@@ -236,7 +244,9 @@ class TestDelegatingResolution:
         rescission = {"kind": Decision.Kind.RESCISSION, "concerns": delegation, "reasons": "Not wanted."}
         settle(send_board, record(send_board, item(send_board), **rescission))
 
-        assert_rejected("delegation_not_in_effect", decide_between_meetings, **self.kwargs_under(send_board, delegation))
+        assert_rejected(
+            "delegation_not_in_effect", decide_between_meetings, **self.kwargs_under(send_board, delegation)
+        )
 
     def test_decision_before_rescission_can_be_recorded(self, send_board):
         delegation = settle(send_board, record(send_board, item(send_board, days_ago=9), delegates=Basis.CHAIRS_ACTION))
@@ -305,12 +315,12 @@ def test_written_procedure_has_no_single_decision_maker(send_board):
     )
 
 
-def written_procedure_kwargs(before, **answers):
-    return decision_kwargs(before, basis=Basis.WRITTEN_PROCEDURE, decided_by=None) | answers
+def written_procedure_kwargs(deciding_board, **answers):
+    return decision_kwargs(deciding_board, basis=Basis.WRITTEN_PROCEDURE, decided_by=None) | answers
 
 
 @pytest.mark.parametrize(
-    ("votes", "because"),
+    ("votes", "code"),
     [
         (Votes(), "too_few_responses"),
         (Votes(votes_for=2, votes_against=0), "too_few_responses"),
@@ -318,10 +328,10 @@ def written_procedure_kwargs(before, **answers):
         (Votes(votes_for=6, votes_against=0), "too_many_responses"),
     ],
 )
-def test_written_procedure_needs_quorum_and_majority(db, votes, because):
+def test_written_procedure_needs_quorum_and_majority(db, votes, code):
     five = board("Forum", rule={"at_least": 3}, seats=[Seat.SCHOOL] * 5)
 
-    assert_rejected(because, decide_between_meetings, **written_procedure_kwargs(five, votes=votes))
+    assert_rejected(code, decide_between_meetings, **written_procedure_kwargs(five, votes=votes))
 
 
 def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answers(db, client):
@@ -352,7 +362,7 @@ def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answer
 
 
 @pytest.mark.parametrize(
-    ("kind", "basis", "because"),
+    ("kind", "basis", "code"),
     [
         (LegalKind.COUNCIL_COMMITTEE, Basis.CHAIRS_ACTION, "unlawful_chairs_action"),
         (LegalKind.COUNCIL_COMMITTEE, Basis.WRITTEN_PROCEDURE, "unlawful_written_procedure"),
@@ -362,12 +372,12 @@ def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answer
         (LegalKind.WORKSHOP, Basis.DELEGATED, "unlawful_delegated"),
     ],
 )
-def test_lawful_bases_depend_on_legal_kind(db, kind, basis, because):
+def test_lawful_bases_depend_on_legal_kind(db, kind, basis, code):
     body = board("A body", kind=kind)
     decider = None if basis == Basis.WRITTEN_PROCEDURE else body.chair
 
     assert_rejected(
-        because, decide_between_meetings, **decision_kwargs(body, basis=basis, decided_by=decider, alternatives="None.")
+        code, decide_between_meetings, **decision_kwargs(body, basis=basis, decided_by=decider, alternatives="None.")
     )
 
 
@@ -430,8 +440,8 @@ class TestInPrivate:
         assert visibility.grounds()[f"decision:{decision.pk}"] == Access.NOT_FOR_PUBLICATION.label
 
     def test_rerecording_as_private_hides_first_record(self, send_board):
-        owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition()]}
-        first = record_delegated(send_board, title=self.SECRET, **owed)
+        conditional_kwargs = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition()]}
+        first = record_delegated(send_board, title=self.SECRET, **conditional_kwargs)
 
         record_delegated(send_board, replaces=first, **self.PRIVATELY)
 
@@ -446,7 +456,7 @@ class TestInPrivate:
         assert WorkItem.objects.get(body=send_board.body).title == "Decided between meetings: A lease"
 
     @pytest.mark.parametrize(
-        ("changed", "because"),
+        ("changed", "code"),
         [
             ({"public_title": " "}, "public_title_required"),
             ({"public_wording": ""}, "public_wording_required"),
@@ -454,8 +464,8 @@ class TestInPrivate:
             ({"privacy": Privacy(access=Access.EXEMPT, closed_reason="So.")}, "wrong_ground"),
         ],
     )
-    def test_public_fields_and_ground_are_required(self, send_board, changed, because):
-        assert_rejected(because, decide_between_meetings, **decision_kwargs(send_board, **self.PRIVATELY | changed))
+    def test_public_fields_and_ground_are_required(self, send_board, changed, code):
+        assert_rejected(code, decide_between_meetings, **decision_kwargs(send_board, **self.PRIVATELY | changed))
 
     def test_executive_needs_exemption_paragraph(self, client, db):
         executive = cabinet()
@@ -533,7 +543,9 @@ class TestInPrivate:
 def test_decision_maker_must_match_basis(send_board):
     stranger = person("A stranger")
 
-    assert_rejected("decision_maker_not_chair", decide_between_meetings, **decision_kwargs(send_board, decided_by=stranger))
+    assert_rejected(
+        "decision_maker_not_chair", decide_between_meetings, **decision_kwargs(send_board, decided_by=stranger)
+    )
     assert_rejected("decision_maker_required", decide_between_meetings, **decision_kwargs(send_board, decided_by=None))
     assert_rejected("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.MEETING))
     assert_rejected("invalid_basis", decide_between_meetings, **decision_kwargs(send_board, basis=Basis.IMPORTED))
@@ -642,9 +654,9 @@ def test_body_withdraws_edition_at_meeting(send_board, edition, submission):
 def test_referral_requires_reason(send_board, submission):
     agenda_item = item(send_board, submission)
 
-    assert recording_errors(
-        agenda_item=agenda_item, by=send_board.clerk, outcome=Outcome.REFERRED_BACK, reasons=" "
-    ) == ["Enter why it is referred back and what must change."]
+    assert error_codes(
+        recording_errors(agenda_item=agenda_item, by=send_board.clerk, outcome=Outcome.REFERRED_BACK, reasons=" ")
+    ) == ["referral_reason_required"]
 
 
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.ENDORSED])

@@ -26,6 +26,7 @@ from governance.models import (
 )
 from governance.rules import attendance as attendance_rules
 from governance.states import EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
 from tests.factories.governance import (
     BY,
     LONG_AGO,
@@ -34,11 +35,11 @@ from tests.factories.governance import (
     clock,
     draft,
     member,
+    pending_submission,
     record,
     record_decision,
-    submit,
-    pending_submission,
     recording_errors,
+    submit,
     write,
 )
 from tests.factories.governance import item as on_the_agenda
@@ -175,13 +176,15 @@ def test_submission_must_match_item(send_board, route, item):
 
 
 def test_endorsing_body_cannot_approve(send_board):
-    asked = on_the_agenda(
+    agenda_item = on_the_agenda(
         send_board, submit(draft(send_board, slug="2030"), along(send_board, accepts=[Outcome.ENDORSED]), send_board)
     )
 
-    assert_rejected("cannot resolve “approved”", record_decision, **record_kwargs(send_board, asked, outcome=Outcome.APPROVED))
+    assert_rejected(
+        "outcome_not_allowed", record_decision, **record_kwargs(send_board, agenda_item, outcome=Outcome.APPROVED)
+    )
 
-    assert record(send_board, asked, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
+    assert record(send_board, agenda_item, Outcome.REFERRED_BACK).outcome == Outcome.REFERRED_BACK
 
 
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REFERRED_BACK, Outcome.REJECTED])
@@ -343,7 +346,9 @@ def test_the_chair_of_another_board_does_not_confirm(send_board, wellbeing, item
 def test_the_recorder_does_not_confirm_even_as_chair(send_board, item):
     appointments.appoint(person=send_board.clerk, body=send_board.body, post=Post.CHAIR, valid_from=LONG_AGO, by=BY)
 
-    assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=record(send_board, item), by=send_board.clerk)
+    assert_rejected(
+        "confirmer_is_recorder", confirm.confirm_decision, decision=record(send_board, item), by=send_board.clerk
+    )
 
 
 def test_an_author_does_not_confirm_even_as_chair(send_board, route):
@@ -359,7 +364,9 @@ def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
 
-    assert_rejected("interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair)
+    assert_rejected(
+        "interest_conflict", confirm.confirm_decision, decision=record(send_board, item), by=send_board.chair
+    )
 
 
 def test_it_is_confirmed_once(send_board, item):
@@ -481,4 +488,6 @@ def test_attendee_cannot_be_added_to_confirmed_item(send_board, item):
 def test_implausible_effective_year_is_rejected(send_board, item, days):
     day = min(date(9999, 12, 31), timezone.localdate() + timedelta(days=min(days, 2_900_000)))
 
-    assert "Check the year" in " ".join(recording_errors(agenda_item=item, by=send_board.clerk, effective_on=day))
+    assert "effective_date_too_far" in error_codes(
+        recording_errors(agenda_item=item, by=send_board.clerk, effective_on=day)
+    )

@@ -30,14 +30,14 @@ from tests.factories.governance import (
     decide,
     draft,
     item,
+    pending_submission,
     record,
     record_decision,
     record_discharge,
+    recording_errors,
     route,
     settle,
     submit,
-    pending_submission,
-    recording_errors,
     write,
 )
 from tests.governance.support.rejections import assert_rejected
@@ -57,21 +57,21 @@ def adopt(send, wellbeing, edition, after_days=0):
     return decide(wellbeing, edition, **day)
 
 
-def revisit(before, concerns, kind, outcome=Outcome.APPROVED, **changed):
+def revisit(deciding_board, concerns, kind, outcome=Outcome.APPROVED, **changed):
     """Record and confirm a rescission or correction at a later meeting."""
     defaults = {"kind": kind, "concerns": concerns, "reasons": "The figures were wrong."}
-    return settle(before, record(before, item(before), outcome, **defaults | changed))
+    return settle(deciding_board, record(deciding_board, item(deciding_board), outcome, **defaults | changed))
 
 
-def record_kwargs(before, **changed):
-    agenda_item = item(before)
+def record_kwargs(deciding_board, **changed):
+    agenda_item = item(deciding_board)
     return {
         "agenda_item": agenda_item,
         "outcome": Outcome.APPROVED,
         "wording": "Resolved.",
         "reasons": "The figures were wrong.",
         "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
-        "by": before.clerk,
+        "by": deciding_board.clerk,
     } | changed
 
 
@@ -100,8 +100,10 @@ def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edit
     )
     revisit(send_board, first, RESCISSION)
 
-    for waits in (met, again, corrected):
-        assert_rejected("earlier_decision_not_in_effect", confirm.confirm_decision, decision=waits, by=send_board.chair)
+    for unconfirmed in (met, again, corrected):
+        assert_rejected(
+            "earlier_decision_not_in_effect", confirm.confirm_decision, decision=unconfirmed, by=send_board.chair
+        )
 
     assert first.conditions.get().state == ConditionState.LAPSED
     in_a_year = timezone.localdate() + timedelta(days=365)
@@ -112,10 +114,10 @@ def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edit
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_next_bodys_decision_has_no_effect_after_rescission(send_board, wellbeing, edition, submission, outcome):
     first = decide(send_board, edition)
-    waits = record(wellbeing, item(wellbeing, pending_submission(edition)), outcome)
+    unconfirmed = record(wellbeing, item(wellbeing, pending_submission(edition)), outcome)
     revisit(send_board, first, RESCISSION)
 
-    settle(wellbeing, waits)
+    settle(wellbeing, unconfirmed)
 
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING
@@ -132,10 +134,10 @@ def three(db):
 def quorate():
     """A factory for an item at a held meeting with a given number of attendees."""
 
-    def make_item(before, came):
-        agenda_item = item(before)
-        for membership in before.members[:came]:
-            attend(agenda_item, before.clerk, membership)
+    def make_item(deciding_board, came):
+        agenda_item = item(deciding_board)
+        for membership in deciding_board.members[:came]:
+            attend(agenda_item, deciding_board.clerk, membership)
         return agenda_item
 
     return make_item
@@ -310,7 +312,9 @@ class TestRescission:
         first = decide(send_board, edition)
         rescinded = record(send_board, item(send_board), **concerning(first, RESCISSION))
         corrected = revisit(send_board, first, CORRECTION, wording="That it be approved, with thanks.")
-        assert_rejected("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair)
+        assert_rejected(
+            "rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair
+        )
         assert "Re-record the rescission against the corrected decision" in todo.get_tasks(send_board.clerk)[0].sentence
 
         again = record(send_board, rescinded.agenda_item, replaces=rescinded, **concerning(corrected, RESCISSION))
@@ -341,8 +345,12 @@ class TestCorrection:
         revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
         edition.refresh_from_db()
-        asked = pending_submission(edition)
-        assert (edition.state, asked.body, asked.pin) == (EditionState.IN_GOVERNANCE, send_board.body, submission.pin)
+        pending = pending_submission(edition)
+        assert (edition.state, pending.body, pending.pin) == (
+            EditionState.IN_GOVERNANCE,
+            send_board.body,
+            submission.pin,
+        )
         decide(send_board, edition)
         decide(wellbeing, edition)
         assert approval_status.public_pin(edition) == submission.pin
@@ -382,10 +390,10 @@ class TestCorrection:
     def test_correcting_deferral_does_not_affect_later_approval(
         self, send_board, wellbeing, edition, submission, outcome
     ):
-        put_off = decide(send_board, edition, Outcome.DEFERRED)
+        deferred = decide(send_board, edition, Outcome.DEFERRED)
         decide(send_board, edition)
 
-        revisit(send_board, put_off, CORRECTION, outcome, wording="That it be looked at again in June.")
+        revisit(send_board, deferred, CORRECTION, outcome, wording="That it be looked at again in June.")
 
         decide(wellbeing, edition)
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
@@ -402,10 +410,10 @@ class TestCorrection:
 
     @pytest.mark.slow
     def test_edition_returned_to_draft_stays_a_draft(self, send_board, wellbeing, edition, submission):
-        put_off = decide(send_board, edition, Outcome.DEFERRED)
+        deferred = decide(send_board, edition, Outcome.DEFERRED)
         submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send_board.lead)
 
-        revisit(send_board, put_off, CORRECTION)
+        revisit(send_board, deferred, CORRECTION)
 
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
@@ -423,9 +431,9 @@ class TestCorrection:
 
     @pytest.mark.slow
     def test_met_condition_stays_met(self, send_board, wellbeing, edition, submission):
-        owed = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
+        required = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
         conditional = Outcome.APPROVED_WITH_CONDITIONS
-        wrong = decide(send_board, edition, conditional, conditions=[owed])
+        wrong = decide(send_board, edition, conditional, conditions=[required])
         met = record_discharge(send_board, wrong.conditions.get())
         settle(send_board, met)
         decide(wellbeing, edition)
@@ -435,10 +443,12 @@ class TestCorrection:
             agenda_item=item(send_board),
             by=send_board.clerk,
             outcome=conditional,
-            conditions=[owed, another],
+            conditions=[required, another],
             **concerning(wrong),
         )
-        revisit(send_board, wrong, CORRECTION, conditional, conditions=[owed], wording="Resolved: that it be approved.")
+        revisit(
+            send_board, wrong, CORRECTION, conditional, conditions=[required], wording="Resolved: that it be approved."
+        )
 
         assert [(error.code, error[:12]) for error in errors] == [("condition_cannot_suspend", "Condition 2:")]
         edition.refresh_from_db()
@@ -448,10 +458,12 @@ class TestCorrection:
     def test_condition_can_keep_original_due_date(self, send_board):
         agenda_item = item(send_board, days_ago=30)
         decided_on = timezone.localdate(agenda_item.meeting.starts_at)
-        owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition(due_on=decided_on)]}
-        first = settle(send_board, record(send_board, agenda_item, decided_on=decided_on, **owed))
+        required = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition(due_on=decided_on)]}
+        first = settle(send_board, record(send_board, agenda_item, decided_on=decided_on, **required))
 
-        assert recording_errors(agenda_item=item(send_board), by=send_board.clerk, **owed, **concerning(first)) == []
+        assert (
+            recording_errors(agenda_item=item(send_board), by=send_board.clerk, **required, **concerning(first)) == []
+        )
 
     @pytest.mark.slow
     @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
@@ -631,12 +643,12 @@ def test_correction_moves_edition_as_if_recorded_originally(
 @pytest.mark.slow
 @pytest.mark.parametrize("meant", [APPROVED, REJECTED])
 def test_correction_withdraws_item_from_next_agenda(client, send_board, edition, submission, meant):
-    put_off = decide(send_board, edition, DEFERRED)
+    deferred = decide(send_board, edition, DEFERRED)
     listed = item(send_board, pending_submission(edition))
     page = f"/meetings/{listed.meeting_id}/"
     assert "it is not before this meeting any more" not in client.get(page).content.decode()
 
-    revisit(send_board, put_off, CORRECTION, meant)
+    revisit(send_board, deferred, CORRECTION, meant)
 
     assert AgendaItem.objects.get(pk=listed.pk).is_withdrawn
     assert "it is not before this meeting any more" in client.get(page).content.decode()
@@ -670,9 +682,9 @@ def amend_at_next_board(send, wellbeing, edition):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("meant", "state", "asked"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, IN_GOVERNANCE, [FIRST])]
+    ("meant", "state", "pending"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, IN_GOVERNANCE, [FIRST])]
 )
-def test_agreed_amendment_survives_two_corrections(send_board, wellbeing, edition, submission, meant, state, asked):
+def test_agreed_amendment_survives_two_corrections(send_board, wellbeing, edition, submission, meant, state, pending):
     decide(send_board, edition)
     amend_at_next_board(send_board, wellbeing, edition)
     in_a_while = {"effective_on": timezone.localdate() + timedelta(days=14)}
@@ -684,7 +696,7 @@ def test_agreed_amendment_survives_two_corrections(send_board, wellbeing, editio
 
     edition.refresh_from_db()
     wait = Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED)
-    assert (edition.state, [each.body.name for each in wait]) == (state, asked)
+    assert (edition.state, [each.body.name for each in wait]) == (state, pending)
 
 
 def resubmit_minor_to_next_board(send, wellbeing, edition):
@@ -704,8 +716,8 @@ def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
 
     revisit(send_board, wrong, CORRECTION, Outcome.DEFERRED)
 
-    asked = pending_submission(edition)
-    assert (asked.body, asked.pin) == (send_board.body, by_now)
+    pending = pending_submission(edition)
+    assert (pending.body, pending.pin) == (send_board.body, by_now)
 
 
 @pytest.mark.slow

@@ -30,13 +30,13 @@ from tests.factories.governance import (
     decide_between_meetings,
     draft,
     item,
+    pending_submission,
     record,
     record_discharge,
+    recording_errors,
     route,
     settle,
     submit,
-    pending_submission,
-    recording_errors,
     write,
 )
 from tests.governance.support import officers
@@ -52,18 +52,18 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-def decided(before, **changed):
+def decided(deciding_board, **changed):
     defaults = {
-        "body": before.body,
+        "body": deciding_board.body,
         "basis": Basis.CHAIRS_ACTION,
         "outcome": Outcome.APPROVED,
         "wording": "Approved.",
         "title": "Lease of the centre",
         "reasons": "It ends on Friday.",
         "decided_on": timezone.localdate(),
-        "decided_by": before.chair,
+        "decided_by": deciding_board.chair,
         "clause": "Constitution, part 3",
-        "by": before.clerk,
+        "by": deciding_board.clerk,
     }
     return decide_between_meetings(**defaults | changed)
 
@@ -72,10 +72,10 @@ def void(for_board, decision):
     return delegated.void_decision(replaces=decision, reason=WHY, by=for_board.clerk)
 
 
-def void_by_correction(before, decision):
+def void_by_correction(deciding_board, decision):
     """Correct a confirmed decision, at a meeting, to "entered by mistake"."""
     kwargs = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": WHY, "alternatives": "None."}
-    return settle(before, record(before, item(before), MISTAKE, **kwargs))
+    return settle(deciding_board, record(deciding_board, item(deciding_board), MISTAKE, **kwargs))
 
 
 @pytest.mark.slow
@@ -194,11 +194,17 @@ class TestVoidingPrivateDecision:
     NAME = "Sam Jones at Elm School"
     PRIVACY = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
 
-    def decided(self, before, submission, **changed):
+    def decided(self, deciding_board, submission, **changed):
         safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}
         title = f"Placement of {self.NAME}"
         return decided(
-            before, submission=submission, title=title, wording=f"{title}.", privacy=self.PRIVACY, **safe, **changed
+            deciding_board,
+            submission=submission,
+            title=title,
+            wording=f"{title}.",
+            privacy=self.PRIVACY,
+            **safe,
+            **changed,
         )
 
     @pytest.mark.slow
@@ -285,17 +291,18 @@ class TestVoidingPrivateDecision:
 
     @pytest.mark.slow
     @pytest.mark.parametrize(
-        "undo", [void, lambda before, decision: void_by_correction(before, settle(before, decision))]
+        "undo",
+        [void, lambda deciding_board, decision: void_by_correction(deciding_board, settle(deciding_board, decision))],
     )
     def test_making_text_public_keeps_voided_decision_private(
         self, client, send_board, monitoring, route, tmp_path, undo
     ):
         edition = draft(send_board, slug="2030")
-        along = {"route": route, "privacy": self.PRIVACY, "public_title": "A plan"}
-        submission = submit_actions.submit_edition(edition=edition, by=send_board.lead, **along)
+        options = {"route": route, "privacy": self.PRIVACY, "public_title": "A plan"}
+        submission = submit_actions.submit_edition(edition=edition, by=send_board.lead, **options)
         decision = self.decided(send_board, submission)
         undo(send_board, decision)
-        assert "stays private" in " ".join(
+        assert "decision_superseded" in error_codes(
             private_session.validate_make_decision_public(decision=decision, by=monitoring)
         )
         assert edition.title not in text_at(client, edition.document.get_absolute_url())
@@ -384,7 +391,8 @@ def test_conditions_lapse(send_board):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "strike", [void, lambda before, decision: void_by_correction(before, settle(before, decision))]
+    "strike",
+    [void, lambda deciding_board, decision: void_by_correction(deciding_board, settle(deciding_board, decision))],
 )
 def test_forward_plan_entry_is_reopened(db, strike):
     executive = cabinet()
@@ -451,8 +459,10 @@ class TestAfterConfirmation:
         assert "effect" not in str(client.get(f"/decisions/{correction.pk}.json").json()["notice"])
 
     def test_voiding_discharge_keeps_original_decision(self, send_board):
-        owed = [condition(discharging=Condition.Discharging.CHAIR)]
-        approval = settle(send_board, decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=owed))
+        new_conditions = [condition(discharging=Condition.Discharging.CHAIR)]
+        approval = settle(
+            send_board, decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=new_conditions)
+        )
         discharge = record_discharge(send_board, approval.conditions.get())
 
         void_by_correction(send_board, settle(send_board, discharge))

@@ -28,7 +28,7 @@ def module_data(module_db):
         review_months=12,
         by=BY,
     )
-    return {"send": send, "in_force": adopted(send)}
+    return {"send_board": send, "in_force": adopted(send)}
 
 
 @pytest.fixture

@@ -35,7 +35,7 @@ def module_data(module_db):
     plan = import_edition(create_document(send, Document.Kind.ACTION_PLAN), "2024-25")
     year = years.create_year(edition=plan, start_year=2024, by=BY)
     return {
-        "send": send,
+        "send_board": send,
         "old_jsna": import_edition(needs, "2022", EditionState.SUPERSEDED, effective_on=date(2022, 6, 1)),
         "jsna": import_edition(needs, "2024", effective_on=date(2024, 6, 1)),
         "sef": import_edition(create_document(send, Document.Kind.SEF), "2024"),

@@ -18,11 +18,11 @@ from tests.factories.governance import (
     draft,
     item,
     record,
-    route,
-    settle,
-    save_without_ledger,
-    submit,
     recording_errors,
+    route,
+    save_without_ledger,
+    settle,
+    submit,
 )
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
@@ -75,9 +75,9 @@ def test_planned_key_decision_must_be_recorded_as_key(executive):
 def test_key_decision_with_short_notice_can_be_deferred(executive):
     formal = Formalities(is_key=True, planned=noticed_entry(executive, 3))
 
-    put_off = record(executive, item(executive), Outcome.DEFERRED, formalities=formal, **WHY)
+    deferred = record(executive, item(executive), Outcome.DEFERRED, formalities=formal, **WHY)
 
-    assert put_off.is_key
+    assert deferred.is_key
     assert "notice_too_short" in error_codes(decision_errors(executive, formal))
 
 
@@ -197,9 +197,11 @@ def test_only_executive_takes_key_decisions(send_board):
     agenda_item = item(send_board)
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
-    assert recording_errors(
-        agenda_item=agenda_item, by=send_board.clerk, decided_on=day, formalities=Formalities(is_key=True)
-    ) == ["Only an executive body can take a key decision, and the SEND Board is not one."]
+    assert error_codes(
+        recording_errors(
+            agenda_item=agenda_item, by=send_board.clerk, decided_on=day, formalities=Formalities(is_key=True)
+        )
+    ) == ["not_executive"]
 
 
 @pytest.mark.parametrize("missing", ["reasons", "alternatives"])
@@ -219,16 +221,22 @@ def test_executive_decision_requires_reasons_and_alternatives(executive, missing
 
 def test_bad_entries_are_refused(executive, send_board):
     today = timezone.localdate()
-    usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
+    defaults = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
 
     assert_rejected(
-        "not_executive", forward_plan_actions.plan_decision, **usual | {"body": send_board.body, "by": send_board.clerk}
+        "not_executive",
+        forward_plan_actions.plan_decision,
+        **defaults | {"body": send_board.body, "by": send_board.clerk},
     )
-    assert_rejected("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
-    assert_rejected("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
-    assert_rejected("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
-    assert_rejected("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
-    assert_rejected("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send_board.clerk})
+    assert_rejected("title_required", forward_plan_actions.plan_decision, **defaults | {"title": " "})
+    assert_rejected(
+        "date_in_past", forward_plan_actions.plan_decision, **defaults | {"decide_from": today - timedelta(days=1)}
+    )
+    assert_rejected(
+        "dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **defaults
+    )
+    assert_rejected("private_reason_required", forward_plan_actions.plan_decision, in_private=True, **defaults)
+    assert_rejected("not_clerk", forward_plan_actions.plan_decision, **defaults | {"by": send_board.clerk})
 
 
 def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
@@ -259,9 +267,12 @@ def test_late_notice_error_gives_earliest_date(executive, private):
         giving = {"planned": entry, "by": executive.clerk}
         why = {"urgency_reason": "The grant ends.", "urgency_agreed_by": "The chair of scrutiny"}
 
-        assert_rejected("to 16 January 2027", forward_plan_actions.give_notice, **giving)
-        assert_rejected(
-            "to 16 January 2027" if entry.in_private else "to 30 December 2026",
+        code = "private_notice_too_short" if entry.in_private else "notice_too_short"
+
+        assert "to 16 January 2027" in assert_rejected(code, forward_plan_actions.give_notice, **giving)
+        earliest = "to 16 January 2027" if entry.in_private else "to 30 December 2026"
+        assert earliest in assert_rejected(
+            code,
             forward_plan_actions.give_notice,
             urgency=URGENCY.GENERAL_EXCEPTION,
             **giving,
@@ -286,9 +297,13 @@ def test_entry_can_be_moved_later_and_withdrawn(executive):
     )
     assert moved.noticed_at == entry.noticed_at
 
-    assert_rejected("reason_required", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
+    assert_rejected(
+        "reason_required", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk
+    )
     forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
-    assert_rejected("entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk)
+    assert_rejected(
+        "entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk
+    )
 
 
 def test_entry_cannot_be_used_by_two_decisions(executive):
@@ -305,13 +320,13 @@ def test_entry_cannot_be_used_by_two_decisions(executive):
 @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.REFERRED_BACK])
 def test_deferral_leaves_entry_planned(executive, outcome):
     entry = noticed_entry(executive, 29)
-    put_off = record(executive, item(executive), outcome, formalities=Formalities(planned=entry), **WHY)
+    deferred = record(executive, item(executive), outcome, formalities=Formalities(planned=entry), **WHY)
 
     entry.refresh_from_db()
     assert (entry.state, entry.decision) == (PlannedDecision.State.PLANNED, None)
 
     formal = Formalities(is_key=True, planned=entry)
-    taken = record(executive, put_off.agenda_item, formalities=formal, replaces=put_off, **WHY)
+    taken = record(executive, deferred.agenda_item, formalities=formal, replaces=deferred, **WHY)
     entry.refresh_from_db()
     assert entry.decision == taken
 
@@ -345,7 +360,9 @@ def test_agreement_in_principle_without_edition_keeps_notice(executive):
 def test_reconsidered_decision_reuses_notice(executive):
     formal = Formalities(is_key=True, planned=noticed_entry(executive, 40))
     first = settle(executive, record(executive, item(executive, days_ago=8), formalities=formal, **WHY))
-    save_without_ledger(CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK))
+    save_without_ledger(
+        CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK)
+    )
     entry = PlannedDecision.objects.get()
 
     again = record(
@@ -390,7 +407,9 @@ def test_only_agreed_urgency_shortens_the_notice_of_a_private_meeting(executive)
         "by": executive.clerk,
     }
 
-    assert_rejected("private_notice_too_short", forward_plan_actions.give_notice, urgency=URGENCY.GENERAL_EXCEPTION, **notice)
+    assert_rejected(
+        "private_notice_too_short", forward_plan_actions.give_notice, urgency=URGENCY.GENERAL_EXCEPTION, **notice
+    )
     entry = forward_plan_actions.give_notice(urgency=URGENCY.SPECIAL_URGENCY, **notice)
 
     assert entry.noticed_at

@@ -29,10 +29,10 @@ from tests.governance.ledger.test_chain import execute_without_triggers, export_
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
     """A recorded decision on the edition."""
-    agenda_item = item(submitted_edition_data["send"], submitted_edition_data["submission"])
+    agenda_item = item(submitted_edition_data["send_board"], submitted_edition_data["submission"])
     return submitted_edition_data | {
         "item": agenda_item,
-        "decision": record(submitted_edition_data["send"], agenda_item),
+        "decision": record(submitted_edition_data["send_board"], agenda_item),
     }
 
 

@@ -29,7 +29,7 @@ def module_data(module_db):
     """A partnership of three, whose members may send substitutes."""
     send = board(rule=RULE, seats=SEATS)
     _replace_terms(send.body, substitutes=True)
-    return {"send": send}
+    return {"send_board": send}
 
 
 @pytest.fixture
@@ -60,14 +60,14 @@ def substitute(body, seat=Seat.NHS, name="Stand-in"):
     )
 
 
-def record_substitute(agenda_item, clerk, membership, place, **told):
+def record_substitute(agenda_item, clerk, membership, place, **kwargs):
     attendance.record_attendance(
         meeting=agenda_item.meeting,
         membership=membership,
         state=Attendance.State.PRESENT,
         in_place_of=place,
         by=clerk,
-        **told,
+        **kwargs,
     )
 
 
@@ -154,14 +154,14 @@ def test_withdrawn_interest_has_no_effect(send_board, agenda_item):
 
 
 @pytest.mark.parametrize(
-    ("stretches", "said"),
+    ("stretches", "code"),
     [
         ([AttendancePeriod(time(14, 10))], "return_times_incomplete"),
         ([AttendancePeriod(time(14, 10), time(14))], "left_before_arrival"),
     ],
 )
-def test_stretches_are_in_order(send_board, agenda_item, stretches, said):
-    with raises_code(ActionError, said):
+def test_stretches_are_in_order(send_board, agenda_item, stretches, code):
+    with raises_code(ActionError, code):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=send_board.members[0],
@@ -257,9 +257,14 @@ def committee():
     )
 
 
-def declare(agenda_item, clerk, membership, **told):
+def declare(agenda_item, clerk, membership, **kwargs):
     return attendance.declare_interest(
-        agenda_item=agenda_item, membership=membership, kind=Interest.Kind.PECUNIARY, left_room=False, by=clerk, **told
+        agenda_item=agenda_item,
+        membership=membership,
+        kind=Interest.Kind.PECUNIARY,
+        left_room=False,
+        by=clerk,
+        **kwargs,
     )
 
 
@@ -298,19 +303,19 @@ def test_a_dispensation_of_the_monitoring_officer_lets_them_take_part():
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(
-    ("told", "said"),
+    ("kwargs", "code"),
     [
         ({"dispensation": "To vote."}, "dispensation_grantor_required"),
         ({"dispensation_by": True}, "dispensation_details_required"),
     ],
 )
-def test_dispensation_needs_grantor_and_details(told, said):
+def test_dispensation_needs_grantor_and_details(kwargs, code):
     council = committee()
-    if "dispensation_by" in told:
-        told = {"dispensation_by": person("The monitoring officer")}
+    if "dispensation_by" in kwargs:
+        kwargs = {"dispensation_by": person("The monitoring officer")}
 
-    with raises_code(ActionError, said):
-        declare(item(council), council.clerk, council.members[0], **told)
+    with raises_code(ActionError, code):
+        declare(item(council), council.clerk, council.members[0], **kwargs)
 
 
 def test_interest_requires_membership_on_meeting_date(send_board, agenda_item):
@@ -470,23 +475,23 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send_board, arrive
 
 
 @pytest.mark.parametrize(
-    ("told", "because"),
+    ("kwargs", "code"),
     [
         ({"left_at": time(18)}, "left_before_start"),
         ({"arrived_at": time(0, 30), "left_at": time(23)}, "left_before_arrival"),
         ({"left_at": time(0, 30), "came_back": [AttendancePeriod(time(23))]}, "returned_before_leaving"),
     ],
 )
-def test_times_past_midnight_are_in_order(send_board, told, because):
+def test_times_past_midnight_are_in_order(send_board, kwargs, code):
     item = evening_item(send_board)
 
-    with raises_code(ActionError, because):
+    with raises_code(ActionError, code):
         attendance.record_attendance(
             meeting=item.meeting,
             membership=send_board.members[0],
             state=Attendance.State.PRESENT,
             by=send_board.clerk,
-            **told,
+            **kwargs,
         )
 
 

@@ -61,11 +61,11 @@ def test_draft_is_private_until_published(client, send_board, meeting, draft):
         minutes_actions.publish_minutes(minutes=draft, by=send_board.clerk)
 
 
-@pytest.mark.parametrize(("text", "said"), [(" ", "text_required"), ("All came.", "meeting_not_held")])
-def test_minutes_require_text_and_held_meeting(send_board, text, said):
-    meeting = item(send_board, held=said.startswith("say")).meeting
+@pytest.mark.parametrize(("text", "code"), [(" ", "text_required"), ("All came.", "meeting_not_held")])
+def test_minutes_require_text_and_held_meeting(send_board, text, code):
+    meeting = item(send_board, held=code == "text_required").meeting
 
-    with raises_code(ActionError, said):
+    with raises_code(ActionError, code):
         minutes_actions.write_minutes(meeting=meeting, text=text, by=send_board.clerk)
 
 
@@ -136,8 +136,8 @@ def test_correction_requires_confirmed_minutes_change_and_description(send_board
 
 def test_signed_file_can_be_corrected_without_changing_text(send_board, draft, next_meeting):
     wrong, right = (
-        file_actions.store_file(name="minutes.pdf", data=pdf(words), by=send_board.clerk)
-        for words in ("another", "signed")
+        file_actions.store_file(name="minutes.pdf", data=pdf(text), by=send_board.clerk)
+        for text in ("another", "signed")
     )
     minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_meeting, signed=wrong, by=send_board.clerk)
     kwargs = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_meeting}

@@ -59,9 +59,9 @@ def report(clerk, text=b"All is well.") -> KeptFile:
     return file_actions.store_file(name="report.txt", data=text, by=clerk)
 
 
-def publish(meeting, clerk, at=IN_TIME, **told):
+def publish(meeting, clerk, at=IN_TIME, **kwargs):
     with clock(at):
-        return papers.publish_papers(meeting=meeting, by=clerk, **told)
+        return papers.publish_papers(meeting=meeting, by=clerk, **kwargs)
 
 
 def test_submitted_snapshot_becomes_a_paper(send_board, meeting, submission):
@@ -251,9 +251,9 @@ def test_upload_is_stored_unchanged(send_board):
 
 def archive(*members: str) -> bytes:
     data = io.BytesIO()
-    with zipfile.ZipFile(data, "w") as made:
+    with zipfile.ZipFile(data, "w") as package:
         for member in members:
-            made.writestr(member, "<w/>")
+            package.writestr(member, "<w/>")
     return data.getvalue()
 
 
@@ -264,7 +264,7 @@ def word_file() -> bytes:
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "said"),
+    ("name", "data", "code"),
     [
         ("minutes.docx", word_file(), ""),
         ("minutes.docx", word_file()[:-200], "file_content_mismatch"),
@@ -285,10 +285,10 @@ def word_file() -> bytes:
         (f"{'m' * 255}.txt", b"text", "file_name_too_long"),
     ],
 )
-def test_upload_validation(name, data, said):
+def test_upload_validation(name, data, code):
     errors = file_actions.validate_file(name=name, data=data)
 
-    assert error_codes(errors) == ([said] if said else [])
+    assert error_codes(errors) == ([code] if code else [])
 
 
 @pytest.mark.parametrize("types", ["<Types/>", "<a><b></a>", "", "<Types xmlns='x'><Override/></Types>"])
@@ -298,7 +298,9 @@ def test_malformed_docx_is_rejected(types):
         package.writestr("[Content_Types].xml", types)
         package.writestr("word/document.xml", "<w/>")
 
-    assert "Save it again" in file_actions.validate_file(name="minutes.docx", data=data.getvalue())[0]
+    assert error_codes(file_actions.validate_file(name="minutes.docx", data=data.getvalue())) == [
+        "file_content_mismatch"
+    ]
 
 
 @tried(max_examples=examples(15), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -314,20 +316,21 @@ def test_corrupt_docx_never_crashes_validation(chosen, put):
             package.writestr(name, part[:at] + (put if name == broken else b""))
 
     assert all(
-        "Save it again" in reason for reason in file_actions.validate_file(name="minutes.docx", data=data.getvalue())
+        error.code == "file_content_mismatch"
+        for error in file_actions.validate_file(name="minutes.docx", data=data.getvalue())
     )
 
 
 def test_zip_bomb_is_rejected(monkeypatch):
     monkeypatch.setattr(limits, "MAX_UNPACKED_BYTES", 3)
 
-    assert "when unpacked" in file_actions.validate_file(name="minutes.docx", data=word_file())[0]
+    assert error_codes(file_actions.validate_file(name="minutes.docx", data=word_file())) == ["file_too_large"]
 
 
 def test_oversized_file_is_rejected(monkeypatch):
     monkeypatch.setattr(limits, "MAX_DOCUMENT_BYTES", 3)
 
-    assert "is larger than" in file_actions.validate_file(name="long.txt", data=b"text")[0]
+    assert error_codes(file_actions.validate_file(name="long.txt", data=b"text")) == ["file_too_large"]
 
 
 def test_deadline_uses_london_time(send_board, meeting):

@@ -146,8 +146,8 @@ def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committe
         by=committee.clerk,
     )
 
-    words = f"{generate_draft(secret.meeting)}\nWarmly welcomed."
-    minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=words, by=committee.clerk)
+    draft_text = f"{generate_draft(secret.meeting)}\nWarmly welcomed."
+    minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=draft_text, by=committee.clerk)
 
     assert minutes_actions.describe_stale_draft(minutes) == ""
     assert "Warmly welcomed." in (text := public_pages_text(client, secret))
@@ -165,15 +165,15 @@ def test_minutes_allow_public_text_that_matches_private_text(committee):
 
 
 def test_minutes_allow_wording_shared_with_a_public_item(committee):
-    usual = "That the recommendations contained in the report be approved."
+    wording = "That the recommendations contained in the report be approved."
     private = make_private(committee, making.item(committee))
-    making.record(committee, private, wording=usual)
+    making.record(committee, private, wording=wording)
     item = agenda.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
-    making.record(committee, item, wording=usual)
+    making.record(committee, item, wording=wording)
 
     minutes = minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
 
-    assert usual in minutes.text
+    assert wording in minutes.text
 
 
 def test_item_in_confirmed_minutes_cannot_be_made_private(committee):
@@ -233,8 +233,13 @@ def test_discharge_of_condition_from_private_correction_is_private(client, commi
     chain.save_with_entry(secret, action="item.named", by=making.BY)
     make_private(committee, secret)
     first = making.settle(committee, making.record(committee, secret, wording=SECRET))
-    owed = making.condition(text=f"That {SECRET} is signed.", discharging=Condition.Discharging.CHAIR)
-    correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip.", "concerns": first, "conditions": [owed]}
+    new_condition = making.condition(text=f"That {SECRET} is signed.", discharging=Condition.Discharging.CHAIR)
+    correcting = {
+        "kind": Decision.Kind.CORRECTION,
+        "reasons": "A slip.",
+        "concerns": first,
+        "conditions": [new_condition],
+    }
     outcome = Outcome.APPROVED_WITH_CONDITIONS
     corrected = making.settle(committee, making.record(committee, making.item(committee), outcome, **correcting))
     condition = corrected.conditions.get()
@@ -289,7 +294,7 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "code"),
     [
         ({"public_title": " "}, "public_title_required"),
         ({"exempt_paragraph": 9}, "exempt_paragraph_required"),
@@ -298,15 +303,15 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
         ({"access": Access.NOT_FOR_PUBLICATION}, "wrong_ground"),
     ],
 )
-def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, because):
-    with raises_code(ActionError, because):
+def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, code):
+    with raises_code(ActionError, code):
         make_private(committee, secret, **changed)
 
 
 def test_partnership_uses_not_for_publication_instead_of_exempt(send_board):
     item = making.item(send_board)
 
-    with pytest.raises(ActionError, match="not for publication"):
+    with raises_code(ActionError, "wrong_ground"):
         make_private(send_board, item)
     closed = make_private(
         send_board, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child."
@@ -323,7 +328,7 @@ def test_public_decision_cannot_be_made_private(client, committee, secret, becam
     else:
         publish.publish_notice(decision=decision, by=committee.clerk)
 
-    with pytest.raises(ActionError, match="the monitoring officer"):
+    with raises_code(ActionError, "already_public"):
         make_private(committee, secret)
 
     assert client.get(f"/decisions/{decision.pk}/").status_code == 200
@@ -367,12 +372,12 @@ def test_form_warns_what_stays_public(committee):
 def test_public_deferral_cannot_be_made_private_later(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
-    put_off = making.decide(committee, edition, Outcome.DEFERRED)
+    deferred = making.decide(committee, edition, Outcome.DEFERRED)
     again = make_private(committee, making.item(committee, making.pending_submission(edition)))
     making.record(committee, again)
 
-    with pytest.raises(ActionError, match="the monitoring officer"):
-        make_private(committee, put_off.agenda_item)
+    with raises_code(ActionError, "already_public"):
+        make_private(committee, deferred.agenda_item)
 
 
 def test_private_text_cannot_be_decided_in_public(committee):
@@ -534,7 +539,7 @@ def test_called_off_agenda_cannot_make_publicly_decided_text_private(committee):
     agenda.remove_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
     making.decide(committee, edition)
 
-    with pytest.raises(ActionError, match="the monitoring officer"):
+    with raises_code(ActionError, "already_public"):
         make_private(committee, first.agenda.get())
 
 
@@ -639,7 +644,7 @@ def test_private_submission_is_never_public(client, committee, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("changed", "because"),
+    ("changed", "code"),
     [
         ({"public_title": " "}, "public_title_required"),
         ({"exempt_paragraph": None}, "exempt_paragraph_required"),
@@ -647,10 +652,10 @@ def test_private_submission_is_never_public(client, committee, tmp_path):
         ({"access": Access.NOT_FOR_PUBLICATION}, "wrong_ground"),
     ],
 )
-def test_private_submission_requires_ground(committee, changed, because):
+def test_private_submission_requires_ground(committee, changed, code):
     edition = making.draft(committee, SECRET, titled=SECRET)
 
-    with raises_code(ActionError, because):
+    with raises_code(ActionError, code):
         submit_in_private(committee, edition, **changed)
 
     edition.refresh_from_db()
@@ -736,6 +741,6 @@ def test_making_item_public_includes_papers_with_same_ground(committee):
     for paper in papers:
         paper.refresh_from_db()
     assert [each.access for each in papers] == [Access.OPEN, Access.CONFIDENTIAL]
-    assert private_session.validate_make_item_public(agenda_item=opened, by=committee.clerk) == [
-        "This item is already public."
+    assert error_codes(private_session.validate_make_item_public(agenda_item=opened, by=committee.clerk)) == [
+        "item_is_public"
     ]

@@ -32,13 +32,13 @@ def in_days(days):
     return timezone.localdate() + timedelta(days=days)
 
 
-def plan(send, title="Short breaks", **told):
-    return work_programme_actions.plan_item(body=send.body, title=title, by=send.clerk, **told)
+def plan(send, title="Short breaks", **kwargs):
+    return work_programme_actions.plan_item(body=send.body, title=title, by=send.clerk, **kwargs)
 
 
-def assign(send, **told):
+def assign(send, **kwargs):
     defaults = {"text": "Send the figures.", "owner_title": "Head of SEND", "body": send.body, "by": send.clerk}
-    return action_items.assign_action(**defaults | told)
+    return action_items.assign_action(**defaults | kwargs)
 
 
 def test_agenda_is_drafted_from_planned_items(send_board, next_meeting):
@@ -67,25 +67,25 @@ def test_usual_items_are_recurring_or_all_of_a_single_meeting(send_board, next_m
 
 def test_deferred_item_returns_to_work_programme(send_board, next_meeting):
     meeting = item(send_board).meeting
-    put_off = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send_board.clerk)
+    deferred = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send_board.clerk)
     costs = file_actions.store_file(name="costs.txt", data=b"They are covered.", by=send_board.clerk)
-    papers.attach_paper(agenda_item=put_off, file=costs, by=send_board.clerk)
-    settle(send_board, record(send_board, put_off, Outcome.DEFERRED, wording="To the next meeting."))
+    papers.attach_paper(agenda_item=deferred, file=costs, by=send_board.clerk)
+    settle(send_board, record(send_board, deferred, Outcome.DEFERRED, wording="To the next meeting."))
 
     work_items = list(work_programme.planned_for(next_meeting))
     work_programme_actions.draft_agenda(meeting=next_meeting, work_items=work_items, by=send_board.clerk)
 
     again = next_meeting.agenda.get()
-    assert (again.title, again.recommendation) == (put_off.title, put_off.recommendation)
+    assert (again.title, again.recommendation) == (deferred.title, deferred.recommendation)
     assert again.papers.get().file == costs
 
 
 def test_deferred_item_already_relisted_is_not_planned_again(send_board, next_meeting):
     """The clerk may draft the next agenda before the chair confirms."""
-    put_off = record(send_board, item(send_board), Outcome.DEFERRED, wording="To the next meeting.")
-    agenda.list_item(meeting=next_meeting, title=put_off.agenda_item.title, by=send_board.clerk)
+    deferred = record(send_board, item(send_board), Outcome.DEFERRED, wording="To the next meeting.")
+    agenda.list_item(meeting=next_meeting, title=deferred.agenda_item.title, by=send_board.clerk)
 
-    settle(send_board, put_off)
+    settle(send_board, deferred)
 
     assert not work_programme.planned(send_board.body).exists()
 
@@ -153,15 +153,15 @@ def test_an_item_is_referred_to_another_body_once(send_board, wellbeing):
 
 
 @pytest.mark.parametrize(
-    ("told", "said"),
+    ("kwargs", "code"),
     [
         ({"title": " "}, "title_required"),
         ({"wanted_by": timezone.localdate() - timedelta(days=1)}, "date_in_past"),
     ],
 )
-def test_work_item_fields_are_validated(send_board, told, said):
-    with raises_code(ActionError, said):
-        plan(send_board, **told)
+def test_work_item_fields_are_validated(send_board, kwargs, code):
+    with raises_code(ActionError, code):
+        plan(send_board, **kwargs)
 
 
 def test_work_item_needs_upcoming_meeting_of_same_body(send_board, wellbeing, next_meeting):
@@ -219,10 +219,12 @@ def test_an_action_is_dropped_with_a_reason(send_board):
     assert (dropped.state, dropped.progress) == (MeetingAction.State.DROPPED, "The law changed.")
 
 
-@pytest.mark.parametrize(("told", "said"), [({"text": " "}, "text_required"), ({"owner_title": " "}, "owner_required")])
-def test_action_requires_text_and_owner(send_board, told, said):
-    with raises_code(ActionError, said):
-        assign(send_board, **told)
+@pytest.mark.parametrize(
+    ("kwargs", "code"), [({"text": " "}, "text_required"), ({"owner_title": " "}, "owner_required")]
+)
+def test_action_requires_text_and_owner(send_board, kwargs, code):
+    with raises_code(ActionError, code):
+        assign(send_board, **kwargs)
 
 
 def test_action_requires_held_meeting(send_board):

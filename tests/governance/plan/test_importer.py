@@ -29,7 +29,7 @@ def module_data(module_db):
     year = years.create_year(edition=edition, start_year=2026, by=send.lead)
     for title in ("School readiness", "Workforce strategy"):
         content.add_priority(year=year, title=title, by=send.lead)
-    return {"send": send, "year": year}
+    return {"send_board": send, "year": year}
 
 
 @pytest.fixture

@@ -32,7 +32,7 @@ def module_data(module_db):
     """A decision that names someone, and the monitoring officer."""
     send, officer = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
     text = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
-    return {"send": send, "officer": officer, "decision": making.record(send, making.item(send), **text)}
+    return {"send_board": send, "officer": officer, "decision": making.record(send, making.item(send), **text)}
 
 
 @pytest.fixture

@@ -38,7 +38,7 @@ SECRET = f"The placement of {NAME}"
 @pytest.fixture(scope="module")
 def module_data(module_db):
     return {
-        "send": making.board("SEND Board"),
+        "send_board": making.board("SEND Board"),
         "monitoring": making.council_officer(Post.MONITORING_OFFICER),
         "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
     }

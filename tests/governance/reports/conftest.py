@@ -42,4 +42,4 @@ def module_data(module_db):
     action = content.add_action(priority=priority, title="Train staff", due_on=date(2025, 2, 28), by=BY)
     progress.add_update(action=action, status="green", text="Courses booked.", dated=date(2025, 1, 10), by=BY)
     progress.add_update(action=action, status="red", text="The trainer left.", dated=date(2025, 3, 5), by=BY)
-    return {"send": board}
+    return {"send_board": board}

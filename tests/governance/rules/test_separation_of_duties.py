@@ -35,7 +35,7 @@ def module_data(module_db):
     """An agenda item for a text that the clerk helped to write."""
     send = board("SEND Board")
     submission = submit(draft(send, author=send.clerk), route(send), send)
-    return {"send": send, "written_by_the_clerk": item(send, submission)}
+    return {"send_board": send, "written_by_the_clerk": item(send, submission)}
 
 
 @pytest.fixture

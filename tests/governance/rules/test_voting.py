@@ -23,7 +23,7 @@ def module_data(module_db):
     send = board(seats=SEATS)
     agenda_item = item(send)
     attend(agenda_item, send.clerk, *send.members)
-    return {"send": send, "agenda_item": agenda_item}
+    return {"send_board": send, "agenda_item": agenda_item}
 
 
 @pytest.fixture

@@ -33,6 +33,7 @@ from governance.scrutiny.actions import call_in as call_in_actions
 from governance.states import CallInState, EditionState, Outcome
 from signpost.errors import error_codes
 from tests import databases
+from tests.errors import raises_code
 from tests.factories.governance import (
     BY,
     board,
@@ -61,9 +62,9 @@ WHY = {"reasons": "It is needed.", "alternatives": "Not to have one."}
 def module_data(module_db):
     """The Cabinet approved an edition and published the decision just before `THURSDAY`."""
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
-    along = route(executive)
+    approval_route = route(executive)
     with clock(THURSDAY - timedelta(minutes=10)):
-        agenda_item = item(executive, submit(draft(executive), along, executive))
+        agenda_item = item(executive, submit(draft(executive), approval_route, executive))
         decision = settle(executive, record(executive, agenda_item, **WHY))
         publish.publish_notice(decision=decision, by=executive.clerk)
     return {"executive": executive, "scrutiny": scrutiny, "published": decision}
@@ -93,8 +94,8 @@ def decision(executive):
 
 def another_edition(executive):
     """Return the agenda item for a second edition, at a held Cabinet meeting."""
-    along = Route.objects.get(name=executive.body.name)
-    return item(executive, submit(draft(executive, slug="2027"), along, executive))
+    approval_route = Route.objects.get(name=executive.body.name)
+    return item(executive, submit(draft(executive, slug="2027"), approval_route, executive))
 
 
 def edition_of(decision):
@@ -140,7 +141,7 @@ class TestBeforeAnyCallIn:
 
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
         assert approval_status.public_pin(edition, may(31).date()) is None
-        assert "has not been published" in " ".join(adopt.validate_bring_into_force(edition=edition))
+        assert "decision_unpublished" in error_codes(adopt.validate_bring_into_force(edition=edition))
 
     def test_in_force_the_day_after_call_in_period(self, published):
         edition = edition_of(published)
@@ -170,17 +171,15 @@ class TestBeforeAnyCallIn:
         with clock(THURSDAY):
             urgent = settle(executive, record(executive, another_edition(executive), formalities=URGENT, **WHY))
 
-        assert effective_dates.validate_can_be_called_in(urgent) == [
-            "This decision is exempt from call-in: The chair of scrutiny agreed that it was urgent."
-        ]
+        (error,) = effective_dates.validate_can_be_called_in(urgent)
+        assert error.code == "exempt_from_call_in"
+        assert "The chair of scrutiny" in error
         assert edition_of(urgent).state == EditionState.IN_FORCE
 
     def test_a_partnership_is_never_called_in(self, send_board):
         decided = record(send_board, item(send_board))
 
-        assert effective_dates.validate_can_be_called_in(decided) == [
-            "Decisions of the SEND Board cannot be called in."
-        ]
+        assert error_codes(effective_dates.validate_can_be_called_in(decided)) == ["body_has_no_call_in"]
 
     def test_noted_report_needs_no_notice_and_cannot_be_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive), Outcome.NOTED, **WHY))
@@ -227,11 +226,8 @@ class TestRequest:
         late = called_in(executive, published, may(8, 16, minute))
 
         assert edition_of(published).effective_on == may(9).date()
-        assert_rejected(
-            "call-in period ended on 8 May 2026 at 16:00",
-            call_in_actions.accept_call_in,
-            call_in=late,
-            by=executive.clerk,
+        assert "8 May 2026 at 16:00" in assert_rejected(
+            "call_in_late", call_in_actions.accept_call_in, call_in=late, by=executive.clerk
         )
         refusal = call_in_actions.refuse_call_in(call_in=late, reason="It came half an hour late.", by=executive.clerk)
         assert refusal.state == CallInState.REFUSED
@@ -263,7 +259,9 @@ class TestRequest:
                 by=executive.clerk,
             )
 
-        assert_rejected("Remove: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert "Remove: Cabinet Chair" in assert_rejected(
+            "signatory_not_eligible", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk
+        )
 
     def test_executive_member_cannot_sign_from_another_seat(self, executive, published):
         (ada,) = councillors("Ada")
@@ -279,7 +277,9 @@ class TestRequest:
                 by=executive.clerk,
             )
 
-        assert_rejected("Remove: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        assert "Remove: Ada" in assert_rejected(
+            "signatory_not_eligible", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk
+        )
 
     def test_hearing_requires_accepted_request(self, executive, published):
         call_in = called_in(executive, published, may(6, 10))
@@ -350,9 +350,9 @@ class TestHearing:
     @classmethod
     def module_data(cls, module_data):
         """The decision was called in and the request accepted."""
-        made = deepcopy(module_data)
+        data = deepcopy(module_data)
         with databases.rolled_back():
-            yield made | {"call_in": accepted_call_in(made["executive"], made["published"])}
+            yield data | {"call_in": accepted_call_in(data["executive"], data["published"])}
 
     @pytest.fixture
     def call_in(self, initial_data):
@@ -410,9 +410,7 @@ class TestHearing:
             again = settle(
                 executive, record(executive, item(executive, pending_submission(edition_of(published))), **WHY)
             )
-            assert effective_dates.validate_can_be_called_in(again) == [
-                "This decision was reconsidered after a call-in and cannot be called in again."
-            ]
+            assert error_codes(effective_dates.validate_can_be_called_in(again)) == ["already_reconsidered"]
 
     @pytest.mark.slow
     def test_referral_has_no_effect_after_decision_on_amended_text(self, executive, scrutiny, send_board):
@@ -451,15 +449,15 @@ class TestHearing:
 
     @pytest.mark.slow
     def test_final_decision_can_be_called_in_after_endorsement_was(self, executive, scrutiny, send_board):
-        along = route(executive, send_board)
-        endorses = along.stages.get(number=1)
+        approval_route = route(executive, send_board)
+        endorses = approval_route.stages.get(number=1)
         endorses.purpose = RouteStage.Purpose.ENDORSE
         registers.save_record(row=endorses, by=BY)
-        decides = RouteStage(route=along, number=3, body=executive.body, accepts=[Outcome.APPROVED])
+        decides = RouteStage(route=approval_route, number=3, body=executive.body, accepts=[Outcome.APPROVED])
         registers.save_record(row=decides, by=BY)
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
-            submit(edition, along, executive)
+            submit(edition, approval_route, executive)
             endorsed = decide(executive, edition, **WHY)
             publish.publish_notice(decision=endorsed, by=executive.clerk)
         accepted = accepted_call_in(executive, endorsed)
@@ -527,7 +525,7 @@ class TestHearing:
     def test_council_only_hears_call_ins_referred_by_scrutiny(self, executive, scrutiny, published, call_in):
         """Otherwise the clerk of any council committee could end a call-in."""
         council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
-        with pytest.raises(ActionError, match="Name the meeting of scrutiny"):
+        with raises_code(ActionError, "wrong_body"):
             record_hearing(council, call_in, CallInState.UPHELD, may(12, 14))
         heard_at = CallInOutcomeForm(about=call_in).fields["heard_at"]
         assert not heard_at.queryset.exists()
@@ -607,7 +605,7 @@ class TestHearing:
     def test_result_is_recorded_once(self, executive, scrutiny, published, call_in):
         record_hearing(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
 
-        with pytest.raises(Exception, match="cannot become"):
+        with raises_code(ActionError, "invalid_transition"):
             record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
 
 
@@ -619,8 +617,8 @@ class TestLoggedAfterEditionIsInForce:
     @classmethod
     def module_data(cls, module_data):
         """An earlier edition (`before`), the one that superseded it, and the call-in."""
-        made = deepcopy(module_data)
-        executive, published = made["executive"], made["published"]
+        data = deepcopy(module_data)
+        executive, published = data["executive"], data["published"]
         with databases.rolled_back():
             with clock(THURSDAY - timedelta(days=30)):
                 send, before = board("SEND Board"), draft(executive, slug="2023")
@@ -636,7 +634,7 @@ class TestLoggedAfterEditionIsInForce:
                     signatories=councillors("Ada", "Bayo"),
                     by=executive.clerk,
                 )
-            yield made | {"before": before, "call_in": call_in}
+            yield data | {"before": before, "call_in": call_in}
 
     @pytest.fixture
     def before(self, initial_data):
@@ -785,13 +783,13 @@ class TestChangesBeforeHearing:
 
     def test_notice_for_older_text_does_not_change_effective_date(self, executive, send_board):
         with clock(THURSDAY):
-            edition, along = draft(executive, slug="2027"), route(send_board, executive)
-            submit(edition, along, executive)
+            edition, approval_route = draft(executive, slug="2027"), route(send_board, executive)
+            submit(edition, approval_route, executive)
             older = decide(send_board, edition)
             decide(executive, edition, Outcome.REFERRED_BACK, **WHY)
         with clock(THURSDAY + timedelta(hours=2)):
             write(edition, "Every child and every parent is heard.", author=executive.lead)
-            submit(edition, along, executive)
+            submit(edition, approval_route, executive)
             decide(send_board, edition)
             publish.publish_notice(decision=decide(executive, edition, **WHY), by=executive.clerk)
 

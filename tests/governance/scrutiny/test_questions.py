@@ -86,9 +86,9 @@ def test_a_question_answered_at_the_meeting_leaves_nothing_to_do(committee, item
     assert not work_programme.open_actions(committee.body)
 
 
-@pytest.mark.parametrize(("due_on", "message"), [(None, "Enter a deadline"), (date(2020, 1, 1), "on or after")])
-def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, item, due_on, message):
-    with pytest.raises(ActionError, match=message):
+@pytest.mark.parametrize(("due_on", "code"), [(None, "deadline_required"), (date(2020, 1, 1), "deadline_too_early")])
+def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, item, due_on, code):
+    with raises_code(ActionError, code):
         ask(item, committee.clerk, due_on=due_on)
 
 
