@@ -128,7 +128,7 @@ class DueForDisposal:
     waits: bool = False
 
     @property
-    def what_stays(self) -> str:
+    def retained_description(self) -> str:
         """A description of what remains after disposal."""
         if ledger_registry.get_policy(type(self.row)).erased_whole:
             return "only its reference, type, date and position in the audit trail."

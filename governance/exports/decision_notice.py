@@ -24,7 +24,7 @@ def notice(meeting: Meeting) -> Outline:
 
 def _wording_label(decision: Decision) -> str:
     is_resolved = decision.outcome != Outcome.REJECTED and not decision.is_for_information
-    return "Resolved" if is_resolved else decision.heading_of_words
+    return "Resolved" if is_resolved else decision.wording_heading
 
 
 def _decision(decision: Decision) -> Iterator[Part]:

@@ -113,7 +113,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if decision.is_for_information:
         yield Paragraph("Noted for information. No decision was required.")
     if decision.outcome == Outcome.REJECTED:
-        label = f"{label}. {decision.heading_of_words}"
+        label = f"{label}. {decision.wording_heading}"
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
     yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
     if is_private:

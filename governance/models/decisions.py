@@ -334,7 +334,7 @@ class Decision(AppendOnly):
         return self.outcome == Outcome.NOTED and self.quorum_of_outcome.get("met") is False
 
     @property
-    def heading_of_words(self) -> str:
+    def wording_heading(self) -> str:
         """The heading for the wording. The wording of a rejected motion is only a proposal."""
         if self.outcome == Outcome.REJECTED:
             return "What was proposed"
