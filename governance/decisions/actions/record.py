@@ -173,7 +173,7 @@ def _validate_item_privacy(item: AgendaItem) -> list[str]:
 
 
 def _validate_related_privacy(item: AgendaItem, concerns: Decision | None) -> list[str]:
-    """Limit inherited privacy to one step, which is as far back as the visibility queries look.
+    """Keep chains of inherited privacy within the depth that `CONCERNS_PREFIXES` covers.
 
     A decision about a private one inherits its privacy. A decision about that one must itself be taken in private.
     """
