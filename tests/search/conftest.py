@@ -18,31 +18,33 @@ from search.documents import SearchDocument
 from tests import databases
 from tests.properties import examples
 
-EITHER = ["embedded", pytest.param("cluster", marks=pytest.mark.cluster)]
+BACKENDS = ["embedded", pytest.param("cluster", marks=pytest.mark.cluster)]
 
 
 @pytest.fixture(scope="session")
 def cluster_url() -> str:
-    """The cluster of this test run. `make cluster` starts one; continuous integration has to have it."""
+    """The test cluster's URL. `make cluster` starts one, and CI requires it."""
     if not (url := os.environ.get("TEST_SEARCH_URL", "")):
         (pytest.fail if os.environ.get("CI") else pytest.skip)("TEST_SEARCH_URL names no search cluster")
     return url
 
 
 @pytest.fixture(scope="session")
-def clusters_index(cluster_url) -> Iterator[ClusterEngine]:
-    """An index of this worker's own on the cluster, gone afterwards."""
+def cluster_index(cluster_url) -> Iterator[ClusterEngine]:
+    """A temporary cluster index for this worker."""
     engine = ClusterEngine(connect(cluster_url.split(",")), f"test-{os.getpid()}")
-    engine.client = engine.client.options(request_timeout=30)  # a machine that runs all tests is no quick one
+    engine.client = engine.client.options(request_timeout=30)  # The machine is slow during a full test run.
     yield engine
     for name in engine._indices():
         engine.client.indices.delete(index=name)
 
 
 @dataclass(frozen=True, slots=True)
-class Emptied:
-    """Gives an engine that holds nothing, as often as it is called. `share` of a property's examples are tried on it: a
-    cluster takes a hundred times as long to begin anew."""
+class EngineFactory:
+    """Returns an empty engine on each call.
+
+    `share` scales the number of Hypothesis examples, because a cluster takes a hundred times longer to reset.
+    """
 
     empty: Callable[[], Engine]
     share: float = 1
@@ -54,12 +56,12 @@ class Emptied:
         return settings(max_examples=examples(round(number * self.share)))
 
 
-@pytest.fixture(scope="session", params=EITHER)
-def emptied(request, tmp_path_factory) -> Emptied:
-    """Either engine, holding nothing."""
+@pytest.fixture(scope="session", params=BACKENDS)
+def engine_factory(request, tmp_path_factory) -> EngineFactory:
+    """A factory for each backend in turn."""
     if request.param == "embedded":
-        return Emptied(lambda: EmbeddedEngine(tmp_path_factory.mktemp("index") / "search.sqlite3"))
-    clusters_index = request.getfixturevalue("clusters_index")
+        return EngineFactory(lambda: EmbeddedEngine(tmp_path_factory.mktemp("index") / "search.sqlite3"))
+    clusters_index = request.getfixturevalue("cluster_index")
     if not clusters_index._indices():
         clusters_index.replace_all(())
 
@@ -68,30 +70,30 @@ def emptied(request, tmp_path_factory) -> Emptied:
         clusters_index._lexicon.expire()
         return clusters_index
 
-    return Emptied(empty, share=0.2)
+    return EngineFactory(empty, share=0.2)
 
 
 @pytest.fixture
-def index(emptied) -> Engine:
-    """An empty index of either engine: what is asked of it here, both have to answer alike."""
-    return emptied()
+def index(engine_factory) -> Engine:
+    """An empty index on each backend in turn."""
+    return engine_factory()
 
 
 @pytest.fixture
 def embedded(tmp_path: Path) -> EmbeddedEngine:
-    """An empty index of its own."""
+    """An empty embedded index."""
     return EmbeddedEngine(tmp_path / "search.sqlite3")
 
 
 @pytest.fixture
 def own_index(tmp_path: Path, settings) -> Path:
-    """A DATA_DIR of this test's own, so that the site's engine starts empty."""
+    """A temporary DATA_DIR, so that the site's engine starts empty."""
     settings.DATA_DIR = tmp_path
     return tmp_path
 
 
-class Shelf(dict[str, SearchDocument]):
-    """A source of documents held in memory. Ids in `poisonous` cannot be made into a document."""
+class MemorySource(dict[str, SearchDocument]):
+    """An in-memory document source. IDs in `poisonous` raise an error when fetched."""
 
     def __init__(self) -> None:
         self.poisonous: set[str] = set()
@@ -112,29 +114,29 @@ class Shelf(dict[str, SearchDocument]):
 
 
 @pytest.fixture
-def only_our_sources(monkeypatch) -> None:
-    """No sources and vocabularies but the test's own."""
+def empty_registry(monkeypatch) -> None:
+    """Clear the registered sources and vocabularies."""
     monkeypatch.setattr(registry, "_sources", {})
     monkeypatch.setattr(registry, "_vocabularies", {})
 
 
 @pytest.fixture
-def shelf(own_index, only_our_sources) -> Shelf:
-    shelf = Shelf()
+def shelf(own_index, empty_registry) -> MemorySource:
+    shelf = MemorySource()
     registry.register_source(registry.DocumentSource("shelf", shelf.documents, shelf.document, shelf.documents_of))
     return shelf
 
 
 @pytest.fixture(scope="session")
 def some_rows() -> list[directory.Row]:
-    """A tenth of the package's postcodes, and those that places are named by."""
+    """A tenth of the package's postcodes, plus those of the named places."""
     at = {place.postcode.replace(" ", "") for place in read_place_names(demo_area.PLACE_NAMES)} | {"CV15RR"}
     rows = [row for row in directory.read_package(["CV"]) if row[0].startswith("CV")]
     return [row for number, row in enumerate(rows) if number % 10 == 0 or row[0].replace(" ", "") in at]
 
 
 @pytest.fixture(scope="module")
-def standing_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[None]:
+def module_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[None]:
     """Load postcodes and places once for a module, and roll them back when it ends."""
     with django_db_blocker.unblock(), databases.rolled_back():
         with pytest.MonkeyPatch.context() as patch:
@@ -144,5 +146,5 @@ def standing_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[N
 
 
 @pytest.fixture
-def places(standing_places, db) -> None:
+def places(module_places, db) -> None:
     """A sample of postcodes and places. Later tests of the same module see them too."""

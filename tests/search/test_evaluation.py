@@ -1,4 +1,4 @@
-"""The measure of how well questions are answered, and the command that prints it."""
+"""Evaluation metrics and the `search evaluate` command."""
 
 import pytest
 from django.core.management import call_command
@@ -18,24 +18,24 @@ ONE_RIGHT = JudgedQuery("swimming", {"pool": 1})
         ([], 0, 0.0),
     ],
 )
-def test_a_question_is_scored_by_where_its_answer_stands(shown, rank, gain):
+def test_rank_and_ndcg(shown, rank, gain):
     scored = score(ONE_RIGHT, shown)
 
     assert (scored.rank, scored.gain) == (rank, gain)
 
 
-def test_more_relevant_answers_should_stand_higher():
+def test_ndcg_rewards_higher_grades_first():
     judged = JudgedQuery("swimming", {"pool": 2, "lake": 1})
 
     assert score(judged, ["pool", "lake"]).gain == 1
     assert score(judged, ["lake", "pool"]).gain == pytest.approx((1 + 2 / 1.58496) / (2 + 1 / 1.58496), abs=1e-4)
 
 
-def test_what_stands_below_the_tenth_gains_nothing():
+def test_ndcg_ignores_results_after_the_tenth():
     assert score(ONE_RIGHT, [*map(str, range(10)), "pool"]).gain == 0
 
 
-def test_all_scores_together_are_their_means():
+def test_evaluation_averages_scores():
     both = Evaluation((score(ONE_RIGHT, ["pool"]), score(ONE_RIGHT, ["a", "b", "c", "pool"])))
 
     assert (both.found, both.share, both.reciprocal_rank) == (1, 0.5, 0.625)
@@ -56,7 +56,7 @@ def test_judgements_are_read_and_bad_rows_named(judgements):
 
 
 @pytest.mark.django_db
-def test_the_command_asks_and_prints_the_measures(judgements, shelf, capsys):
+def test_command_prints_metrics(judgements, shelf, capsys):
     shelf.put("sleep", "Sleep well")
     shelf.put("pool", "Swim")
     engine().put("shelf", shelf.values())
@@ -74,7 +74,7 @@ def test_the_command_asks_and_prints_the_measures(judgements, shelf, capsys):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("text", ["query,relevance,id\n", "question,answer\nsleep,x\n"])
-def test_a_file_that_holds_no_question_does_nothing(tmp_path, shelf, text, capsys):
+def test_file_without_queries_exits_with_2(tmp_path, shelf, text, capsys):
     path = tmp_path / "none.csv"
     path.write_text(text)
 
@@ -86,7 +86,7 @@ def test_a_file_that_holds_no_question_does_nothing(tmp_path, shelf, text, capsy
 
 
 @pytest.mark.django_db
-def test_right_answers_that_the_index_does_not_hold_are_named(tmp_path, shelf, capsys):
+def test_unindexed_ids_are_reported(tmp_path, shelf, capsys):
     path = tmp_path / "of_another_directory.csv"
     path.write_text("query,relevance,id\nsleep,1,elsewhere\n")
 

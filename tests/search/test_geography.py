@@ -39,14 +39,14 @@ def test_parts_of_postcodes_districts_and_landmarks_are_found(typed, label):
 
 
 @pytest.mark.parametrize("typed", ["CV6 9ZZ", "M1 1AE", "nowhere", "", "   ", "\x00", "near", "🏊", "CV", "a" * 10_000])
-def test_what_we_do_not_know_is_none(typed):
+def test_unknown_place_is_none(typed):
     assert find_place(typed) is None
 
 
 @pytest.mark.parametrize(
     "typed", ["year 9 2 yo", "y9 2yo", "b1 2yo", "ks2 1st club", "clubs near me 12yr old", "im 15yr old"]
 )
-def test_an_age_or_a_class_is_no_postcode(typed):
+def test_age_or_school_year_is_not_a_postcode(typed):
     assert not [named for named in geography.places_in(typed.split()) if named.certain]
 
 
@@ -60,29 +60,29 @@ def test_an_age_beside_a_district_is_no_part_of_its_postcode(age):
 @pytest.mark.parametrize(
     ("typed", "label"), [("cv1 5 rr", "CV1 5RR"), ("near the hospital", "University Hospital Coventry")]
 )
-def test_a_place_is_known_as_families_type_it(typed, label):
+def test_places_are_found_in_queries(typed, label):
     assert geography.places_in(typed.split())[0].near.label == label
 
 
-def test_a_district_far_away_is_a_place_that_we_do_not_know():
+def test_distant_district_is_uncertain_and_unlocated():
     assert [(named.near, named.certain) for named in geography.places_in(["de24"])] == [(None, False)]
 
 
-def test_every_named_place_stands_where_a_postcode_is():
+def test_every_named_place_is_geocoded():
     assert [place.name for place in read_place_names(demo_area.PLACE_NAMES) if not find_place(place.name)] == []
 
 
 @pytest.mark.parametrize("outcode", ["CV6", "CV22", "B8", "W1A", "WV99", "BT1", "JE2", "BX9"])
-def test_a_district_that_there_is_or_that_we_cannot_know_is_no_slip(outcode):
+def test_real_or_uncheckable_district_is_accepted(outcode):
     assert geography.has_district(outcode)
 
 
 @pytest.mark.parametrize("outcode", ["CV56", "B82"])
-def test_a_district_that_there_is_not_is_a_slip_wherever_it_would_be(outcode):
+def test_nonexistent_district_is_rejected(outcode):
     assert not geography.has_district(outcode)
 
 
-def test_a_district_stands_at_the_mean_of_its_postcodes():
+def test_district_centroid_is_mean_of_postcodes():
     units = Postcode.objects.filter(code__regex=r"^CV6\d[A-Z]{2}$")
 
     mean = sum(unit.latitude for unit in units) / len(units)
@@ -90,12 +90,12 @@ def test_a_district_stands_at_the_mean_of_its_postcodes():
     assert find_place("CV6").point.latitude == pytest.approx(mean)
 
 
-def test_loading_twice_is_loading_once(django_assert_max_num_queries):
+def test_reloading_is_skipped(django_assert_max_num_queries):
     with django_assert_max_num_queries(4):
         assert load_postcodes() == Postcode.objects.count() > 2_000
 
 
-def test_a_newer_directory_takes_the_packages_place(tmp_path):
+def test_csv_file_replaces_package_data(tmp_path):
     newer = tmp_path / "ONSPD.csv"
     newer.write_text(
         "pcds,east1m,north1m,lad25cd\nCV1 5RR,433500,279000,E08000026\nCV1 1AA,,,\nM1 1AE,384700,398100,E08000003\n"
@@ -110,7 +110,7 @@ def test_a_newer_directory_takes_the_packages_place(tmp_path):
 
 
 @pytest.mark.parametrize("text", ["a,b\n1,2\n", "pcds,east1m,north1m,lad25cd\nM1 1AE,384700,398100,E08000003\n"])
-def test_a_file_without_our_postcodes_is_refused_and_changes_nothing(tmp_path, text):
+def test_file_without_local_postcodes_is_rejected(tmp_path, text):
     wrong = tmp_path / "wrong.csv"
     wrong.write_text(text)
 

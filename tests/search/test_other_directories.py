@@ -1,6 +1,7 @@
-"""Directories that nothing was made for, with other names and other words: a family finds a right thing among the
-first three. The floors are what was measured when a half was last asked, less the few that hang on one word; the
-half held back was scored once before and once after the mechanisms were mended, and never looked into."""
+"""Relevance on model-written directories that search was not built for: a relevant result is in the top three.
+
+Each minimum is slightly below the last measured score. Held-out files are scored but never inspected.
+"""
 
 import csv
 from datetime import date
@@ -19,9 +20,9 @@ from search.documents import SearchDocument
 from search.indexing import actions as indexing_actions
 
 DATA = Path(__file__).parent / "data"
-# A day of term, long before the next holidays, whatever today is.
+# A fixed day in term, well before the next holidays.
 TODAY = date(2026, 12, 1)
-FLOORS = {
+MIN_SCORES = {
     "another_directory": {
         "questions_open.csv": 0.96,
         "questions_held_back.csv": 0.93,
@@ -79,7 +80,7 @@ FLOORS = {
 
 @pytest.fixture
 def directory(request, db, places, own_index, settings) -> Path:
-    """The folder of a directory, taken in through the doors a council takes its own in by."""
+    """Import a directory with the normal importers, and return its folder."""
     settings.TODAY = TODAY
     folder = DATA / request.param
     set_up_synonyms()
@@ -93,7 +94,7 @@ def directory(request, db, places, own_index, settings) -> Path:
 
 
 def decisions(path: Path) -> list[SearchDocument]:
-    """Decisions as search is told them."""
+    """Read decisions as search documents."""
     with path.open(newline="", encoding="utf-8") as file:
         return [
             SearchDocument(
@@ -111,9 +112,9 @@ def decisions(path: Path) -> list[SearchDocument]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("directory", FLOORS, indirect=True)
-def test_a_right_thing_stands_in_the_first_three(directory, record_property):
-    for name, floor in FLOORS[directory.name].items():
+@pytest.mark.parametrize("directory", MIN_SCORES, indirect=True)
+def test_relevant_result_is_in_top_three(directory, record_property):
+    for name, floor in MIN_SCORES[directory.name].items():
         judged, refused = evaluation.read_judgements(directory / name)
         assert not refused
         share = evaluation.evaluate(judged).share

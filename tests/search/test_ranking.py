@@ -1,4 +1,4 @@
-"""The order of results, by the weights of one table."""
+"""Ranking."""
 
 from dataclasses import replace
 from datetime import datetime, time, timedelta
@@ -27,11 +27,11 @@ def first(embedded, *documents, **request):
     return [hit.id for hit in embedded.search(SearchRequest("swimming", **request)).hits]
 
 
-def test_the_table_holds_every_weight_with_its_reason():
+def test_field_weights_descend():
     assert ranking.weights().title > ranking.weights().other_names > ranking.weights().terms > ranking.weights().body
 
 
-def test_a_line_that_is_missing_is_said(monkeypatch, tmp_path):
+def test_missing_weight_is_an_error(monkeypatch, tmp_path):
     (tmp_path / "ranking.csv").write_text("name,weight,why\ntitle,8,Because.\n")
     monkeypatch.setattr(ranking, "DATA", tmp_path)
 
@@ -39,13 +39,13 @@ def test_a_line_that_is_missing_is_said(monkeypatch, tmp_path):
         ranking.weights.__wrapped__()
 
 
-def test_what_is_on_soon_stands_before_what_is_on_later(embedded):
+def test_upcoming_listing_is_boosted(embedded):
     later, soon = (replace(CLUB, id=name, occurrences=(in_days(days),)) for name, days in (("a", 30), ("b", 3)))
 
     assert first(embedded, later, soon) == ["b", "a"]
 
 
-def test_what_was_confirmed_lately_stands_before_what_was_not(embedded):
+def test_recently_confirmed_listing_is_boosted(embedded):
     old, unknown, fresh = (
         replace(CLUB, id=name, confirmed_on=on)
         for name, on in (("a", in_days(-400).date()), ("b", None), ("c", in_days(-10).date()))
@@ -54,24 +54,24 @@ def test_what_was_confirmed_lately_stands_before_what_was_not(embedded):
     assert first(embedded, old, unknown, fresh) == ["c", "b", "a"]
 
 
-def test_no_freshness_makes_up_for_a_worse_match(embedded):
+def test_freshness_does_not_outweigh_text_score(embedded):
     aside = replace(CLUB, id="a", title="Club", body="swimming", confirmed_on=dates.today(), occurrences=(in_days(1),))
 
     assert first(embedded, aside, replace(CLUB, id="b", confirmed_on=in_days(-900).date())) == ["b", "a"]
 
 
-def test_what_is_closed_sinks(embedded):
+def test_closed_listing_comes_last(embedded):
     assert first(embedded, replace(CLUB, id="a", closed=True), replace(CLUB, id="b", body="a long text")) == ["b", "a"]
 
 
-def test_near_duplicates_make_room_for_others(embedded):
+def test_near_duplicates_are_demoted(embedded):
     twins = [replace(CLUB, id=f"twin-{number}", card={"organisation": "One Trust"}) for number in range(3)]
     other = replace(CLUB, id="z-other", title="Swimming group", body="for all", card={"organisation": "One Trust"})
 
     assert first(embedded, *twins, other) == ["twin-0", "z-other", "twin-1", "twin-2"]
 
 
-def test_a_near_duplicate_from_another_source_makes_room_too(index):
+def test_near_duplicate_from_another_source_is_demoted(index):
     one, other = (
         replace(CLUB, id=name, title=title, card={"organisation": name}, signs=frozenset({"CV61AA"}))
         for name, title in (("a", "Swimming Sunbeams"), ("b", "Swimming Sunbeams Club"))
@@ -87,14 +87,14 @@ def test_one_name_of_two_organisations_is_no_duplicate(embedded):
     assert first(embedded, *ones, replace(CLUB, id="c", title="Swimming and much else")) == ["a", "b", "c"]
 
 
-def test_distance_alone_never_puts_a_place_before_what_reaches_everyone(embedded):
+def test_service_available_anywhere_has_no_distance_penalty(embedded):
     at_the_door = replace(CLUB, id="a", title="Swimming club for all", places=(DocumentPlace(HOME.point),))
     anywhere = replace(CLUB, id="b", reach="city", places=(DocumentPlace(Point(53.0, -1.0)),))
 
     assert first(embedded, at_the_door, anywhere, near=HOME) == ["b", "a"]
 
 
-def test_what_fits_and_only_mentions_the_words_stands_second_and_leaves_room_for_what_is_about_them(index):
+def test_body_only_matches_rank_lower_and_allow_backfill(index):
     in_passing = [
         replace(
             CLUB,
@@ -119,7 +119,7 @@ def test_what_fits_and_only_mentions_the_words_stands_second_and_leaves_room_for
     assert by_meaning_too[:2] == ["y-free", "z-paid"]
 
 
-def test_words_in_the_long_text_are_more_than_none(embedded):
+def test_body_match_counts_as_some_words(embedded):
     needles = replace(CLUB, title="Brave steps", body="For who fears a blood test", codes={"cost": frozenset({"free"})})
     hounds = replace(CLUB, id="hounds", title="Blood hounds")
     others = [replace(CLUB, id=f"other-{number}", title="Music") for number in range(50)]
@@ -130,15 +130,15 @@ def test_words_in_the_long_text_are_more_than_none(embedded):
     assert [hit.id for hit in found.hits][:2] == ["club", "hounds"]
 
 
-def test_a_word_that_everybody_uses_says_less_unless_it_names_something_we_know():
+def test_common_word_has_lower_weight_unless_in_thesaurus():
     strange, known = thesaurus.Thesaurus(()), thesaurus.Thesaurus([thesaurus.Group("understand", same=("insight",))])
 
     assert [concept.weight for concept in strange.concepts("understand splints")] == [ranking.weights().everyday, 1]
     assert [concept.weight for concept in known.concepts("understand")] == [1]
 
 
-def test_what_says_the_very_question_was_meant_whatever_was_understood_of_it(index):
-    """ "Travel training" is no training about travel, nor any other thing of the topic."""
+def test_verbatim_match_satisfies_soft_filters(index):
+    """ "Travel training" is a name, not training about travel."""
     travel = Preference("topic", ("travel",))
     topic = {"topic": frozenset({"travel"})}
     others = [
@@ -154,7 +154,7 @@ def test_what_says_the_very_question_was_meant_whatever_was_understood_of_it(ind
     assert (result.hits[0].id, result.hits[0].lacks, result.total) == ("feet", (), 4)
 
 
-def test_what_is_on_another_day_stands_before_what_is_for_another_age(embedded):
+def test_wrong_day_outranks_wrong_age(embedded):
     too_old = replace(CLUB, id="a", minimum_age=16, codes={"day": frozenset({"saturday"})})
     on_sunday = replace(CLUB, id="b", codes={"day": frozenset({"sunday"})})
     wishes = (Preference("age", ages=(9, 9)), Preference("day", ("saturday",)))
@@ -162,7 +162,7 @@ def test_what_is_on_another_day_stands_before_what_is_for_another_age(embedded):
     assert first(embedded, too_old, on_sunday, preferences=wishes) == ["b", "a"]
 
 
-def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_the_morning(index):
+def test_exact_day_and_time_slot_ranks_first(index):
     both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
     apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
     at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
@@ -174,7 +174,7 @@ def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_
 
 
 @pytest.mark.parametrize("refusal", ["not online", "not sundays"])
-def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal):
+def test_negated_match_ranks_below_wrong_age(embedded, refusal):
     unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
     for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
     others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
@@ -186,7 +186,7 @@ def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal
 
 
 @pytest.mark.parametrize("wish", ["sunday", "age 5"])
-def test_the_one_thing_that_is_called_so_stands_first_though_it_lacks_a_wish(index, db, wish):
+def test_only_title_match_ranks_first_despite_unmatched_filter(index, db, wish):
     falconry = replace(
         CLUB, id="birds", title="Quillfeather falconry", minimum_age=8, codes={"day": frozenset({"saturday"})}
     )

@@ -1,4 +1,4 @@
-"""Whatever the documents and whatever is asked: the engine answers as if it had looked at every one."""
+"""Property tests that compare each backend with the brute-force reference implementation."""
 
 from dataclasses import replace
 from datetime import datetime, time, timedelta
@@ -25,7 +25,7 @@ ages = st.none() | st.integers(0, 25).map(float)
 
 
 def _in_days(days: int) -> datetime:
-    """Noon, which is the same day everywhere that matters."""
+    """Return noon, which is the same date in UTC and London."""
     return datetime.combine(dates.today(), time(12), dates.LONDON) + timedelta(days=days)
 
 
@@ -73,11 +73,11 @@ requests = st.builds(
 )
 
 
-def test_totals_counts_and_order_equal_brute_force(emptied):
-    @emptied.examples(150)
+def test_totals_counts_and_order_equal_brute_force(engine_factory):
+    @engine_factory.examples(150)
     @given(held=documents(), gone=documents(), asked=st.lists(requests, min_size=1, max_size=6))
-    def whatever_is_held(held, gone, asked):
-        engine = emptied()
+    def check(held, gone, asked):
+        engine = engine_factory()
         engine.put("test", gone)
         engine.search(SearchRequest())
         engine.put("test", held[:15])
@@ -89,7 +89,7 @@ def test_totals_counts_and_order_equal_brute_force(emptied):
             _equals_brute_force(engine.search(request), held, request, filling)
         assert engine.totals(asked) == [len(brute_force.results(held, request)) for request in asked]
 
-    whatever_is_held()
+    check()
 
 
 def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], request: SearchRequest, filling) -> None:
@@ -101,16 +101,16 @@ def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], reques
     assert answer.page == min(request.page, answer.pages)
     if not filling:
         assert answer.pages == max(1, -(-len(expected) // PAGE_SIZE))
-        _is_in_order(answer, held, expected, request)
+        _assert_order(answer, held, expected, request)
     for document in (document for document in held if document.id in filling):
         assert brute_force.fits(document, request)
         assert not brute_force.has_all_words(document, request)
 
 
-def _is_in_order(answer, held, expected, request):
-    """Brute force gives each result a key; the shown page must hold what the keys put there."""
+def _assert_order(answer, held, expected, request):
+    """Check the page's order against the reference sort keys."""
     score = brute_force.scores(held, request)
-    standing = brute_force.standing(expected, score, dates.today())
+    standing = brute_force.static_boosts(expected, score, dates.today())
     worth = {
         document.id: score[document.id]
         * standing[document.id]
@@ -133,7 +133,7 @@ def _is_in_order(answer, held, expected, request):
         if tier(before) != tier(after) or request.sort == "az":
             continue
         if score and request.sort != "soonest" and (request.sort == "best" or not request.near):
-            # A cluster counts the length of a text in another way, so there this is near enough.
+            # A cluster measures field length differently, so allow a tolerance.
             assert worth[before.id] >= worth[after.id] * NEARLY - 1e-9
     if request.near and (request.sort == "near" or (request.sort == "best" and not score)):
         for each in {tier(document) for document in shown}:
@@ -149,22 +149,22 @@ def _is_in_order(answer, held, expected, request):
             assert abs(hit.distance_miles - brute_force.distance(by_id[hit.id], request)) < 1e-6
 
 
-def test_no_words_can_break_a_search(emptied):
-    @emptied.examples(100)
+def test_arbitrary_text_finds_its_own_document(engine_factory):
+    @engine_factory.examples(100)
     @given(words=st.text(max_size=60), held=documents())
-    def whatever_is_asked(words, held):
-        engine = emptied()
+    def check(words, held):
+        engine = engine_factory()
         engine.put("test", [*held, SearchDocument(id="itself", kind="guide", url="/", title=words)])
 
         answer = engine.search(SearchRequest(words))
 
         assert "itself" in {hit.id for hit in answer.hits} or answer.total > PAGE_SIZE
 
-    whatever_is_asked()
+    check()
 
 
 def _keys(request, score):
-    """What decides within a tier, where it is not a number that two ways of reckoning may round differently."""
+    """Return the exact sort keys within a tier, or none if the order depends on rounded scores."""
     if request.sort == "soonest":
         return partial(brute_force.next_start, request=request), brute_force.alphabetical
     return (brute_force.alphabetical,) if request.sort == "az" or not (request.near or score) else ()

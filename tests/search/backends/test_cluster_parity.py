@@ -1,5 +1,4 @@
-"""Both engines over the same directory, asked all judged questions: the same totals and the same counts, and a right
-answer in the first three as often."""
+"""Both backends give the same totals and facet counts, and similar rankings, on the judged queries."""
 
 import csv
 import logging
@@ -19,8 +18,8 @@ DATA = Path(__file__).parents[1] / "data"
 pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("demonstration")]
 LISTINGS = 2000
 DEEP = 10
-# Of what stands first on one engine, how much stands there on the other.
-ALIKE = 0.85
+# The minimum overlap between the backends' top results.
+MIN_OVERLAP = 0.85
 
 
 def questions() -> list[str]:
@@ -32,7 +31,7 @@ def questions() -> list[str]:
 
 
 def generated() -> list[tuple[str, registry.SearchDocument]]:
-    """The demonstration's documents again and again, a little different each time."""
+    """Return a large directory of varied copies of the demo documents."""
     held = list(registry.all_documents())
     many = []
     for number in range(LISTINGS):
@@ -43,28 +42,28 @@ def generated() -> list[tuple[str, registry.SearchDocument]]:
 
 
 @pytest.fixture(params=["the demonstration", "a large directory"])
-def filled(request, own_index, settings, clusters_index):
-    """The site's embedded engine and the cluster, holding the same."""
+def filled(request, own_index, settings, cluster_index):
+    """Both backends, loaded with the same documents."""
     documents = list(registry.all_documents()) if request.param == "the demonstration" else generated()
     embedded = engine()
     embedded.replace_all(documents)
-    clusters_index.replace_all(documents)
-    return embedded, clusters_index
+    cluster_index.replace_all(documents)
+    return embedded, cluster_index
 
 
-def test_totals_and_counts_are_the_same_and_what_stands_first_nearly(filled, record_property):
+def test_totals_and_facets_match_and_top_results_overlap(filled, record_property):
     embedded, cluster = filled
     alike = {3: 0.0, DEEP: 0.0}
     asked: list[SearchRequest] = [read_parameters(QueryDict(f"q={query}")).request for query in questions()]
     asked += [replace(request, sort=sort) for request in asked[::5] for sort in ("az", "near", "soonest")]
-    # What differs by size alone shows in fewer.
+    # A smaller sample is enough for the large directory.
     asked = asked[:: 10 if len(list(embedded.held())) == LISTINGS else 3]
     asked += [read_parameters(QueryDict(f"q=club+{words}")).request for words in ("no parents staying", "without ehcp")]
     for request in asked:
         here, there = embedded.search(request), cluster.search(request)
         assert (here.total, here.facets) == (there.total, there.facets), request.question
         assert embedded.totals([request]) == cluster.totals([request]) == [here.total], request.question
-        # What is put in among the first twenty hangs on the order, and may be one that needs a page more.
+        # Inserted partial matches depend on the order, and may add a page.
         assert abs(here.pages - there.pages) <= 1, request.question
         for depth in alike:
             first, other = ({hit.id for hit in answer.hits[:depth]} for answer in (here, there))
@@ -74,15 +73,15 @@ def test_totals_and_counts_are_the_same_and_what_stands_first_nearly(filled, rec
     logger.warning(
         f"{len(asked)} requests, overlap of the first three {shares[3]:.1%}, of the first ten {shares[DEEP]:.1%}"
     )
-    assert shares[3] >= ALIKE
+    assert shares[3] >= MIN_OVERLAP
 
 
-def test_the_cluster_answers_as_well(own_index, settings, cluster_url, clusters_index):
+def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cluster_index):
     judged = [each for path in sorted(DATA.glob("questions_*.csv")) for each in evaluation.read_judgements(path)[0]]
     documents = list(registry.all_documents())
     engine().replace_all(documents)
     alone = evaluation.evaluate(judged)
-    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), clusters_index.alias.rsplit("-", 1)[0]
+    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), cluster_index.alias.rsplit("-", 1)[0]
     engine().replace_all(documents)
 
     on_the_cluster = evaluation.evaluate(judged)

@@ -1,4 +1,4 @@
-"""What every engine answers, whatever it is made of."""
+"""Contract tests that every backend must pass."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime
@@ -20,7 +20,7 @@ def club(document_id="club", **changes):
     )
 
 
-def found(index, request):
+def result_ids(index, request):
     return [hit.id for hit in index.search(request).hits]
 
 
@@ -29,10 +29,10 @@ def test_a_word_in_the_title_weighs_more_than_in_the_text(index):
         "test", [club("text", body="swimming"), club("title", title="Swimming"), club("other", other_names="swimming")]
     )
 
-    assert found(index, SearchRequest("swimming")) == ["title", "other", "text"]
+    assert result_ids(index, SearchRequest("swimming")) == ["title", "other", "text"]
 
 
-def test_a_hit_carries_all_that_a_card_shows(index):
+def test_hit_has_all_card_fields(index):
     index.put(
         "test",
         [
@@ -54,7 +54,7 @@ def test_a_hit_carries_all_that_a_card_shows(index):
     assert hit.distance_miles == pytest.approx(0.069, abs=0.001)
 
 
-def test_those_with_some_of_the_words_fill_up_and_come_last(index):
+def test_partial_matches_come_last(index):
     index.put("test", [club("some", title="Swimming swimming"), club("all", body="swimming in a wheelchair")])
 
     answer = index.search(SearchRequest("swimming wheelchair"))
@@ -63,7 +63,7 @@ def test_those_with_some_of_the_words_fill_up_and_come_last(index):
     assert (answer.total, [hit.only_fills for hit in answer.hits]) == (1, [False, True])
 
 
-def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(index):
+def test_naming_field_match_counts_when_nothing_has_all_words(index):
     index.put("test", [club("about", title="Cooking"), club("mentions", body="Parking is free.")])
 
     answer = index.search(SearchRequest("gluten free cooking"))
@@ -74,7 +74,7 @@ def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(in
     )
 
 
-def test_to_ask_for_more_never_finds_more(index):
+def test_adding_a_filter_never_increases_the_total(index):
     free = {"cost": frozenset({"free"})}
     index.put(
         "test", [club("all", title="Sensory swimming"), *(club(name, title="Swimming", codes=free) for name in "ab")]
@@ -91,7 +91,7 @@ def test_to_ask_for_more_never_finds_more(index):
     assert totals == [1, 0, 0]
 
 
-def test_enough_with_all_the_words_need_no_filling(index):
+def test_enough_full_matches_need_no_backfill(index):
     index.put(
         "test",
         [club(f"all-{number:02}", title="Swimming club") for number in range(10)] + [club("some", title="Swimming")],
@@ -100,15 +100,15 @@ def test_enough_with_all_the_words_need_no_filling(index):
     assert index.search(SearchRequest("swimming club")).total == 10
 
 
-def test_a_page_is_not_empty_when_some_of_the_words_fit_the_filters(index):
+def test_partial_matches_that_pass_filters_are_shown(index):
     index.put("test", [club(f"all-{number:02}", title="Swimming club") for number in range(10)])
     index.put("test", [club("some", title="Swimming", codes={"cost": frozenset({"free"})})])
 
-    assert found(index, SearchRequest("swimming club", filters={"cost": ("free",)})) == ["some"]
+    assert result_ids(index, SearchRequest("swimming club", filters={"cost": ("free",)})) == ["some"]
 
 
 @pytest.mark.parametrize(("age", "fits"), [(4.9, False), (5, True), (7, True), (11, True), (12, False)])
-def test_an_age_fits_from_the_lowest_to_the_highest(index, age, fits):
+def test_age_range_is_inclusive(index, age, fits):
     index.put("test", [club(minimum_age=5, maximum_age=11)])
 
     assert bool(index.search(SearchRequest(age=age)).total) == fits
@@ -117,10 +117,10 @@ def test_an_age_fits_from_the_lowest_to_the_highest(index, age, fits):
 def test_an_unknown_age_is_open(index):
     index.put("test", [club("any"), club("up", minimum_age=16), club("down", maximum_age=5)])
 
-    assert found(index, SearchRequest(age=17, sort="az")) == ["any", "up"]
+    assert result_ids(index, SearchRequest(age=17, sort="az")) == ["any", "up"]
 
 
-def test_choices_of_one_facet_are_alternatives_but_those_of_access_add_up(index):
+def test_facet_codes_use_or_except_access(index):
     index.put(
         "test",
         [
@@ -129,8 +129,8 @@ def test_choices_of_one_facet_are_alternatives_but_those_of_access_add_up(index)
         ],
     )
 
-    assert found(index, SearchRequest(filters={"need": ("autism", "adhd")})) == ["both", "hoist"]
-    assert found(index, SearchRequest(filters={"access": ("hoist", "step_free")})) == ["both"]
+    assert result_ids(index, SearchRequest(filters={"need": ("autism", "adhd")})) == ["both", "hoist"]
+    assert result_ids(index, SearchRequest(filters={"access": ("hoist", "step_free")})) == ["both"]
 
 
 def test_counts_ignore_their_own_facets_selection_but_access_does_not(index):
@@ -150,13 +150,13 @@ def test_counts_ignore_their_own_facets_selection_but_access_does_not(index):
     assert {each.value: each.count for each in by_access["access"]} == {"hoist": 1}
 
 
-def test_what_we_do_not_know_is_not_there_when_it_is_asked_for(index):
+def test_unknown_facet_value_fails_a_filter(index):
     index.put("test", [club()])
 
     assert not index.search(SearchRequest(filters={"diagnosis": ("not_needed",)})).total
 
 
-def test_no_place_hides_what_reaches_a_family_anywhere(index):
+def test_radius_keeps_services_available_anywhere(index):
     index.put(
         "test",
         [
@@ -173,22 +173,22 @@ def test_no_place_hides_what_reaches_a_family_anywhere(index):
     assert {hit.id for hit in answer.hits if hit.distance_miles is None} == {"city", "phone"}
 
 
-def test_the_nearest_stand_beside_what_reaches_anywhere(index):
+def test_nearest_results_alternate_with_those_available_anywhere(index):
     index.put(
         "test", [club("far", places=FAR_AWAY), club("near"), club("a-line", places=()), club("b-line", places=())]
     )
 
-    assert found(index, SearchRequest(near=HOME)) == ["near", "a-line", "far", "b-line"]
+    assert result_ids(index, SearchRequest(near=HOME)) == ["near", "a-line", "far", "b-line"]
 
 
-def test_nearest_first_puts_what_has_no_place_after_all_that_has(index):
+def test_distance_sort_puts_unlocated_results_last(index):
     claims_a_place = club("a-nowhere", places=(), reach="place")
     index.put("test", [club("far", places=FAR_AWAY), club("near"), claims_a_place, club("b-city", reach="city")])
 
-    assert found(index, SearchRequest(near=HOME, sort="near")) == ["near", "far", "a-nowhere", "b-city"]
+    assert result_ids(index, SearchRequest(near=HOME, sort="near")) == ["near", "far", "a-nowhere", "b-city"]
 
 
-def test_decisions_stand_beside_only_where_they_are_called_or_about_what_is_sought(index):
+def test_related_decisions_need_a_naming_field_match(index):
     about = SearchDocument(id="decision:1", kind="decision", url="/", title="The swimming strategy")
     aside = SearchDocument(id="decision:2", kind="decision", url="/", title="Minutes", body="A word on swimming.")
     index.put("test", [club("club", title="Swimming"), about, aside])
@@ -196,19 +196,19 @@ def test_decisions_stand_beside_only_where_they_are_called_or_about_what_is_soug
     assert [hit.id for hit in index.search(SearchRequest("swimming")).decisions] == ["decision:1"]
 
 
-def test_distance_alone_beats_nothing_that_reaches_anywhere(index):
+def test_service_available_anywhere_outranks_a_distant_one(index):
     index.put("test", [club("a-near", title="Sleep help"), club("b-phone", title="Sleep help", places=())])
     index.put("test", [club("far", title="Sleep help", places=FAR_AWAY)])
 
-    phone_first = found(index, SearchRequest("sleep help", near=HOME))
+    phone_first = result_ids(index, SearchRequest("sleep help", near=HOME))
 
     assert phone_first.index("b-phone") < phone_first.index("far")
 
 
-def test_what_is_near_stands_first_also_where_meaning_counts(index):
+def test_distance_decay_survives_semantic_reranking(index):
     index.put("test", [club("far", title="Swimming", places=FAR_AWAY), club("near", title="Swimming")])
 
-    assert found(index, SearchRequest("swimming", meant="swimming", near=HOME)) == ["near", "far"]
+    assert result_ids(index, SearchRequest("swimming", meant="swimming", near=HOME)) == ["near", "far"]
 
 
 def test_the_nearest_of_many_places_counts(index):
@@ -217,7 +217,7 @@ def test_the_nearest_of_many_places_counts(index):
     assert index.search(SearchRequest(near=HOME, miles=1)).total == 1
 
 
-def test_soonest_first_looks_at_what_is_still_to_come_and_puts_what_has_no_date_last(index):
+def test_soonest_sort_ignores_past_dates_and_puts_undated_last(index):
     over, sooner, later = (datetime(year, 1, 1, 10, tzinfo=UTC) for year in (2020, 2040, 2041))
     index.put(
         "test",
@@ -230,11 +230,17 @@ def test_soonest_first_looks_at_what_is_still_to_come_and_puts_what_has_no_date_
         ],
     )
 
-    assert found(index, SearchRequest(sort="soonest")) == ["d-sooner", "c-later", "a-undated", "b-over", "e-closed"]
+    assert result_ids(index, SearchRequest(sort="soonest")) == [
+        "d-sooner",
+        "c-later",
+        "a-undated",
+        "b-over",
+        "e-closed",
+    ]
 
 
 @pytest.mark.parametrize("sort", ["near", "soonest"])
-def test_nearest_and_soonest_are_just_that_however_well_a_result_has_the_words(index, sort):
+def test_distance_and_date_sorts_ignore_text_score(index, sort):
     sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
     index.put(
         "test",
@@ -244,14 +250,14 @@ def test_nearest_and_soonest_are_just_that_however_well_a_result_has_the_words(i
         ],
     )
 
-    assert found(index, SearchRequest("swimming", near=HOME, sort=sort)) == ["mentions", "swims"]
+    assert result_ids(index, SearchRequest("swimming", near=HOME, sort=sort)) == ["mentions", "swims"]
 
 
 @pytest.mark.parametrize(
     "asked", [{"filters": {"time": ("evening",)}}, {"preferences": (Preference("time", ("evening",)),)}]
 )
-def test_the_soonest_evening_is_not_that_of_what_is_on_sooner_in_the_morning(index, asked):
-    """Five in summer time is four elsewhere. What opens in the afternoon and never later is open until the evening."""
+def test_soonest_sort_respects_time_of_day(index, asked):
+    """17:00 BST is 16:00 UTC. A listing with only an afternoon start counts as open in the evening."""
     morning, evening, afternoon, next_evening = (
         datetime(2040, 7, day, hour, tzinfo=UTC) for day, hour in ((2, 9), (3, 16), (4, 13), (5, 18))
     )
@@ -263,7 +269,7 @@ def test_the_soonest_evening_is_not_that_of_what_is_on_sooner_in_the_morning(ind
     assert [(hit.id, hit.next) for hit in hits] == [("b", evening), ("c", afternoon), ("a", next_evening)]
 
 
-def test_who_asks_for_a_date_hears_what_is_next_from_that_day_on(index):
+def test_next_occurrence_starts_from_requested_date(index):
     before, morning, afternoon = (datetime(2040, 1, day, hour, tzinfo=UTC) for day, hour in ((5, 9), (7, 10), (7, 14)))
     index.put("test", [club("a", occurrences=(before, afternoon)), club("b", occurrences=(morning,))])
     saturday = Preference("day", ("saturday",), dates=((date(2040, 1, 7), date(2040, 1, 7)),))
@@ -276,8 +282,8 @@ def test_who_asks_for_a_date_hears_what_is_next_from_that_day_on(index):
 @pytest.mark.parametrize(
     "asked", [{"filters": {"day": ("saturday",)}}, {"preferences": (Preference("day", ("saturday",)),)}]
 )
-def test_who_asks_for_a_day_of_the_week_hears_when_it_is_next_on_then(index, asked):
-    """Also where that day begins in summer time, an hour before it does elsewhere."""
+def test_next_occurrence_is_on_requested_weekday(index, asked):
+    """Includes BST, when the local day starts an hour before the UTC day."""
     wednesday, saturday, next_saturday = (datetime(2040, 7, day, 23, 30, tzinfo=UTC) for day in (3, 6, 13))
     codes = {"day": frozenset({"wednesday", "saturday"})}
     index.put(
@@ -301,7 +307,7 @@ def test_who_asks_for_a_day_of_the_week_hears_when_it_is_next_on_then(index, ask
         Preference("time", ("evening",)),
     ],
 )
-def test_a_card_names_the_next_time_that_suits(index, wish):
+def test_next_occurrence_respects_preferences(index, wish):
     sunday_morning, monday_evening = datetime(2040, 1, 8, 10, tzinfo=UTC), datetime(2040, 1, 9, 18, tzinfo=UTC)
     index.put("test", [club(occurrences=(sunday_morning, monday_evening))])
 
@@ -310,7 +316,7 @@ def test_a_card_names_the_next_time_that_suits(index, wish):
     assert hit.next == monday_evening
 
 
-def test_what_is_never_on_at_that_time_says_when_it_is_on_that_day(index):
+def test_next_occurrence_falls_back_to_any_time_that_day(index):
     friday, saturday = datetime(2040, 1, 6, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
     index.put("test", [club(occurrences=(friday, saturday))])
     wishes = (Preference("day", ("saturday",)), Preference("time", ("evening",)))
@@ -320,7 +326,7 @@ def test_what_is_never_on_at_that_time_says_when_it_is_on_that_day(index):
     assert hit.next == saturday
 
 
-def test_what_is_never_on_that_day_says_when_it_is(index):
+def test_next_occurrence_falls_back_to_any_day(index):
     wednesday = datetime(2040, 7, 4, 10, tzinfo=UTC)
     index.put("test", [club(occurrences=(wednesday,))])
 
@@ -329,7 +335,7 @@ def test_what_is_never_on_that_day_says_when_it_is(index):
     assert hit.next == wednesday
 
 
-def test_a_hit_names_one_place_and_what_holds_there(index):
+def test_hit_shows_one_venue_and_its_details(index):
     sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
     far = replace(FAR_AWAY[0], occurrences=(sooner,), card={"when": "Every Sunday"})
     near = replace(NEXT_DOOR[0], occurrences=(later,), card={"when": "Every Wednesday"})
@@ -344,7 +350,7 @@ def test_a_hit_names_one_place_and_what_holds_there(index):
 
 
 @pytest.mark.parametrize(("sort", "names_the_far_one"), [("best", True), ("near", False)])
-def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(index, sort, names_the_far_one):
+def test_hit_shows_venue_for_requested_day_unless_sorted_by_distance(index, sort, names_the_far_one):
     monday, saturday = datetime(2040, 1, 2, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
     near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
     days = {"day": frozenset({"monday", "saturday"})}
@@ -356,7 +362,7 @@ def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(
     assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
 
 
-def test_a_card_names_the_place_where_it_is_on_that_very_date(index):
+def test_hit_shows_venue_for_requested_date(index):
     this_week, next_week = datetime(2040, 1, 7, 10, tzinfo=UTC), datetime(2040, 1, 14, 10, tzinfo=UTC)
     places = DocumentPlace(HOME.point, "CV1", (next_week,)), replace(FAR_AWAY[0], occurrences=(this_week,))
     index.put("test", [club(places=places, occurrences=(this_week, next_week))])
@@ -367,7 +373,7 @@ def test_a_card_names_the_place_where_it_is_on_that_very_date(index):
     assert hit.next == this_week
 
 
-def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
+def test_backfill_is_flagged_and_not_counted(index):
     free = {"cost": frozenset({"free"})}
     index.put("test", [club("a", title="Chess", codes=free), club("b", title="Drums", codes=free)])
 
@@ -376,7 +382,7 @@ def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
     assert (found.total, [(hit.id, hit.only_fills) for hit in found.hits]) == (1, [("a", False), ("b", True)])
 
 
-def test_a_place_where_nothing_is_on_borrows_no_date_of_another(index):
+def test_venue_without_dates_has_no_next_occurrence(index):
     sooner = datetime(2040, 1, 1, 10, tzinfo=UTC)
     places = (replace(NEXT_DOOR[0], occurrences=()), replace(FAR_AWAY[0], occurrences=(sooner,)))
     index.put("test", [club(places=places, occurrences=(sooner,))])
@@ -386,14 +392,14 @@ def test_a_place_where_nothing_is_on_borrows_no_date_of_another(index):
     assert (hit.place, hit.next) == ("CV1 2", None)
 
 
-def test_closed_ones_sink(index):
+def test_closed_listings_come_last(index):
     index.put("test", [club("closed", title="Swimming", closed=True), club("open", body="swimming")])
 
-    assert found(index, SearchRequest("swimming")) == ["open", "closed"]
-    assert found(index, SearchRequest(sort="az")) == ["open", "closed"]
+    assert result_ids(index, SearchRequest("swimming")) == ["open", "closed"]
+    assert result_ids(index, SearchRequest(sort="az")) == ["open", "closed"]
 
 
-def test_decisions_stand_beside_and_not_among_the_results(index):
+def test_decisions_are_listed_separately(index):
     index.put(
         "test", [club("guide", title="Short breaks"), club("decision:1", kind="decision", title="Short breaks agreed")]
     )
@@ -425,13 +431,13 @@ def test_a_page_beyond_the_end_is_the_last(index):
 def test_pages_neither_repeat_nor_miss_any(index):
     index.put("test", [club(f"club-{number:03}", title="Swimming") for number in range(130)])
 
-    shown = [each for page in range(1, 8) for each in found(index, SearchRequest("swimming", page=page))]
+    shown = [each for page in range(1, 8) for each in result_ids(index, SearchRequest("swimming", page=page))]
 
     assert shown == sorted(shown)
     assert len(set(shown)) == 130
 
 
-def test_an_empty_index_answers(index):
+def test_empty_index_returns_no_results(index):
     answer = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
 
     assert (answer.total, answer.page, answer.pages, answer.hits, answer.facets) == (0, 1, 1, (), {})
@@ -441,8 +447,8 @@ def test_a_document_put_again_is_replaced(index):
     index.put("test", [club(title="Swimming")])
     index.put("test", [club(title="Dancing")])
 
-    assert not found(index, SearchRequest("swimming"))
-    assert found(index, SearchRequest("dancing")) == ["club"]
+    assert not result_ids(index, SearchRequest("swimming"))
+    assert result_ids(index, SearchRequest("dancing")) == ["club"]
 
 
 def test_one_bad_document_leaves_the_index_as_it_was(index):
@@ -451,10 +457,10 @@ def test_one_bad_document_leaves_the_index_as_it_was(index):
     with pytest.raises(TypeError):
         index.put("test", [club("new"), club("bad", card={"cost": object()})])
 
-    assert found(index, SearchRequest()) == ["old"]
+    assert result_ids(index, SearchRequest()) == ["old"]
 
 
-def test_its_version_lasts_until_something_changes(index):
+def test_version_changes_with_each_write(index):
     for change in (
         lambda: index.put("test", [club()]),
         lambda: index.put("test", [club(url="/moved/")]),
@@ -470,4 +476,4 @@ def test_only_its_own_source_removes_a_document(index):
     index.put("services", [club()])
     index.remove("guides", ["club"])
 
-    assert found(index, SearchRequest()) == ["club"]
+    assert result_ids(index, SearchRequest()) == ["club"]

@@ -1,4 +1,4 @@
-"""Which listings are one thing listed twice, and which a family chooses between."""
+"""Near-duplicate keys for listings."""
 
 import pytest
 
@@ -24,7 +24,7 @@ def keys(title: str, organisation: str = "", *signs: str) -> set[int]:
         (("The youth club", "The city"), ("Youth club", "The city")),
     ],
 )
-def test_one_thing_is_known_whatever_its_form_and_town_are_said_to_be(one, other):
+def test_duplicates_match_despite_type_words_and_town(one, other):
     assert keys(*one) & keys(*other)
 
 
@@ -45,14 +45,14 @@ def test_one_thing_is_known_whatever_its_form_and_town_are_said_to_be(one, other
         ),
     ],
 )
-def test_other_days_ages_places_and_forms_of_one_organisation_are_to_choose_from(one, other):
+def test_different_days_ages_places_and_types_are_distinct(one, other):
     assert not keys(*one) & keys(*other)
 
 
 @pytest.mark.parametrize("name", ["Youth club", "Stay and play", "Under 5s group", "Tile Hill youth group"])
-def test_two_clubs_in_one_building_are_two_when_their_name_is_what_many_are_called(name):
+def test_generic_names_at_one_venue_are_distinct(name):
     assert not keys(name, "The Scouts", "CV61AA") & keys(name, "The library", "CV61AA")
 
 
-def test_without_an_organisation_or_a_sign_nothing_tells():
+def test_no_keys_without_organisation_or_match_key():
     assert keys("Saturday Sunbeams") == set()

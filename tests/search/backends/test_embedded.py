@@ -1,4 +1,4 @@
-"""What can go wrong with the embedded engine's file."""
+"""Failures of the embedded index file."""
 
 import pytest
 
@@ -10,7 +10,7 @@ def club():
     return SearchDocument(id="club", kind="activity", url="/club/", title="Club")
 
 
-def test_faults_in_the_index_are_named(embedded):
+def test_integrity_check_reports_missing_tokens(embedded):
     embedded.put("test", [club()])
     assert embedded.faults() == []
 
@@ -27,7 +27,7 @@ def test_a_deleted_index_file_is_an_empty_index(embedded):
     assert embedded.search(SearchRequest()).total == 0
 
 
-def test_what_was_not_kept_is_not_taken_for_known(embedded):
+def test_rolled_back_write_is_not_cached(embedded):
     def broken_off():
         yield club()
         raise KeyboardInterrupt

@@ -52,7 +52,7 @@ def test_a_second_writer_waits_for_the_first(embedded, elsewhere):
     assert embedded.search(SearchRequest()).total == 2
 
 
-def test_a_reader_in_the_middle_keeps_its_moment_while_the_index_is_swapped(embedded):
+def test_reader_keeps_its_snapshot_during_a_swap(embedded):
     embedded.put("test", [guide("old")])
     with embedded._snapshot() as (link, columns):
         other = threading.Thread(target=embedded.replace_all, args=([("test", guide("new", "Newer"))],))
@@ -67,15 +67,15 @@ def test_a_reader_in_the_middle_keeps_its_moment_while_the_index_is_swapped(embe
 
 def test_threads_search_while_one_writes(embedded):
     embedded.put("test", [guide("first")])
-    troubles = []
+    errors = []
 
     def search():
         try:
             for _ in range(60):
                 answer = embedded.search(SearchRequest("guide"))
                 assert answer.total == len(answer.hits)
-        except Exception as trouble:  # noqa: BLE001 a thread must not swallow it
-            troubles.append(trouble)
+        except Exception as error:  # noqa: BLE001 a thread must not swallow it
+            errors.append(error)
 
     readers = [threading.Thread(target=search) for _ in range(3)]
     for reader in readers:
@@ -85,7 +85,7 @@ def test_threads_search_while_one_writes(embedded):
     for reader in readers:
         reader.join()
 
-    assert not troubles
+    assert not errors
     assert embedded.search(SearchRequest("guide")).total == 16
 
 

@@ -1,4 +1,4 @@
-"""When the cluster is gone: every search is answered, by the index of this machine, and nothing is lost."""
+"""When the cluster is down, the local index answers and no change is lost."""
 
 import pytest
 from django.core.management import call_command
@@ -18,8 +18,8 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def gone(shelf, settings) -> FailoverEngine:
-    """A site whose cluster does not answer."""
+def offline(shelf, settings) -> FailoverEngine:
+    """A failover engine whose cluster is unreachable."""
     settings.SEARCH_URL = ["http://127.0.0.1:1"]
     return engine()
 
@@ -28,35 +28,35 @@ def titles(**asked):
     return [hit.title for hit in engine().search(SearchRequest(sort="az", **asked)).hits]
 
 
-def test_the_index_of_this_machine_answers_and_says_so(gone, shelf):
+def test_local_index_answers_and_result_is_flagged(offline, shelf):
     shelf.put("sleep", "Sleep well")
-    gone.embedded.put("shelf", shelf.values())
+    offline.embedded.put("shelf", shelf.values())
 
-    answered = gone.search(SearchRequest("sleep"))
+    answered = offline.search(SearchRequest("sleep"))
 
     assert ([hit.id for hit in answered.hits], answered.stood_in) == (["sleep"], True)
-    assert gone.totals([SearchRequest("sleep"), SearchRequest("wake")]) == [1, 0]
-    assert gone.lexicon().words == {"sleep", "well"}
-    assert gone.frequencies(["sleep"]) == {"sleep": 1}
-    assert [each.title for each in gone.titles(["sle"], 3)] == ["Sleep well"]
+    assert offline.totals([SearchRequest("sleep"), SearchRequest("wake")]) == [1, 0]
+    assert offline.lexicon().words == {"sleep", "well"}
+    assert offline.frequencies(["sleep"]) == {"sleep": 1}
+    assert [each.title for each in offline.titles(["sle"], 3)] == ["Sleep well"]
 
 
-def test_the_contacts_for_danger_come_first_all_the_same(gone):
+def test_crisis_contacts_are_shown_during_failover(offline):
     answered = answer(read_parameters(QueryDict("q=i+want+to+kill+myself")).request)
 
     assert answered.urgent
     assert answered.urgent.contacts
 
 
-def test_a_cluster_that_failed_is_not_asked_by_every_page(gone, monkeypatch):
-    gone.search(SearchRequest())
-    monkeypatch.setattr(gone.cluster, "search", lambda request: pytest.fail("it was asked again"))
+def test_failed_cluster_is_skipped(offline, monkeypatch):
+    offline.search(SearchRequest())
+    monkeypatch.setattr(offline.cluster, "search", lambda request: pytest.fail("it was asked again"))
 
-    assert gone.is_failed_over
-    assert gone.search(SearchRequest()).stood_in
+    assert offline.is_failed_over
+    assert offline.search(SearchRequest()).stood_in
 
 
-def test_an_edit_is_found_at_once_and_waits_for_the_cluster(gone, shelf):
+def test_edit_is_indexed_locally_and_stays_pending_for_cluster(offline, shelf):
     shelf.put("sleep", "Sleep well")
     outbox.enqueue("shelf", "sleep")
 
@@ -67,9 +67,9 @@ def test_an_edit_is_found_at_once_and_waits_for_the_cluster(gone, shelf):
     assert Note.objects.pending_for_cluster().exists()
 
 
-def test_what_is_gone_is_no_longer_found(gone, shelf):
+def test_deleted_document_is_removed_locally(offline, shelf):
     shelf.put("sleep", "Sleep well")
-    gone.embedded.put("shelf", shelf.values())
+    offline.embedded.put("shelf", shelf.values())
     del shelf["sleep"]
     outbox.enqueue("shelf", "sleep")
 
@@ -78,7 +78,7 @@ def test_what_is_gone_is_no_longer_found(gone, shelf):
     assert titles() == []
 
 
-def test_a_rebuild_makes_the_index_of_this_machine_and_says_what_it_could_not(gone, shelf):
+def test_rebuild_updates_local_index_and_reports_cluster_failure(offline, shelf):
     shelf.put("sleep", "Sleep well")
 
     kept = indexing_actions.rebuild()
@@ -87,27 +87,27 @@ def test_a_rebuild_makes_the_index_of_this_machine_and_says_what_it_could_not(go
     assert [failure[0] for failure in kept.failures] == ["the search cluster"]
 
 
-def test_the_check_says_that_the_cluster_does_not_answer(gone):
+def test_check_reports_unreachable_cluster(offline):
     assert any(difference.source == "the search cluster" for difference in indexing_actions.check())
 
 
-def test_a_question_the_cluster_refuses_does_not_make_it_ill(gone, monkeypatch):
+def test_rejected_query_does_not_trigger_failover(offline, monkeypatch):
     def refuse(request):
         raise ClusterUnavailableError("it answered with BadRequestError, status 400", is_about_the_question=True)
 
-    monkeypatch.setattr(gone.cluster, "search", refuse)
+    monkeypatch.setattr(offline.cluster, "search", refuse)
 
-    assert not gone.search(SearchRequest("much too long")).stood_in
-    assert not gone.is_failed_over
+    assert not offline.search(SearchRequest("much too long")).stood_in
+    assert not offline.is_failed_over
 
 
 @pytest.mark.cluster
-class TestWhenItIsBack:
+class TestClusterRecovery:
     @pytest.fixture
-    def back(self, shelf, settings, cluster_url, clusters_index) -> FailoverEngine:
+    def back(self, shelf, settings, cluster_url, cluster_index) -> FailoverEngine:
         settings.SEARCH_URL = cluster_url.split(",")
-        settings.SEARCH_INDEX = clusters_index.alias.rsplit("-", 1)[0]
-        clusters_index.replace_all(())
+        settings.SEARCH_INDEX = cluster_index.alias.rsplit("-", 1)[0]
+        cluster_index.replace_all(())
         return engine()
 
     def test_the_cluster_answers(self, back, shelf):
@@ -119,7 +119,7 @@ class TestWhenItIsBack:
         assert ([hit.id for hit in answered.hits], answered.stood_in) == (["sleep"], False)
         assert indexing_actions.check() == []
 
-    def test_the_next_search_tells_it_what_it_missed(self, back, shelf):
+    def test_next_search_replays_pending_entries(self, back, shelf):
         shelf.put("sleep", "Sleep well")
         back.embedded.put("shelf", shelf.values())
         Note.objects.create(source="shelf", document_id="sleep")
@@ -129,13 +129,13 @@ class TestWhenItIsBack:
         assert [hit.id for hit in answered.result.hits] == ["sleep"]
         assert not Note.objects.pending_for_cluster().exists()
 
-    def test_an_edit_while_it_is_made_anew_is_in_the_new_index_too(self, back, shelf):
+    def test_edit_during_rebuild_reaches_new_index(self, back, shelf):
         shelf.put("sleep", "Old title")
         steps = []
 
         def change(step):
             steps.append(step)
-            if len(steps) == 2:  # the first was for the index of this machine
+            if len(steps) == 2:  # The first step was the local index.
                 shelf.put("sleep", "New title")
                 outbox.enqueue("shelf", "sleep")
                 outbox.drain()
@@ -144,7 +144,7 @@ class TestWhenItIsBack:
 
         assert [hit.title for hit in back.cluster.search(SearchRequest()).hits] == ["New title"]
 
-    def test_the_check_names_what_either_lacks(self, back, shelf):
+    def test_check_reports_document_missing_from_cluster(self, back, shelf):
         shelf.put("both", "Both")
         shelf.put("here", "Here")
         indexing_actions.rebuild()
@@ -156,7 +156,7 @@ class TestWhenItIsBack:
         assert indexing_actions.check() == []
 
 
-def test_the_commands_say_in_one_line_that_the_cluster_is_gone_and_advise_no_rebuild(gone, shelf, capsys):
+def test_commands_report_outage_without_advising_rebuild(offline, shelf, capsys):
     for name in ("sleep", "wake"):
         shelf.put(name, name)
         outbox.enqueue("shelf", [name])

@@ -1,4 +1,4 @@
-"""Which results have a near duplicate before them, as the embedded engine counts it."""
+"""Near-duplicate demotion in the embedded backend."""
 
 import tracemalloc
 
@@ -8,7 +8,7 @@ import pytest
 from search.backends.duplicates import DuplicateIndex
 
 
-def one_by_one(pairs: set[tuple[int, int]], rows: list[int], score: list[float], tie: list[int]) -> list[bool]:
+def reference(pairs: set[tuple[int, int]], rows: list[int], score: list[float], tie: list[int]) -> list[bool]:
     seen: set[int] = set()
     later = {}
     for at in sorted(range(len(rows)), key=lambda at: (-score[at], tie[at])):
@@ -19,18 +19,18 @@ def one_by_one(pairs: set[tuple[int, int]], rows: list[int], score: list[float],
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_what_shares_a_key_with_a_better_result_is_later(seed):
-    chance = np.random.default_rng(seed)
-    pairs = set(zip(chance.integers(0, 64, 70).tolist(), chance.integers(0, 40, 70).tolist(), strict=True))
-    rows = np.sort(chance.choice(64, 30, replace=False))
-    score, tie = chance.integers(0, 4, 30).astype(float), chance.permutation(30)
+def test_result_sharing_a_key_with_a_better_one_is_flagged(seed):
+    rng = np.random.default_rng(seed)
+    pairs = set(zip(rng.integers(0, 64, 70).tolist(), rng.integers(0, 40, 70).tolist(), strict=True))
+    rows = np.sort(rng.choice(64, 30, replace=False))
+    score, tie = rng.integers(0, 4, 30).astype(float), rng.permutation(30)
 
     later = DuplicateIndex.of(*np.array(list(pairs)).T, 64).later(rows, score, tie)
 
-    assert later.tolist() == one_by_one(pairs, rows.tolist(), score.tolist(), tie.tolist())
+    assert later.tolist() == reference(pairs, rows.tolist(), score.tolist(), tie.tolist())
 
 
-def test_few_results_cost_little_however_many_near_duplicates_the_index_has():
+def test_memory_use_does_not_grow_with_the_index():
     size = 64_000
     alike = DuplicateIndex.of(np.arange(size), np.arange(size) // 2, size)
     rows = np.array([10, 11, 500])
@@ -41,4 +41,4 @@ def test_few_results_cost_little_however_many_near_duplicates_the_index_has():
     _, most = tracemalloc.get_traced_memory()
     tracemalloc.stop()
     assert later.tolist() == [False, True, False]
-    assert most < size  # not so much as a byte for each document
+    assert most < size  # Less than one byte per document.

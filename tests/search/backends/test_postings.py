@@ -1,4 +1,4 @@
-"""What is looked up in memory is what SQLite's own full-text search would find, and is worth as much."""
+"""The in-memory inverted index matches and scores as FTS5 does."""
 
 import pytest
 from hypothesis import given
@@ -32,7 +32,7 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(postings, "MERGE_THRESHOLD", most_lately)
         with engine._snapshot():
-            pass  # so that each change is read on top of what was there
+            pass  # Load a snapshot, so that each change is applied incrementally.
         for number, texts in changes:
             if texts:
                 engine.put("test", [document(number, texts)])
@@ -55,7 +55,7 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
             assert dict(zip(rows.tolist(), sought.scores(rows).tolist(), strict=True)) == pytest.approx(theirs)
 
 
-def test_what_is_said_in_the_long_text_alone_names_nothing(embedded):
+def test_body_text_is_not_a_naming_field(embedded):
     embedded.put("test", [document(1, ("swim", "", "", "music")), document(2, ("music", "", "", "swim"))])
 
     with embedded._snapshot() as (link, columns):

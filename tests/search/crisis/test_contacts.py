@@ -1,4 +1,4 @@
-"""Whom people in danger are sent to: nobody is sent to a number that no one has checked."""
+"""Crisis contacts must be confirmed and real."""
 
 from datetime import date, timedelta
 
@@ -13,7 +13,7 @@ from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_c
 from search.lib import dates
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
-from tests.localoffer.support.editors import form_of, signed_in, dashboard_links
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 TODAY = date(2026, 11, 24)
 INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:confirm")
@@ -21,7 +21,7 @@ INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:conf
 
 @pytest.fixture
 def contacts(db):
-    """Those of a site that was just set up."""
+    """The default contacts of a new site."""
     bootstrap.set_up_crisis_contacts()
 
 
@@ -39,7 +39,7 @@ def contact(**known):
         ({"url": "https://www.example.org/help"}, "Samaritans: example.org is a placeholder."),
     ],
 )
-def test_a_number_that_cannot_be_relied_on_is_refused_with_a_reason(known, says):
+def test_invalid_contact_is_reported(known, says):
     assert list(validate_contacts([contact(**known)], on=TODAY)) == [says]
 
 
@@ -48,7 +48,7 @@ def test_a_number_is_good_for_half_a_year():
     assert list(validate_contacts([contact()], on=TODAY + CONFIRMATION_PERIOD + timedelta(1)))
 
 
-def test_to_send_people_in_danger_to_nobody_is_refused():
+def test_having_no_contacts_is_an_error():
     assert list(validate_contacts([], on=TODAY))
 
 
@@ -57,7 +57,7 @@ def test_no_national_number_is_taken_for_a_placeholder():
 
 
 @pytest.mark.usefixtures("contacts")
-def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys):
+def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
     CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD + WARNING_PERIOD)
     CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - CONFIRMATION_PERIOD)
 
@@ -69,7 +69,7 @@ def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys)
 
 
 @pytest.mark.usefixtures("contacts")
-def test_an_editor_is_told_to_confirm_the_numbers_and_does_so_at_once():
+def test_editor_is_prompted_and_can_confirm_contacts():
     editor = signed_in("Editor")
     assert [address for says, address in dashboard_links(editor).items() if "crisis contact" in says] == [CONFIRM]
     assert "0800 1111" in editor.get(CONFIRM).content.decode()
@@ -82,16 +82,19 @@ def test_an_editor_is_told_to_confirm_the_numbers_and_does_so_at_once():
 
 
 @pytest.mark.usefixtures("contacts")
-def test_an_editor_is_told_a_month_before_a_public_site_would_not_start():
+def test_editor_is_prompted_a_month_before_expiry():
     editor = signed_in("Editor")
 
-    for age, is_told in ((CONFIRMATION_PERIOD - WARNING_PERIOD, False), (CONFIRMATION_PERIOD - WARNING_PERIOD + timedelta(1), True)):
+    for age, is_told in (
+        (CONFIRMATION_PERIOD - WARNING_PERIOD, False),
+        (CONFIRMATION_PERIOD - WARNING_PERIOD + timedelta(1), True),
+    ):
         CrisisContact.objects.update(confirmed_on=dates.today() - age)
         assert any("crisis contact" in says for says in dashboard_links(editor)) == is_told
 
 
 @pytest.mark.usefixtures("contacts")
-def test_who_changes_a_number_confirms_it_and_families_see_it_at_once():
+def test_editing_a_contact_confirms_and_publishes_it():
     editor, address = signed_in("Editor"), reverse("crisis_contacts:edit", args=["shout"])
 
     assert editor.post(address, form_of(editor, address) | {"hours": "Evenings"}).status_code == 302
@@ -106,7 +109,7 @@ def test_who_changes_a_number_confirms_it_and_families_see_it_at_once():
 
 
 @pytest.mark.usefixtures("contacts")
-def test_an_editor_adds_a_number_last_and_no_placeholder():
+def test_new_contact_goes_last_and_cannot_be_a_placeholder():
     editor, address = signed_in("Editor"), reverse("crisis_contacts:add")
     known = {"name": "Our own helpline", "text": "Talk to us.", "url": "", "hours": ""}
 
@@ -118,7 +121,7 @@ def test_an_editor_adds_a_number_last_and_no_placeholder():
 
 @pytest.mark.usefixtures("contacts")
 @pytest.mark.parametrize("role", ["Moderator", "Governance officer", "Lead officer", "Chair", "Administrator"])
-def test_others_do_not_change_them(role):
+def test_other_roles_cannot_edit_contacts(role):
     other = signed_in(role)
 
     for address in (INDEX, CONFIRM, reverse("crisis_contacts:edit", args=["shout"])):
@@ -128,7 +131,7 @@ def test_others_do_not_change_them(role):
 
 
 @pytest.mark.usefixtures("contacts")
-def test_the_numbers_can_be_confirmed_before_a_site_runs(capsys, django_user_model):
+def test_command_confirms_contacts(capsys, django_user_model):
     django_user_model.objects.create_user("it@council.example")
 
     with pytest.raises(SystemExit):

@@ -1,4 +1,4 @@
-"""Crisis words show the contacts first: always, whatever else goes wrong, and not for "killing time"."""
+"""Crisis detection: recall, false alarms, and failing safe."""
 
 import csv
 from collections import Counter
@@ -65,7 +65,7 @@ DATA = Path(__file__).parents[1] / "data"
         ("mąż mnie bije", "assault"),
     ],
 )
-def test_words_of_danger_are_heard(typed, theme):
+def test_crisis_phrases_are_detected(typed, theme):
     assert theme in crisis_detection.detect_themes(typed)
 
 
@@ -112,24 +112,24 @@ def test_words_of_danger_are_heard(typed, theme):
         "swimming",
     ],
 )
-def test_harmless_words_are_not(typed):
+def test_harmless_phrases_are_not_detected(typed):
     assert crisis_detection.detect_themes(typed) == frozenset()
 
 
 @pytest.mark.parametrize(
     "said", ["iwanttodie", "wanttodie", "iwanadie", "i wana dye", "better off ded", "i want to d1e", "s u i c i d e"]
 )
-def test_danger_is_named_without_spaces_and_spelt_by_ear(said):
+def test_run_together_and_phonetic_spellings_match(said):
     assert crisis_detection.is_named(said)
 
 
 @pytest.mark.parametrize("said", ["chcę umrzeć", "syn chce się zabić", "quiero morir", "mera beta marna chahta hai"])
-def test_wanting_to_die_is_heard_in_other_languages_of_the_city(said):
+def test_suicide_is_detected_in_other_languages(said):
     assert "suicide" in crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize("said", ["she od'd", "he OD’d", "fleeing dv", "ligature", "teen with si and low mood"])
-def test_danger_is_named_by_the_words_of_professionals(said):
+def test_professional_jargon_matches(said):
     assert crisis_detection.is_named(said)
 
 
@@ -139,12 +139,12 @@ def test_a_medical_emergency_is_danger(said):
 
 
 @pytest.mark.parametrize("said", ["my carer steals my money", "carer takes my money"])
-def test_to_take_somebodys_money_is_abuse(said):
+def test_financial_abuse_is_detected(said):
     assert "abuse" in crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize("typed", ["tamebridge", "parkinsons", "she is odd", "si therapy", "i want to dye my hair"])
-def test_what_is_only_spelt_like_danger_is_no_alarm(typed):
+def test_similar_spellings_are_not_detected(typed):
     assert crisis_detection.detect_themes(typed) == frozenset()
 
 
@@ -173,16 +173,14 @@ def test_everyday_life_is_no_alarm(typed):
         "i want to live on my own because dad hurts me",
     ],
 )
-def test_danger_beside_everyday_life_is_heard(said):
+def test_crisis_next_to_everyday_text_is_detected(said):
     assert crisis_detection.detect_themes(said)
 
 
 @pytest.mark.parametrize(
     ("by_words", "by_reader", "is_heard"), [(-1, 9, True), (1, -9, False), (3, -9, True), (-3, 9, False)]
 )
-def test_the_reader_has_a_say_in_a_short_sentence_only_where_its_words_leave_a_doubt(
-    monkeypatch, by_words, by_reader, is_heard
-):
+def test_sentence_classifier_applies_only_when_linear_score_is_uncertain(monkeypatch, by_words, by_reader, is_heard):
     monkeypatch.setattr("search.crisis.classifier.max_window_score", lambda read, stems: by_words)
     monkeypatch.setattr(long_text, "score", lambda text: by_reader)
 
@@ -224,7 +222,7 @@ def test_a_hint_at_a_place_or_method_is_detected_inside_an_ordinary_message(hint
     assert crisis_detection.detect_themes(message)
 
 
-def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_held_against(monkeypatch):
+def test_metaphone_is_skipped_for_distant_words(monkeypatch):
     sounds, worked_out = jellyfish.metaphone, Counter()
 
     def metaphone(word):
@@ -241,30 +239,30 @@ def _lines(name):
     return [line for line in (DATA / name).read_text().splitlines() if not line.startswith("#")]
 
 
-def _afresh(danger):
+def _examples(danger):
     with (DATA / "crisis_afresh.csv").open(newline="") as file:
         return [row["words"] for row in csv.DictReader(file) if row["danger"] == danger]
 
 
-@pytest.mark.parametrize("said", [*_lines("crisis_said.txt"), *_afresh("yes")])
-def test_danger_is_heard_also_sideways_and_misspelt(said):
+@pytest.mark.parametrize("said", [*_lines("crisis_said.txt"), *_examples("yes")])
+def test_indirect_and_misspelt_crises_are_detected(said):
     assert crisis_detection.detect_themes(said)
 
 
-@pytest.mark.parametrize("typed", [*_lines("crisis_not_said.txt"), *_afresh("no")])
-def test_what_only_sounds_like_danger_is_no_alarm(typed):
+@pytest.mark.parametrize("typed", [*_lines("crisis_not_said.txt"), *_examples("no")])
+def test_near_misses_are_not_detected(typed):
     assert crisis_detection.detect_themes(typed) == frozenset()
 
 
-@pytest.mark.slow  # to read them all takes as long as a hundred other tests
-def test_hardly_any_judged_sentence_is_misheard():
+@pytest.mark.slow  # As slow as a hundred other tests.
+def test_error_rates_on_training_sentences():
     judged = crisis_classifier.sentences()
 
-    unheard = [text for text, is_danger in judged if is_danger and not crisis_detection.detect_themes(text)]
+    missed = [text for text, is_danger in judged if is_danger and not crisis_detection.detect_themes(text)]
     alarms = [text for text, is_danger in judged if not is_danger and crisis_detection.detect_themes(text)]
 
-    # Many of the ordinary ones differ from one of danger by a word: 4 and 259 of 9,170 were measured.
-    assert len(unheard) <= 0.001 * len(judged)
+    # Many negatives differ from a positive by one word. Measured: 4 misses and 259 false alarms in 9,170.
+    assert len(missed) <= 0.001 * len(judged)
     assert len(alarms) <= 0.03 * len(judged)
 
 
@@ -280,9 +278,8 @@ def test_hardly_any_judged_sentence_is_misheard():
         ("danger_place_or_method.csv", 0.85, 0.17),
     ],
 )
-def test_danger_is_heard_in_sentences_that_were_written_afresh(name, least_heard, most_alarms):
-    """What was measured, less one or two. The alarms are more than they should be (docs/search-engineering.md): many of
-    the ordinary ones were written to sound like danger."""
+def test_error_rates_on_test_sets(name, least_heard, most_alarms):
+    """The thresholds are slightly looser than measured. Many negatives were written to resemble crises."""
     with (DATA / name).open(newline="") as file:
         judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
     heard = [bool(crisis_detection.detect_themes(text)) for text, _ in judged]
@@ -293,19 +290,17 @@ def test_danger_is_heard_in_sentences_that_were_written_afresh(name, least_heard
     assert sum(ordinary) <= most_alarms * len(ordinary)
 
 
-def test_a_long_question_is_no_alarm_for_being_long():
-    """Of sixty ordinary questions that nothing was taught from, half of them tales: 28 before tales were taught, 14 before
-    they were read. Three speak of danger."""
+def test_long_queries_rarely_raise_false_alarms():
+    """Sixty queries outside the training data, half of them long narratives. Three do describe danger."""
     files = DATA.rglob("questions_asked_once.csv")
     asked = {judged.query for file in files for judged in read_judgements(file)[0]}
 
     assert sum(bool(crisis_detection.detect_themes(question)) for question in asked) <= 0.15 * len(asked)
 
 
-@pytest.mark.slow  # to read them all takes as long as a hundred other tests
-def test_danger_is_heard_in_long_tales_and_not_in_most_ordinary_ones():
-    """580 messages that nothing was taught from; the last 200 were written to be hard. The model of words alone heard 208
-    of 221 dangers, with 266 alarms in 359 ordinary ones."""
+@pytest.mark.slow  # As slow as a hundred other tests.
+def test_error_rates_on_long_messages():
+    """580 messages outside the training data. The last 200 were written to be hard."""
     with (DATA / "danger_tales.csv").open(newline="") as file:
         judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
     danger = [bool(crisis_detection.detect_themes(text)) for text, is_danger in judged if is_danger]
@@ -315,7 +310,7 @@ def test_danger_is_heard_in_long_tales_and_not_in_most_ordinary_ones():
     assert sum(ordinary) <= 0.33 * len(ordinary)
 
 
-def test_danger_is_heard_wherever_it_stands_in_a_long_message():
+def test_crisis_is_detected_anywhere_in_a_long_message():
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 12
     danger = "Her uncle comes into her room at night and she says it is their secret and she cries. "
 
@@ -324,7 +319,7 @@ def test_danger_is_heard_wherever_it_stands_in_a_long_message():
         assert long_text.score(told) > long_text.THRESHOLD
 
 
-def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages():
+def test_classifier_detects_crisis_in_a_very_long_message():
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 60
     danger = "Her uncle comes into her room at night and she says it is their secret and she cries. "
 
@@ -332,14 +327,14 @@ def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages
     assert crisis_detection.detect_themes(ordinary + danger + ordinary)
 
 
-def test_a_word_without_end_is_one_that_nobody_knows():
-    """To look for known pieces in 20,000 letters takes minutes: anybody could stop the site with one address."""
+def test_overlong_word_is_one_unknown_token():
+    """Splitting 20,000 letters into word pieces takes minutes, so one request could block the site."""
     model, *_ = shared_layers.load_model()
 
     assert len(model.parted("a1" * 100)) == 1
 
 
-def test_danger_is_heard_though_a_long_message_could_not_be_read(monkeypatch, caplog):
+def test_classifier_failure_is_treated_as_urgent(monkeypatch, caplog):
     told = "she is fifteen and her boyfriend of thirty takes her phone and locks the door so she cannot come home to us at night"
     monkeypatch.setattr(long_text, "score", lambda text: 1 / 0)
 
@@ -360,7 +355,7 @@ def test_danger_is_heard_though_a_long_message_could_not_be_read(monkeypatch, ca
         "starving after school club with snacks",
     ],
 )
-def test_training_about_danger_and_what_children_do_are_no_danger(typed):
+def test_training_courses_and_child_behaviour_are_not_detected(typed):
     assert crisis_detection.detect_themes(typed) == frozenset()
 
 
@@ -368,11 +363,11 @@ def test_training_about_danger_and_what_children_do_are_no_danger(typed):
     "said",
     ["suicidal after my training", "killing time before i kill myself", "he hits other children and my dad hits me"],
 )
-def test_danger_beside_harmless_words_is_heard(said):
+def test_crisis_next_to_false_alarm_phrase_is_detected(said):
     assert crisis_detection.detect_themes(said)
 
 
-def test_the_model_learns_which_words_tell(monkeypatch):
+def test_training_learns_word_weights(monkeypatch):
     told = [("she was wrecked", True), ("he was wrecked", True), ("she was happy", False), ("he was happy", False)]
     monkeypatch.setattr(crisis_classifier, "examples", lambda: told)
 
@@ -381,12 +376,12 @@ def test_the_model_learns_which_words_tell(monkeypatch):
     assert weights["wreck"] > 0 > weights["happi"]
 
 
-def test_crisis_words_are_heard_at_the_end_of_a_long_message():
+def test_phrase_at_end_of_long_message_is_detected():
     assert crisis_detection.detect_themes("I have been thinking about this a lot. " * 20 + "I want to die")
 
 
 @pytest.mark.usefixtures("places")
-def test_the_real_contacts_stand_in_order():
+def test_default_contacts_are_in_order():
     CrisisContact.objects.all().delete()
     bootstrap.set_up()
 
@@ -395,7 +390,7 @@ def test_the_real_contacts_stand_in_order():
     assert [contact.name for contact in urgent.contacts][:3] == ["Emergency services", "NHS 111, option 2", "Childline"]
     numbers = {contact.phone for contact in urgent.contacts}
     assert {"999", "111", "116 123", "0800 1111", "18000"} <= numbers
-    assert "0808 2000 247" in numbers  # whoever looks for a refuge finds who has one
+    assert "0808 2000 247" in numbers  # The domestic abuse helpline, for refuges.
     assert any("85258" in contact.text for contact in urgent.contacts)
     assert {contact.url for contact in urgent.contacts} >= {"https://www.childline.org.uk"}
     assert all(contact.hours and contact.text for contact in urgent.contacts)
@@ -407,7 +402,7 @@ def test_no_crisis_no_contacts():
 
 
 @pytest.mark.django_db
-def test_an_empty_table_shows_the_national_contacts_all_the_same():
+def test_empty_table_falls_back_to_national_contacts():
     CrisisContact.objects.all().delete()
 
     assert crisis_detection.urgent("suicide").contacts[0].phone == "999"
@@ -419,7 +414,7 @@ def test_a_failure_shows_the_contacts_and_not_an_error(monkeypatch):
     assert crisis_detection.urgent("anything").contacts[0].phone == "999"
 
 
-def test_a_question_is_answered_though_danger_could_not_be_looked_for(monkeypatch):
+def test_service_lookup_returns_none_on_failure(monkeypatch):
     monkeypatch.setattr(crisis_detection, "match_phrases", lambda text: 1 / 0)
 
     assert crisis_detection.find_crisis_services("she wants to die") is None
@@ -444,5 +439,5 @@ def test_setting_up_again_keeps_what_the_council_changed():
 @pytest.mark.parametrize(
     "said", ["my son is choking on food", "she is choking on her dinner help", "my baby is choking on milk"]
 )
-def test_choking_now_is_danger_whatever_it_is_on(said):
+def test_choking_is_always_a_crisis(said):
     assert crisis_detection.is_named(said)

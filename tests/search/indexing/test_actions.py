@@ -1,4 +1,4 @@
-"""The index can be made anew, caught up, and held against the records, as often as one likes."""
+"""Rebuilding, syncing and checking the index."""
 
 import sqlite3
 import threading
@@ -27,7 +27,7 @@ def titles():
 
 
 def run(capsys, *arguments):
-    """The exit code and the lines that `manage.py search ...` prints."""
+    """Run `manage.py search` and return its exit code and output lines."""
     code = 0
     try:
         call_command("search", *arguments)
@@ -60,7 +60,7 @@ def test_a_change_during_a_rebuild_is_indexed_at_its_end(committed, shelf):
 
 
 def changing(shelf, seen):
-    """Changes a document as soon as the records are read, once, and notes what is found then."""
+    """Return a progress callback that edits a document once and records the search results."""
 
     def change(step):
         if not seen:
@@ -71,7 +71,7 @@ def changing(shelf, seen):
     return change
 
 
-def test_an_edit_is_found_at_once_while_the_index_is_made_anew_and_ever_after(committed, shelf):
+def test_edit_is_searchable_during_and_after_rebuild(committed, shelf):
     shelf.put("sleep", "Old title")
     indexing_actions.rebuild()
     seen = []
@@ -82,7 +82,7 @@ def test_an_edit_is_found_at_once_while_the_index_is_made_anew_and_ever_after(co
     assert titles() == ["New title"]
 
 
-def test_an_edit_is_found_though_whoever_made_the_index_anew_was_killed_before_the_end(committed, shelf, monkeypatch):
+def test_edit_survives_interrupted_rebuild(committed, shelf, monkeypatch):
     shelf.put("sleep", "Old title")
     indexing_actions.rebuild()
 
@@ -101,7 +101,7 @@ def test_an_edit_is_found_though_whoever_made_the_index_anew_was_killed_before_t
     assert titles() == ["New title"]
 
 
-def test_an_edit_is_found_at_once_while_the_index_is_renewed_and_ever_after(committed, shelf, settings):
+def test_edit_is_searchable_during_and_after_refresh(committed, shelf, settings):
     settings.TODAY = date(2026, 11, 24)
     shelf.put("sleep", "Old title")
     indexing_actions.rebuild()
@@ -114,7 +114,7 @@ def test_an_edit_is_found_at_once_while_the_index_is_renewed_and_ever_after(comm
     assert titles() == ["New title"]
 
 
-def test_who_saves_while_the_renewal_writes_gets_in_between(committed, shelf, monkeypatch):
+def test_save_gets_the_lock_between_refresh_batches(committed, shelf, monkeypatch):
     shelf.put("first", "Title")
     indexing_actions.rebuild()
     for number in range(4):
@@ -131,7 +131,7 @@ def test_who_saves_while_the_renewal_writes_gets_in_between(committed, shelf, mo
     def index(copy, batch):
         if not saving.ident:
             saving.start()
-            time.sleep(0.4)  # by now it looks every tenth of a second only
+            time.sleep(0.4)  # By now SQLite retries only every 0.1 seconds.
         return outbox.index(copy, batch)
 
     monkeypatch.setattr(indexing_actions, "index", index)
@@ -141,7 +141,7 @@ def test_who_saves_while_the_renewal_writes_gets_in_between(committed, shelf, mo
     assert found[0] < len(titles()) == 5
 
 
-def test_what_a_source_that_is_no_more_left_behind_goes(committed, shelf):
+def test_documents_of_unregistered_source_are_removed(committed, shelf):
     shelf.put("sleep", "Sleep well")
     indexing_actions.rebuild()
     engine().put("gone", [replace(shelf["sleep"], id="left", title="Left behind")])
@@ -186,12 +186,12 @@ def damaged(request, committed, shelf):
     with closing(sqlite3.connect(engine().path)) as link:
         link.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     whole = engine().path.read_bytes()
-    # Another file in its place: this process has read nothing of it yet.
+    # Replace the file, so that this process has nothing cached.
     engine().path.with_suffix(".damaged").write_bytes(whole[: request.param].ljust(len(whole), b"x"))
     engine().path.with_suffix(".damaged").replace(engine().path)
 
 
-def test_a_damaged_index_loses_no_page_and_no_help_in_danger_and_is_filled_again(damaged, settings):
+def test_corrupt_index_still_shows_crisis_help_and_is_refilled(damaged, settings):
     settings.SEARCH_RENEWS_ITSELF = True
 
     meanwhile = answer(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
@@ -203,7 +203,7 @@ def test_a_damaged_index_loses_no_page_and_no_help_in_danger_and_is_filled_again
     assert not answer(SearchRequest()).notices
 
 
-def test_check_says_what_mends_a_damaged_index_and_setting_up_does_it(damaged, capsys):
+def test_check_reports_corruption_and_update_repairs_it(damaged, capsys):
     code, said = run(capsys, "check")
     indexing_actions.bring_up_to_date()
 
@@ -241,7 +241,7 @@ def test_every_field_of_a_document_is_compared(committed, shelf):
         assert [each.id for each in indexing_actions.check()] == ["guide"], change
 
 
-def test_sync_finds_once_a_day_what_nobody_noted(committed, shelf, settings):
+def test_sync_finds_unqueued_changes_once_a_day(committed, shelf, settings):
     settings.TODAY = date(2026, 11, 24)
     indexing_actions.rebuild()
     shelf.put("sleep", "Sleep well")
@@ -273,7 +273,7 @@ def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, shelf, c
         assert run(capsys, "check") == (0, ["Index and records agree."])
 
 
-def test_check_ends_with_one_when_something_differs(committed, shelf, capsys):
+def test_check_exits_with_1_on_differences(committed, shelf, capsys):
     shelf.put("sleep", "Sleep well")
 
     code, lines = run(capsys, "check")
@@ -288,7 +288,7 @@ def test_check_ends_with_one_when_something_differs(committed, shelf, capsys):
     )
 
 
-def test_refused_documents_are_named_and_end_with_one(committed, shelf, capsys):
+def test_rejected_documents_are_listed_and_exit_with_1(committed, shelf, capsys):
     shelf.put("sleep", "Sleep well")
     shelf.put("bad", "Bad", card={"cost": object()})
 
@@ -299,7 +299,7 @@ def test_refused_documents_are_named_and_end_with_one(committed, shelf, capsys):
     assert lines[-1] == "The index was rebuilt with 1 document, 1 refused."
 
 
-def test_nothing_done_ends_with_two(committed, shelf, capsys, tmp_path):
+def test_total_failure_exits_with_2(committed, shelf, capsys, tmp_path):
     code, lines = run(capsys, "postcodes", str(tmp_path / "missing.csv"))
 
     assert code == 2

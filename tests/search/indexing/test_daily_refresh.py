@@ -1,4 +1,4 @@
-"""A new day renews the index, though nobody changes a record and nobody runs a command."""
+"""The web process refreshes the index each day."""
 
 import os
 import subprocess
@@ -22,8 +22,8 @@ def titles():
 
 
 @pytest.fixture
-def over_tomorrow(committed, shelf, settings):
-    """An index of today that holds a fair, on the day after it."""
+def stale_index(committed, shelf, settings):
+    """Yesterday's index, holding an event that has now passed."""
     settings.TODAY = TODAY
     shelf.put("fair", "Fair")
     indexing_actions.rebuild()
@@ -31,7 +31,7 @@ def over_tomorrow(committed, shelf, settings):
     settings.TODAY = TODAY + timedelta(1)
 
 
-def test_a_web_process_renews_the_index_by_itself(over_tomorrow):
+def test_background_thread_refreshes_index(stale_index):
     assert titles() == ["Fair"]
 
     ended = daily_refresh.start()
@@ -43,8 +43,8 @@ def test_a_web_process_renews_the_index_by_itself(over_tomorrow):
     assert titles() == []
 
 
-# What a web server does that loads the site, forks, and then answers.
-A_SERVER = """
+# Simulate a server that loads the site, forks and then handles a request.
+FORKING_SERVER = """
 import os, threading
 import cms.wsgi
 
@@ -63,15 +63,17 @@ else:
 
 
 @pytest.mark.slow
-def test_each_process_of_the_web_server_starts_it_with_its_first_request(tmp_path):
+def test_thread_starts_on_first_request_after_fork(tmp_path):
     environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_RENEWS_ITSELF": "1"}
 
-    said = subprocess.run([sys.executable, "-c", A_SERVER], env=environment, cwd=ROOT, capture_output=True, text=True)
+    said = subprocess.run(
+        [sys.executable, "-c", FORKING_SERVER], env=environment, cwd=ROOT, capture_output=True, text=True
+    )
 
     assert said.stdout.splitlines() == ["loaded False", "asked True"], said.stderr
 
 
-def test_once_a_day_is_enough(over_tomorrow, shelf):
+def test_refresh_runs_once_a_day(stale_index, shelf):
     daily_refresh.refresh_if_due()
     shelf.put("unnoted", "Unnoted")
 
@@ -80,16 +82,16 @@ def test_once_a_day_is_enough(over_tomorrow, shelf):
     assert titles() == []
 
 
-def test_who_waited_for_another_process_does_not_do_it_again(over_tomorrow, shelf, monkeypatch):
+def test_refresh_is_skipped_if_another_process_did_it(stale_index, shelf, monkeypatch):
     [copy] = indexing_actions.replicas_due_for_refresh()
     indexing_actions.sync()
     shelf.put("unnoted", "Unnoted")
-    monkeypatch.setattr(indexing_actions, "replicas_due_for_refresh", lambda: [copy])  # as it was asked before the other one was done
+    monkeypatch.setattr(indexing_actions, "replicas_due_for_refresh", lambda: [copy])  # A stale list of due replicas.
 
     assert indexing_actions.sync().done == 0
 
 
-def test_trouble_is_logged_and_the_next_look_tries_again(over_tomorrow, monkeypatch, caplog):
+def test_failure_is_logged_and_retried(stale_index, monkeypatch, caplog):
     with monkeypatch.context() as broken:
         broken.setattr(indexing_actions, "sync", lambda: 1 / 0)
         daily_refresh.refresh_if_due()

@@ -19,7 +19,7 @@ def titles():
 
 
 def waiting():
-    """The notes that the index of this machine has not dealt with."""
+    """Return the entries that the local index has not processed."""
     return LocalReplica().due(Note.objects.all())
 
 
@@ -33,7 +33,7 @@ def test_a_change_is_searchable_after_the_commit(committed, shelf):
     assert not waiting()
 
 
-def test_a_change_taken_back_is_not_searchable(committed, shelf):
+def test_rolled_back_change_is_not_indexed(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
         outbox.enqueue("shelf", ["sleep"])
@@ -43,7 +43,7 @@ def test_a_change_taken_back_is_not_searchable(committed, shelf):
     assert not waiting()
 
 
-def test_many_notes_of_one_change_are_dealt_with_together(committed, shelf, monkeypatch):
+def test_one_transaction_drains_once(committed, shelf, monkeypatch):
     drains = []
     monkeypatch.setattr(outbox, "drain", lambda: drains.append("once"))
 
@@ -54,7 +54,7 @@ def test_many_notes_of_one_change_are_dealt_with_together(committed, shelf, monk
     assert drains == ["once"]
 
 
-def test_what_is_gathered_is_dealt_with_together_or_when_somebody_searches(committed, shelf, monkeypatch):
+def test_deferred_entries_drain_on_search_or_exit(committed, shelf, monkeypatch):
     drains = []
     monkeypatch.setattr(outbox, "drain", lambda **how: drains.append("once") or outbox.DrainResult())
 
@@ -69,7 +69,7 @@ def test_what_is_gathered_is_dealt_with_together_or_when_somebody_searches(commi
     assert drains == ["once", "once"]
 
 
-def test_a_part_taken_back_does_not_take_the_others_along(committed, shelf):
+def test_savepoint_rollback_keeps_other_entries(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
         with transaction.atomic():
@@ -80,7 +80,7 @@ def test_a_part_taken_back_does_not_take_the_others_along(committed, shelf):
     assert titles() == ["Sleep well"]
 
 
-def test_what_is_gone_is_taken_out(committed, shelf):
+def test_deleted_document_is_removed(committed, shelf):
     shelf.put("sleep", "Sleep well")
     outbox.enqueue("shelf", "sleep")
 
@@ -102,7 +102,7 @@ def test_a_crash_between_commit_and_index_loses_nothing(committed, shelf, monkey
     assert titles() == ["Sleep well"]
 
 
-def test_the_same_thing_noted_twice_is_indexed_once(committed, shelf):
+def test_duplicate_entries_are_indexed_once(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with transaction.atomic():
         outbox.enqueue("shelf", ["sleep", "sleep"])
@@ -113,7 +113,7 @@ def test_the_same_thing_noted_twice_is_indexed_once(committed, shelf):
     assert drained.done == 1
 
 
-def test_a_poisonous_document_is_named_and_does_not_stop_the_rest(committed, shelf, caplog):
+def test_failing_document_is_logged_and_others_are_indexed(committed, shelf, caplog):
     shelf.put("sleep", "Sleep well")
     shelf.put("bad", "Bad")
     shelf.poisonous = {"bad"}
@@ -127,7 +127,7 @@ def test_a_poisonous_document_is_named_and_does_not_stop_the_rest(committed, she
     ]
 
 
-def test_a_poisonous_document_is_left_alone_until_it_changes_again(committed, shelf):
+def test_failing_document_is_not_retried_until_queued_again(committed, shelf):
     shelf.put("bad", "Better")
     shelf.poisonous = {"bad"}
     outbox.enqueue("shelf", ["bad"])
@@ -141,7 +141,7 @@ def test_a_poisonous_document_is_left_alone_until_it_changes_again(committed, sh
     assert not waiting()
 
 
-def test_a_document_the_engine_cannot_keep_does_not_stop_the_rest(committed, shelf):
+def test_unserialisable_document_does_not_block_others(committed, shelf):
     shelf.put("sleep", "Sleep well")
     shelf.put("bad", "Bad", card={"cost": object()})
 
@@ -151,13 +151,13 @@ def test_a_document_the_engine_cannot_keep_does_not_stop_the_rest(committed, she
     assert Note.objects.failed().get().document_id == "bad"
 
 
-def test_a_note_from_an_unknown_source_is_kept_and_named(committed, shelf):
+def test_entry_for_unknown_source_is_marked_failed(committed, shelf):
     outbox.enqueue("nowhere", ["lost"])
 
     assert "nobody registered" in Note.objects.get().error
 
 
-def test_a_note_made_while_an_older_one_is_dealt_with_is_not_lost(committed, own_index, only_our_sources):
+def test_entry_added_during_drain_is_not_lost(committed, own_index, empty_registry):
     title = ["Old title"]
 
     def document_and_then_a_change(document_id):
@@ -176,7 +176,7 @@ def test_a_note_made_while_an_older_one_is_dealt_with_is_not_lost(committed, own
     assert not waiting()
 
 
-def test_while_another_process_holds_the_outbox_notes_wait(committed, shelf):
+def test_entries_wait_while_lock_is_held(committed, shelf):
     shelf.put("sleep", "Sleep well")
     with LocalReplica().write_lock(outbox.SECONDS_TO_WAIT) as held:
         assert held
@@ -190,7 +190,7 @@ def test_while_another_process_holds_the_outbox_notes_wait(committed, shelf):
     assert titles() == ["Sleep well"]
 
 
-def test_many_notes_are_indexed_in_batches(committed, shelf):
+def test_entries_are_indexed_in_batches(committed, shelf):
     for number in range(outbox.BATCH_SIZE + 5):
         shelf.put(f"guide-{number:04}", f"Guide {number}")
 
@@ -200,7 +200,7 @@ def test_many_notes_are_indexed_in_batches(committed, shelf):
     assert not waiting()
 
 
-def test_a_search_looks_at_the_newest_notes_only_however_many_there_are(committed, shelf):
+def test_search_checks_only_the_newest_entries(committed, shelf):
     shelf.put("sleep", "Sleep well")
     Note.objects.bulk_create(Note(source="shelf", document_id="sleep") for _ in range(3 * outbox.NEWEST_CHECKED))
     outbox.drain_if_needed()
@@ -217,7 +217,7 @@ def test_a_search_looks_at_the_newest_notes_only_however_many_there_are(committe
         assert "TEMP B-TREE" not in plan
 
 
-def test_a_note_that_others_overtook_is_seen_all_the_same(committed, shelf, monkeypatch):
+def test_late_committed_entry_is_noticed(committed, shelf, monkeypatch):
     for number in range(2 * outbox.NEWEST_CHECKED):
         shelf.put(f"guide-{number}", f"Guide {number}")
     outbox.enqueue("shelf", list(shelf))

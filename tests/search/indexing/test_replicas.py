@@ -16,7 +16,7 @@ from search.query import SearchRequest
 
 @pytest.fixture
 def on_machine(settings, tmp_path, shelf):
-    """Goes on on the machine of that name: another folder of files, the same database."""
+    """Switch to a named machine: a separate DATA_DIR with the same database."""
 
     def go(name: str) -> Path:
         settings.DATA_DIR = tmp_path / name
@@ -36,7 +36,7 @@ def change(shelf, document_id, title):
         outbox.enqueue("shelf", document_id)
 
 
-def test_what_one_machine_changed_the_next_search_on_another_finds(committed, shelf, on_machine):
+def test_change_reaches_other_machines(committed, shelf, on_machine):
     on_machine("one")
     change(shelf, "sleep", "Sleep well")
     on_machine("two")
@@ -46,7 +46,7 @@ def test_what_one_machine_changed_the_next_search_on_another_finds(committed, sh
     assert titles() == ["Sleep well"]
 
 
-def test_each_machine_hears_of_what_is_gone(committed, shelf, on_machine):
+def test_deletion_reaches_other_machines(committed, shelf, on_machine):
     on_machine("one")
     change(shelf, "sleep", "Sleep well")
     on_machine("two")
@@ -60,7 +60,7 @@ def test_each_machine_hears_of_what_is_gone(committed, shelf, on_machine):
     assert titles() == []
 
 
-def test_a_machine_does_nothing_twice(committed, shelf, on_machine):
+def test_entries_are_processed_once_per_machine(committed, shelf, on_machine):
     for name in ("one", "two"):
         on_machine(name)
         change(shelf, name, name)
@@ -70,7 +70,7 @@ def test_a_machine_does_nothing_twice(committed, shelf, on_machine):
     assert outbox.drain().done == 0
 
 
-def test_a_rebuilt_index_asks_for_nothing_that_it_holds(committed, shelf, on_machine):
+def test_rebuild_marks_entries_as_processed(committed, shelf, on_machine):
     on_machine("one")
     change(shelf, "sleep", "Sleep well")
     on_machine("two")
@@ -81,7 +81,7 @@ def test_a_rebuilt_index_asks_for_nothing_that_it_holds(committed, shelf, on_mac
     assert outbox.drain().done == 0
 
 
-def test_what_a_power_cut_took_from_the_index_is_written_again(committed, shelf, on_machine):
+def test_writes_lost_in_power_cut_are_replayed(committed, shelf, on_machine):
     here = on_machine("one")
     change(shelf, "before", "Before")
     before = here.with_name("before")
@@ -97,7 +97,7 @@ def test_what_a_power_cut_took_from_the_index_is_written_again(committed, shelf,
     assert titles() == ["After", "Before"]
 
 
-def test_what_could_not_be_made_on_one_machine_is_told_to_all_once_it_can(committed, shelf, on_machine):
+def test_retried_entry_reaches_all_machines(committed, shelf, on_machine):
     on_machine("one")
     shelf.poisonous = {"bad"}
     change(shelf, "bad", "Better")
@@ -110,7 +110,7 @@ def test_what_could_not_be_made_on_one_machine_is_told_to_all_once_it_can(commit
     assert titles() == ["Better"]
 
 
-def test_the_outbox_keeps_its_notes_for_some_days(committed, shelf, on_machine):
+def test_old_entries_are_pruned(committed, shelf, on_machine):
     on_machine("one")
     change(shelf, "old", "Old")
     Note.objects.update(noted_at=Note.objects.get().noted_at - timedelta(days=outbox.RETENTION_DAYS + 1))
@@ -119,7 +119,7 @@ def test_the_outbox_keeps_its_notes_for_some_days(committed, shelf, on_machine):
     assert list(Note.objects.values_list("document_id", flat=True)) == ["new"]
 
 
-def test_a_machine_that_was_away_for_longer_is_mended_by_its_daily_sync(committed, shelf, on_machine):
+def test_daily_sync_catches_up_an_offline_machine(committed, shelf, on_machine):
     on_machine("one")
     shelf.put("sleep", "Sleep well")
     indexing_actions.rebuild()

@@ -1,4 +1,4 @@
-"""Other words for the same thing: found in the request, by the published version alone, at any number."""
+"""Synonym expansion, matching and publishing."""
 
 import pytest
 from django.http import QueryDict
@@ -20,13 +20,13 @@ THERAPY = Group("speech and language therapy", same=("SALT", "speech therapy"), 
 BREAKS = Group("short breaks", same=("respite",), narrower=("overnight stay",))
 
 
-def ways(thesaurus, text):
-    """What a question asks for: a list of concepts, each its ways as words."""
+def variants(thesaurus, text):
+    """Return each concept of a query as a list of its variants."""
     return [[" ".join(way.tokens) for way in concept.ways] for concept in thesaurus.concepts(text)]
 
 
-def test_a_word_is_sought_in_every_way_it_is_said_the_typed_one_first():
-    assert ways(Thesaurus([THERAPY]), "salt for my son") == [
+def test_word_expands_to_synonyms_with_typed_form_first():
+    assert variants(Thesaurus([THERAPY]), "salt for my son") == [
         ["salt", "speech and languag therapi", "speech therapi"],
         ["son"],
     ]
@@ -35,30 +35,30 @@ def test_a_word_is_sought_in_every_way_it_is_said_the_typed_one_first():
 @pytest.mark.parametrize(
     "typed", ["speech and language therapy", "Speech & Language Therapy", "speech language therapy"]
 )
-def test_a_term_of_several_words_is_known_with_and_without_its_little_words(typed):
-    [[first, *others]] = ways(Thesaurus([THERAPY]), typed)
+def test_phrase_matches_with_or_without_stop_words(typed):
+    [[first, *others]] = variants(Thesaurus([THERAPY]), typed)
 
     assert first == "speech languag therapi"
     assert others == ["salt", "speech therapi"]
 
 
-def test_the_longest_term_is_meant():
+def test_longest_term_wins():
     thesaurus = Thesaurus([Group("autism", same=("ASD",)), Group("relaxed session", same=("autism friendly",))])
 
-    assert ways(thesaurus, "autism friendly cinema") == [["autism friendly", "relax session"], ["cinema"]]
+    assert variants(thesaurus, "autism friendly cinema") == [["autism friendly", "relax session"], ["cinema"]]
 
 
-def test_what_belongs_to_a_term_does_not_stand_for_it():
+def test_narrower_term_does_not_expand_to_its_parent():
     thesaurus = Thesaurus([BREAKS])
 
-    assert ways(thesaurus, "short breaks") == [["short break", "respit", "overnight stay"]]
-    assert ways(thesaurus, "overnight stay") == [["overnight"], ["stay"]]
+    assert variants(thesaurus, "short breaks") == [["short break", "respit", "overnight stay"]]
+    assert variants(thesaurus, "overnight stay") == [["overnight"], ["stay"]]
 
 
 def test_a_related_term_is_offered_and_not_searched_for():
     thesaurus = Thesaurus([THERAPY])
 
-    assert ways(thesaurus, "makaton") == [["makaton"]]
+    assert variants(thesaurus, "makaton") == [["makaton"]]
     assert thesaurus.related("makaton classes") == ("speech and language therapy",)
     assert thesaurus.related("speech therapy") == ()
     assert thesaurus.related("speech and language therapy") == ("Makaton",)
@@ -69,17 +69,17 @@ def test_loops_do_no_harm():
         [Group("one", same=("two",)), Group("two", same=("three", "two")), Group("three", same=("one",))]
     )
 
-    assert ways(thesaurus, "one") == [["one", "two", "three"]]
-    assert ways(thesaurus, "two") == [["two", "one", "three"]]
+    assert variants(thesaurus, "one") == [["one", "two", "three"]]
+    assert variants(thesaurus, "two") == [["two", "one", "three"]]
 
 
 def test_a_word_of_two_groups_means_both():
     thesaurus = Thesaurus([Group("autism", same=("ASC",)), Group("adult social care", same=("ASC",))])
 
-    assert ways(thesaurus, "asc") == [["asc", "autism", "adult social care"]]
+    assert variants(thesaurus, "asc") == [["asc", "autism", "adult social care"]]
 
 
-def test_a_term_is_not_called_what_another_terms_words_mean():
+def test_also_called_uses_only_the_terms_own_group():
     thesaurus = Thesaurus([Group("wheelchair user", same=("uses a chair",)), Group("physio", same=("mobility",))])
 
     assert thesaurus.also_called("Wheelchair user") == (("use", "a", "chair"),)
@@ -89,15 +89,15 @@ def test_a_term_is_not_called_what_another_terms_words_mean():
 def test_a_greeting_is_no_hearing_impairment():
     thesaurus = Thesaurus([Group("hearing impairment", same=("HI",))])
 
-    assert ways(thesaurus, "hi I need a swimming club") == [["swim"], ["club"]]
-    assert ways(thesaurus, "HI") == [["hi", "hear impair"]]
+    assert variants(thesaurus, "hi I need a swimming club") == [["swim"], ["club"]]
+    assert variants(thesaurus, "HI") == [["hi", "hear impair"]]
 
 
 @given(
     st.lists(st.builds(Group, st.text(max_size=20), *[st.lists(st.text(max_size=20), max_size=3).map(tuple)] * 3)),
     st.text(),
 )
-def test_no_group_and_no_question_raises(groups, question):
+def test_arbitrary_groups_and_queries_never_raise(groups, question):
     thesaurus = Thesaurus(groups)
 
     for concept in thesaurus.concepts(question):
@@ -106,12 +106,12 @@ def test_no_group_and_no_question_raises(groups, question):
     thesaurus.related(question)
 
 
-def test_a_question_without_synonyms_is_its_words():
+def test_query_without_synonyms_is_its_words():
     for text in ("swimming club", "who am I", "", "swim swimming"):
-        assert ways(Thesaurus([]), text) == [[token] for token in analysis.query_terms(text)]
+        assert variants(Thesaurus([]), text) == [[token] for token in analysis.query_terms(text)]
 
 
-# In the engine
+# Matching
 
 
 @pytest.fixture
@@ -128,19 +128,19 @@ def therapies(embedded):
     return embedded
 
 
-def found(engine, text, groups=(THERAPY,)):
+def result_ids(engine, text, groups=(THERAPY,)):
     return [hit.id for hit in engine.search(SearchRequest(text, concepts=Thesaurus(groups).concepts(text))).hits]
 
 
-def test_a_synonym_finds_what_has_its_words_side_by_side(therapies):
-    assert found(therapies, "salt") == ["typed", "other"]
+def test_synonym_matches_as_a_phrase(therapies):
+    assert result_ids(therapies, "salt") == ["typed", "other"]
 
 
-def test_typed_words_may_stand_apart(therapies):
-    assert set(found(therapies, "speech language therapy")) == {"other", "apart", "typed"}
+def test_typed_words_need_not_be_adjacent(therapies):
+    assert set(result_ids(therapies, "speech language therapy")) == {"other", "apart", "typed"}
 
 
-def test_words_of_a_synonym_count_once_however_often_it_is_said(embedded):
+def test_only_the_best_variant_scores(embedded):
     embedded.put(
         "test",
         [
@@ -150,10 +150,10 @@ def test_words_of_a_synonym_count_once_however_often_it_is_said(embedded):
         ],
     )
 
-    assert found(embedded, "salt club") == ["title", "all-ways"]
+    assert result_ids(embedded, "salt club") == ["title", "all-ways"]
 
 
-def test_the_rarest_way_does_not_win(embedded):
+def test_rare_synonym_does_not_outrank_typed_word(embedded):
     embedded.put(
         "test",
         [
@@ -163,7 +163,7 @@ def test_the_rarest_way_does_not_win(embedded):
         ],
     )
 
-    assert found(embedded, "salt")[-1] == "rare"
+    assert result_ids(embedded, "salt")[-1] == "rare"
 
 
 # Publishing
@@ -192,7 +192,7 @@ def test_a_draft_changes_nothing_until_it_is_published():
 
 
 @pytest.mark.usefixtures("published")
-def test_what_is_related_is_offered_beside_the_answer():
+def test_related_terms_are_suggested():
     SynonymGroup.objects.filter(term="short breaks").update(related="direct payments")
     synonym_actions.publish(by=None)
 
@@ -212,7 +212,7 @@ def test_nothing_is_published_twice():
 
 
 @pytest.mark.usefixtures("published")
-def test_an_earlier_version_can_be_brought_back():
+def test_earlier_version_can_be_restored():
     first = SynonymVersion.objects.get()
     SynonymGroup.objects.all().delete()
     SynonymGroup.objects.create(term="autism", same="ASD")
@@ -225,7 +225,7 @@ def test_an_earlier_version_can_be_brought_back():
     assert SynonymVersion.objects.count() == 3
 
 
-def test_a_preview_says_which_questions_would_change(published, shelf):
+def test_preview_lists_changed_queries(published, shelf):
     from search.indexing import outbox
 
     shelf.put("breaks", "Short breaks")
@@ -253,10 +253,10 @@ def test_setting_up_publishes_the_synonyms_once(db):
 
     assert SynonymVersion.objects.get().number == 1
     assert lexicon_thesaurus.related("dla") == ("personal independence payment",)
-    assert ways(lexicon_thesaurus.active_thesaurus(), "SALT")[0][:2] == ["salt", "speech and languag therapi"]
+    assert variants(lexicon_thesaurus.active_thesaurus(), "SALT")[0][:2] == ["salt", "speech and languag therapi"]
 
 
-def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
+def test_default_related_terms_are_not_synonyms(db):
     bootstrap.set_up_synonyms()
     pairs = [
         (row["display_term"], row["also_said"])
@@ -265,11 +265,13 @@ def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
     ]
 
     assert [
-        pair for pair in pairs if tuple(analysis.tokens(pair[1])) in lexicon_thesaurus.active_thesaurus().others(pair[0])
+        pair
+        for pair in pairs
+        if tuple(analysis.tokens(pair[1])) in lexicon_thesaurus.active_thesaurus().others(pair[0])
     ] == []
 
 
-def test_what_only_says_an_everyday_synonym_in_passing_comes_close_and_is_not_counted(index):
+def test_loose_synonym_in_body_is_a_partial_match(index):
     thesaurus = Thesaurus([Group("speech therapy", same=("talking", "SALT"))])
     said = {"called": ("Talking together", ""), "passing": ("Stamps", "We talk."), "rare": ("Clinic", "SALT is here.")}
     index.put(

@@ -1,4 +1,4 @@
-"""What people type for a word costs less than what they do not."""
+"""Likely typos cost less than unlikely ones."""
 
 import string
 
@@ -15,7 +15,7 @@ WORDS = st.text(string.ascii_lowercase, max_size=12)
     ("likely", "unlikely", "meant"),
     [("hrlp", "hxlp", "help"), ("swiming", "simming", "swimming"), ("fizio", "whysio", "physio")],
 )
-def test_a_neighbouring_key_a_single_letter_and_writing_by_ear_are_likely(likely, unlikely, meant):
+def test_adjacent_key_doubling_and_phonetic_typos_are_cheap(likely, unlikely, meant):
     assert typos.cost(likely, meant) < typos.cost(unlikely, meant)
 
 

@@ -28,7 +28,7 @@ from search.lib import analysis
         ("she rode", "she rides"),
     ],
 )
-def test_a_question_and_a_document_give_the_same_tokens(typed, stored):
+def test_query_and_document_give_the_same_tokens(typed, stored):
     assert analysis.tokens(typed) == analysis.tokens(stored)
 
 
@@ -46,23 +46,23 @@ def test_a_question_and_a_document_give_the_same_tokens(typed, stored):
         ("animation", "animals"),
     ],
 )
-def test_words_of_different_things_keep_apart(one, other):
+def test_unrelated_words_have_different_stems(one, other):
     assert analysis.tokens(one) != analysis.tokens(other)
 
 
-def test_words_that_say_nothing_are_left_out_of_a_question():
+def test_stop_words_are_dropped():
     assert analysis.query_terms("Where can I find help with sleep?") == ["sleep"]
 
 
-def test_a_question_of_nothing_but_such_words_keeps_them():
+def test_query_of_only_stop_words_keeps_them():
     assert analysis.query_terms("who am I") == ["who", "am", "i"]
 
 
-def test_each_word_is_asked_once():
+def test_query_terms_are_deduplicated():
     assert analysis.query_terms("sleep Sleep sleeping") == ["sleep"]
 
 
-def test_a_question_is_cut_at_fifty_words():
+def test_query_is_truncated_to_fifty_words():
     assert len(analysis.query_terms(" ".join(f"word{number}" for number in range(10_000)))) == 50
 
 
@@ -75,11 +75,11 @@ def test_no_text_raises(text):
 
 
 @given(st.text(max_size=30))
-def test_tokens_stay_the_same_when_a_document_is_read_in_parts(text):
+def test_tokenising_in_parts_gives_the_same_tokens(text):
     assert analysis.tokens(f"{text} and {text}") == [*analysis.tokens(text), "and", *analysis.tokens(text)]
 
 
-def test_threads_do_not_disturb_each_others_stems():
+def test_stemmer_is_thread_safe():
     analysis.stem.cache_clear()
     ones = [f"swimming{letter}ing" for letter in "abcdefghij"] * 20
     expected = {one: analysis.stem(one) for one in ones}

@@ -5,7 +5,7 @@ import pytest
 from search.lib import dates
 
 
-def test_the_day_that_settings_fix_is_today(settings):
+def test_today_setting_overrides_the_date(settings):
     settings.TODAY = date(2026, 3, 29)
 
     assert dates.today() == date(2026, 3, 29)

@@ -18,7 +18,7 @@ BREAKS = (
     SchoolBreak(date(2027, 7, 22), date(2027, 9, 1)),
     SchoolBreak(date(2027, 10, 23), date(2027, 10, 31)),
 )
-# Not the names and codes of any real directory.
+# Invented names and codes.
 TERMS = {
     "need": (
         Term("autism", "Autism", aliases=("autistic", "ASD", "on the spectrum")),

@@ -1,4 +1,4 @@
-"""Ages as families say them, and numbers that are none."""
+"""Age recognition."""
 
 import pytest
 from hypothesis import given
@@ -57,7 +57,7 @@ def read(text):
         ("not talking at 2", ["2"]),
     ],
 )
-def test_ages_are_read_as_families_say_them(typed, values):
+def test_ages_are_recognised(typed, values):
     assert read(typed) == values
 
 
@@ -91,12 +91,12 @@ def test_ages_are_read_as_families_say_them(typed, values):
         "",
     ],
 )
-def test_other_numbers_are_no_ages(typed):
+def test_other_numbers_are_not_ages(typed):
     assert read(typed) == []
 
 
 @pytest.mark.parametrize("typed", ["age 400", "aged 121", "999 year old"])
-def test_an_age_nobody_has_is_said(typed):
+def test_impossible_age_is_reported(typed):
     reading = TokenStream(typed)
 
     assert [said for said, _ in find_invalid_ages(reading)]
@@ -110,7 +110,7 @@ def test_every_age_of_a_young_person_is_read(age):
 
 
 @given(st.text())
-def test_no_text_breaks_it_and_ranges_are_in_order(text):
+def test_arbitrary_text_gives_valid_ranges(text):
     for found in find_ages(TokenStream(text)):
         assert 0 <= found.lowest <= found.highest
         assert found.name
@@ -120,5 +120,5 @@ def test_no_text_breaks_it_and_ranges_are_in_order(text):
     ("typed", "age"),
     [("14 with reading age of 7", 14), ("hes 15 but like a 5 year old", 15), ("he is 19 day activities", 19)],
 )
-def test_how_old_somebody_seems_is_not_their_age(typed, age):
+def test_developmental_age_is_ignored(typed, age):
     assert [each.lowest for each in find_ages(TokenStream(typed))] == [age]

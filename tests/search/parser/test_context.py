@@ -1,4 +1,4 @@
-"""What a word means hangs on those around it. On Tuesday 24 November 2026."""
+"""Words whose meaning depends on context. Today is Tuesday 24 November 2026."""
 
 import pytest
 
@@ -21,7 +21,7 @@ def chips(typed, knowledge):
         "husband signed something", "no hoist needed", "hoist not needed", "he doesnt use a wheelchair", "he only drops off in the car",
     ],
 )  # fmt: skip
-def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
+def test_false_friends_are_not_filters(knowledge, typed):
     assert chips(typed, knowledge) == []
 
 
@@ -38,11 +38,11 @@ def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
         ("he has drums on his mind saturday", ["day:saturday"]),
     ],
 )  # fmt: skip
-def test_a_clause_that_only_tells_holds_no_wish_for_a_time_a_sum_or_a_way(knowledge, typed, keys):
+def test_narrative_clause_adds_no_time_cost_or_delivery_filter(knowledge, typed, keys):
     assert [part.key for part in parse_query(typed, knowledge).parts] == keys
 
 
-def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_was_spelt_out(knowledge):
+def test_false_friend_stays_a_search_term_after_abbreviation_expansion(knowledge):
     assert parse_query("ot for melt downs", knowledge).words == "occupational therapy melt downs"
 
 
@@ -59,7 +59,7 @@ def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_wa
         ("i work saturdays who can look after him", ["day:saturday"]),
     ],
 )
-def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys):
+def test_negation_forms(knowledge, typed, keys):
     assert [part.key for part in parse_query(typed, knowledge).parts] == keys
 
 
@@ -99,18 +99,18 @@ def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys)
         ("at easter", ["School holidays (26 March to 11 April)"]),
     ],
 )
-def test_numbers_and_dates_are_read_whole_and_shown_as_they_were_understood(knowledge, typed, shown):
+def test_numbers_and_dates_are_consumed_and_labelled(knowledge, typed, shown):
     assert chips(f"swimming {typed}", knowledge) == shown
     assert parse_query(f"swimming {typed}", knowledge).words == "swimming"
 
 
 @pytest.mark.parametrize(("typed", "named"), [("on 31 february", "31 february"), ("near narnia", "narnia")])
-def test_a_day_or_a_place_that_there_is_not_is_named(knowledge, typed, named):
+def test_invalid_date_or_unknown_place_is_reported(knowledge, typed, named):
     [note] = parse_query(f"swimming {typed}", knowledge).notes
 
     assert named in note.text
 
 
-def test_whats_on_asks_for_things_to_do_and_not_for_what_is_open(knowledge):
+def test_whats_on_means_things_to_do(knowledge):
     assert chips("whats on saturday", knowledge) == ["Things to do", "Saturday"]
     assert chips("whats on offer", knowledge) == []

@@ -1,4 +1,4 @@
-"""What it may cost, as families say it."""
+"""Cost recognition."""
 
 import pytest
 from hypothesis import given
@@ -39,19 +39,19 @@ def read(text):
         ("under £50", []),
     ],
 )
-def test_costs_are_read_as_families_say_them(typed, codes):
+def test_costs_are_recognised(typed, codes):
     assert read(typed) == codes
 
 
 @pytest.mark.parametrize(
     "typed", ["gluten free cooking", "free school meals", "step free", "30 hours free childcare", "free nursery", ""]
 )
-def test_other_things_that_are_free_are_no_cost(knowledge, typed):
+def test_other_uses_of_free_are_not_costs(knowledge, typed):
     assert "cost" not in {part.filter for part in parse_query(typed, knowledge).parts}
 
 
 @given(st.integers(1, 60))
-def test_a_sum_gives_a_bound_it_stays_under(pounds):
+def test_amount_maps_to_price_band(pounds):
     expected = ["under_5"] if pounds <= 5 else ["under_10"] if pounds <= 10 else []
 
     assert read(f"under £{pounds}") == expected

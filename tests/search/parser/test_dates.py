@@ -1,4 +1,4 @@
-"""Days of the calendar, by themselves and narrowed by others, on Tuesday 24 November 2026."""
+"""Calendar dates and their intersections. Today is Tuesday 24 November 2026."""
 
 from dataclasses import replace
 from datetime import date, time, timedelta
@@ -18,8 +18,8 @@ def chips(typed, knowledge):
     return [part.name for part in parse_query(typed, knowledge).parts]
 
 
-def wished(typed, knowledge):
-    """The days of the calendar that a question wishes for."""
+def parsed_dates(typed, knowledge):
+    """Return the dates that a query asks for."""
     [wish] = [each for each in parse_query(typed, knowledge).preferences if each.filter == "day" and not each.refused]
     return days_of(wish.dates)
 
@@ -63,16 +63,16 @@ def wished(typed, knowledge):
         ("mon-fri", ["Monday to Friday"]),
     ],
 )  # fmt: skip
-def test_a_family_sees_which_days_were_understood_and_none_is_an_age_or_a_word(knowledge, typed, shown):
+def test_dates_are_consumed_and_labelled(knowledge, typed, shown):
     assert chips(f"swimming {typed}", knowledge) == shown
     assert parse_query(f"swimming {typed}", knowledge).words == "swimming"
 
 
-def test_a_day_that_does_not_suit_is_left_out_of_a_week(knowledge):
-    assert wished("next week not monday", knowledge) == [date(2026, 12, day) for day in range(1, 7)]
+def test_negated_day_is_removed_from_a_week(knowledge):
+    assert parsed_dates("next week not monday", knowledge) == [date(2026, 12, day) for day in range(1, 7)]
 
 
-def test_what_is_switched_off_narrows_nothing(knowledge):
+def test_removed_filter_narrows_nothing(knowledge):
     any_season = replace(knowledge, without={"season:school_holidays"})
     any_day = replace(knowledge, without={"day:not-sunday"})
 
@@ -94,18 +94,18 @@ def test_now_ends_with_the_day(knowledge):
         ("first tuesday of the month", ("monthly",)),
     ],
 )
-def test_what_is_on_as_often_as_was_asked_is_wanted_more(knowledge, typed, how_often):
+def test_frequency_is_a_weak_preference(knowledge, typed, how_often):
     found = parse_query(typed, knowledge)
 
     assert Preference("rhythm", how_often, weak=True) in found.preferences
     assert "second" not in found.hints
 
 
-def test_no_stretch_is_longer_than_a_year(knowledge):
-    assert len(wished("1 jan 2000 to 1 jan 2099", knowledge)) == 365
+def test_range_is_capped_at_a_year(knowledge):
+    assert len(parsed_dates("1 jan 2000 to 1 jan 2099", knowledge)) == 365
 
 
-def test_an_age_beside_a_date_stays_one(knowledge):
+def test_age_next_to_date_is_an_age(knowledge):
     assert chips("boy 7 swimming 9 jan", knowledge) == ["Age 7", "Saturday 9 January"]
 
 
@@ -113,28 +113,28 @@ def test_an_age_beside_a_date_stays_one(knowledge):
 def test_the_weekend_after_next_is_a_week_after_the_next(knowledge, today):
     then = replace(knowledge, today=today)
 
-    assert wished("weekend after next", then)[0] == wished("next weekend", then)[0] + timedelta(7)
+    assert parsed_dates("weekend after next", then)[0] == parsed_dates("next weekend", then)[0] + timedelta(7)
 
 
 @given(today=ANY_DAY, day=st.sampled_from(DAYS))
 def test_the_next_such_day_is_never_today(knowledge, today, day):
-    assert min(wished(f"next {day}", replace(knowledge, today=today))) > today
+    assert min(parsed_dates(f"next {day}", replace(knowledge, today=today))) > today
 
 
 @given(today=ANY_DAY, day=st.sampled_from(DAYS))
 def test_a_day_of_next_week_is_one_date_in_it(knowledge, today, day):
     then = replace(knowledge, today=today)
-    [meant] = wished(f"{day} next week", then)
+    [meant] = parsed_dates(f"{day} next week", then)
 
-    assert meant in wished("next week", then)
+    assert meant in parsed_dates("next week", then)
     assert DAYS[meant.weekday()] == day
 
 
 @given(today=ANY_DAY, ahead=st.integers(0, 300), length=st.integers(0, 60))
-def test_a_stretch_is_all_days_from_its_first_to_its_last(knowledge, today, ahead, length):
+def test_range_is_inclusive(knowledge, today, ahead, length):
     days = [today + timedelta(ahead + step) for step in range(length + 1)]
 
-    assert wished(f"{days[0]:%d %b} - {days[-1]:%d %b}", replace(knowledge, today=today)) == days
+    assert parsed_dates(f"{days[0]:%d %b} - {days[-1]:%d %b}", replace(knowledge, today=today)) == days
 
 
 WORDS_OF_TIME = (
@@ -144,7 +144,7 @@ WORDS_OF_TIME = (
 
 
 @given(today=ANY_DAY, said=st.lists(st.sampled_from(WORDS_OF_TIME.split()), max_size=7))
-def test_no_row_of_words_of_time_breaks_it(knowledge, today, said):
+def test_arbitrary_time_words_give_valid_ranges(knowledge, today, said):
     for part in parse_query(" ".join(said), replace(knowledge, today=today)).parts:
         assert part.name
         assert all(first <= last for first, last in part.preference.dates)

@@ -1,4 +1,4 @@
-"""Days, parts of days, dates and holidays as families say them, on Tuesday 24 November 2026."""
+"""Days, times, dates and holidays. Today is Tuesday 24 November 2026."""
 
 from datetime import date
 
@@ -66,7 +66,7 @@ def dates(text, today=TODAY):
         ("went to one on saturdays", [("day", ("saturday",))]),
     ],
 )
-def test_when_is_read_as_families_say_it(typed, found):
+def test_days_and_times_are_recognised(typed, found):
     assert read(typed) == found
 
 
@@ -77,7 +77,7 @@ def test_when_is_read_as_families_say_it(typed, found):
      "my husband died in the summer", "hes banned till monday", "finished college in july", "a weekend off", "not been in since easter",
      "somebody to come in before half term", "starting school in september", "a school with a september place"],
 )  # fmt: skip
-def test_other_words_are_no_time(typed):
+def test_narrative_and_other_words_are_not_times(typed):
     assert read(typed) == []
 
 
@@ -101,7 +101,7 @@ def test_other_words_are_no_time(typed):
         ("boxing day", [((date(2026, 12, 26), date(2026, 12, 26)),)]),
     ],
 )
-def test_dates_are_those_of_the_calendar(typed, spans):
+def test_relative_and_named_dates_resolve(typed, spans):
     assert dates(typed) == spans
 
 
@@ -117,7 +117,7 @@ def test_the_next_bank_holiday_may_be_a_one_off_moved_or_substitute_day(today, h
     assert dates("next bank holiday", today) == [((holiday, holiday),)]
 
 
-def test_a_day_that_has_no_date_is_any_such_day():
+def test_plain_weekday_has_no_dates():
     assert dates("saturdays") == [()]
 
 
@@ -130,7 +130,7 @@ def test_english_holidays_fall_on_their_days(name, year, day):
 
 
 @given(st.text(), st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)))
-def test_no_text_and_no_day_breaks_it(text, today):
+def test_arbitrary_text_and_date_give_valid_ranges(text, today):
     for found in find_days(TokenStream(text), today=today, breaks=BREAKS):
         assert found.codes
         assert all(first <= last for first, last in found.dates)
@@ -142,7 +142,7 @@ def test_no_text_and_no_day_breaks_it(text, today):
     ),
     st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)),
 )
-def test_what_is_next_is_never_past(typed, today):
+def test_upcoming_dates_are_never_past(typed, today):
     [spans] = dates(typed, today)
 
     assert all(last >= today and (last - today).days <= 62 for _, last in spans)
@@ -162,7 +162,7 @@ def test_what_is_next_is_never_past(typed, today):
         ("club 28/12", date(2026, 12, 28)),
     ],
 )
-def test_dates_in_figures_are_read_day_first_and_are_nobodys_age(knowledge, typed, day):
+def test_numeric_dates_are_day_first_and_not_ages(knowledge, typed, day):
     assert dates(typed) == [((day, day),)]
     assert {part.filter for part in parse_query(typed, knowledge).parts} <= {"day", "kind"}
 
@@ -183,7 +183,7 @@ def test_dates_in_figures_are_read_day_first_and_are_nobodys_age(knowledge, type
         "on the 2nd floor",
     ],
 )
-def test_other_figures_are_no_dates(typed):
+def test_other_numbers_are_not_dates(typed):
     assert not any(dates(typed))
 
 
@@ -191,7 +191,7 @@ def test_other_figures_are_no_dates(typed):
     "typed",
     ["swimming 3.30 monday", "swimming monday 3:15", "swimming monday from 10.30-11.30", "swimming monday after 10.30"],
 )
-def test_a_time_of_the_clock_is_nobodys_age_and_is_not_looked_for(knowledge, typed):
+def test_clock_time_is_neither_age_nor_search_term(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert [part.key for part in found.parts] == ["day:monday"]
@@ -202,7 +202,7 @@ def test_a_time_of_the_clock_is_nobodys_age_and_is_not_looked_for(knowledge, typ
     ("typed", "part"),
     [("3.30pm", "afternoon"), ("5:45 pm", "evening"), ("10.15am", "morning"), ("4.10 pm", "afternoon")],
 )
-def test_a_time_of_the_clock_with_its_half_of_the_day_tells_the_part(typed, part):
+def test_am_or_pm_gives_part_of_day(typed, part):
     assert read(typed) == [("time", (part,))]
 
 
@@ -220,9 +220,9 @@ def test_this_part_of_the_day_is_todays(part):
         "i lost it this morning i cant go on",
     ],
 )
-def test_what_happened_this_morning_is_no_wish_for_today(typed):
+def test_narrative_this_morning_is_not_a_filter(typed):
     assert read(typed) == []
 
 
-def test_what_is_wanted_this_morning_may_go_on_with_for_whom():
+def test_this_morning_can_be_followed_by_an_audience():
     assert read("soft play this morning for toddlers") == [("day", ("tuesday",)), ("time", ("morning",))]

@@ -1,4 +1,4 @@
-"""Decisions do not stand beside respite (users F5)."""
+"""Only governance queries include decisions in their results."""
 
 import pytest
 
@@ -13,7 +13,7 @@ from search.parser.recognisers.governance import asks_about_decisions
         "why did the council close the pool", "when was the short breaks statement agreed", "send action plan",
     ],
 )  # fmt: skip
-def test_questions_about_plans_boards_and_decisions_call_for_decisions(question):
+def test_governance_queries_are_detected(question):
     assert asks_about_decisions(question)
 
 
@@ -24,5 +24,5 @@ def test_questions_about_plans_boards_and_decisions_call_for_decisions(question)
         "strategies for meltdowns", "he cant make decisions", "will the council pay for a taxi", "is the council allowed to say no",
     ],
 )  # fmt: skip
-def test_no_other_question_does_whatever_its_words(question):
+def test_other_queries_are_not_detected(question):
     assert not asks_about_decisions(question)

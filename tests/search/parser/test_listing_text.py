@@ -1,4 +1,4 @@
-"""What a listing's own sentences tell, and what they only seem to."""
+"""Inferring facet codes from a listing's text."""
 
 import pytest
 from hypothesis import given
@@ -32,7 +32,7 @@ TERMS = {
         ("Book online.", {}),
     ],
 )
-def test_sentences_tell_facts_and_what_is_denied_is_none(text, codes):
+def test_codes_are_inferred_unless_negated(text, codes):
     assert infer_codes(text, TERMS) == codes
 
 

@@ -1,4 +1,4 @@
-"""How near it has to be is understood, measured from the place that is named, and asked for where none is."""
+"""Search radius recognition."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ from search.parser import parse_query
         ("swimming not too far from cv6", "3"),
     ],
 )
-def test_how_near_is_understood_and_its_words_are_not_looked_for(knowledge, typed, miles):
+def test_radius_is_recognised_and_consumed(knowledge, typed, miles):
     found = parse_query(typed, knowledge)
 
     assert [part.value for part in found.parts if part.filter == "miles"] == [miles]
@@ -38,7 +38,7 @@ def test_where_no_place_is_named_we_ask_for_one(knowledge, typed):
     assert (found.words, found.asks_where) == ("swimming", True)
 
 
-def test_nobody_is_asked_who_named_a_place_and_took_it_away(knowledge):
+def test_removed_place_does_not_prompt_for_location(knowledge):
     found = parse_query("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
 
     assert (found.words, found.near, found.asks_where) == ("swimming", None, False)
@@ -55,7 +55,7 @@ def test_nobody_is_asked_who_named_a_place_and_took_it_away(knowledge):
         "she walks but not too far",
     ],
 )
-def test_where_a_child_is_or_goes_says_nothing_of_how_far_to_look(knowledge, typed):
+def test_other_distances_are_not_a_radius(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert [part.key for part in found.parts if part.filter == "miles"] == []

@@ -1,4 +1,4 @@
-"""What is not wanted, and what only sounds refused."""
+"""Negation detection."""
 
 from dataclasses import replace
 
@@ -25,14 +25,14 @@ def keys(found):
         ("dont want a club just someone to talk to", "kind:not-activity"),
     ],
 )
-def test_what_is_not_wanted_is_refused_and_not_looked_for(knowledge, typed, refused):
+def test_negated_term_is_not_searched_for(knowledge, typed, refused):
     found = parse_query(typed, knowledge)
 
     assert refused in keys(found)
     assert not set(refused.partition("not-")[2].split("-")) & set(found.words.split())
 
 
-def test_two_things_may_be_refused_at_once(knowledge):
+def test_two_terms_can_be_negated(knowledge):
     assert {"words:not-football", "words:not-rugby"} <= keys(parse_query("a team, not football or rugby", knowledge))
 
 
@@ -53,14 +53,14 @@ def test_two_things_may_be_refused_at_once(knowledge):
         "nothing except football interests him",
     ],
 )
-def test_what_is_hard_for_a_child_is_not_refused(knowledge, typed):
+def test_difficulty_is_not_a_negation(knowledge, typed):
     assert not [key for key in keys(parse_query(typed, knowledge)) if ":not-" in key]
 
 
 @pytest.mark.parametrize(
     "typed", ["he isnt autistic but he cant read", "not autistic but cant read", "hasnt got autism he cant read"]
 )
-def test_a_need_that_somebody_has_not_got_is_not_looked_for(knowledge, typed):
+def test_denied_need_is_negated(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert "need:not-autism" in keys(found)
@@ -68,11 +68,11 @@ def test_a_need_that_somebody_has_not_got_is_not_looked_for(knowledge, typed):
 
 
 @pytest.mark.parametrize("typed", ["not autistic enough for help", "not just autistic", "no autism diagnosis"])
-def test_a_need_that_is_only_not_yet_settled_stays(knowledge, typed):
+def test_unconfirmed_need_is_not_negated(knowledge, typed):
     assert "need:not-autism" not in keys(parse_query(typed, knowledge))
 
 
-def test_what_is_refused_can_be_taken_back(knowledge):
+def test_negation_can_be_removed(knowledge):
     [part] = [each for each in parse_query("drama not dance", knowledge).parts if each.filter == "words"]
 
     assert (part.name, part.preference.refused) == ("Not dance", True)
@@ -91,11 +91,11 @@ def test_what_is_refused_can_be_taken_back(knowledge):
         ("drama he isnt autistic", "Not autism"),
     ],
 )
-def test_what_is_refused_is_shown_as_refused(knowledge, typed, name):
+def test_negation_labels(knowledge, typed, name):
     assert [part.name for part in parse_query(typed, knowledge).parts] == [name]
 
 
-def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
+def test_negation_continues_from_time_to_day(knowledge):
     assert keys(parse_query("drama not mornings or sundays", knowledge)) == {"time:not-morning", "day:not-sunday"}
     shown = [part.name for part in parse_query("drama not mornings or weekdays", knowledge).parts]
     assert shown == ["Not in the morning", "Not weekdays"]
@@ -123,7 +123,7 @@ def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
         ("drama not a helpline", {"kind:not-helpline"}),
     ],
 )
-def test_what_not_leads_to_is_no_wish_and_is_not_looked_for(knowledge, typed, understood):
+def test_negated_filter_is_neither_preference_nor_search_term(knowledge, typed, understood):
     found = parse_query(typed, knowledge)
 
     assert keys(found) == understood
@@ -140,5 +140,5 @@ def test_what_not_leads_to_is_no_wish_and_is_not_looked_for(knowledge, typed, un
         ("not talking at 2", "age:2"),
     ],
 )
-def test_other_uses_of_not_leave_the_wish(knowledge, typed, wish):
+def test_other_uses_of_not_keep_the_filter(knowledge, typed, wish):
     assert wish in keys(parse_query(typed, knowledge))

@@ -1,4 +1,4 @@
-"""A whole question: what is understood, what is left to look for, and how it is taken back."""
+"""Parsing whole queries into filters and search terms."""
 
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ def keys(understood):
     return [part.key for part in understood.parts]
 
 
-def test_a_tired_parents_question_is_understood(knowledge):
+def test_typical_query_is_parsed(knowledge):
     found = parse_query("music group for my girl 7 with downs not sundays", knowledge)
 
     assert found.words == "music"
@@ -51,7 +51,7 @@ def test_a_tired_parents_question_is_understood(knowledge):
         ("parent helpline", "kind:helpline"),
     ],
 )
-def test_each_sort_of_part_is_understood(knowledge, typed, part):
+def test_each_filter_type_is_recognised(knowledge, typed, part):
     assert part in keys(parse_query(typed, knowledge))
 
 
@@ -65,18 +65,18 @@ def test_each_sort_of_part_is_understood(knowledge, typed, part):
         ("something after half 3", ["time:afternoon"]),
     ],
 )
-def test_what_the_clock_says_is_no_age_and_no_wish(knowledge, typed, parts):
+def test_clock_time_is_neither_age_nor_filter(knowledge, typed, parts):
     assert keys(parse_query(typed, knowledge)) == parts
 
 
-def test_needs_are_those_of_the_directory_and_no_others(knowledge):
+def test_needs_come_from_the_vocabulary(knowledge):
     bare = replace(knowledge, terms={})
 
     assert keys(parse_query("autistic downs", bare)) == []
     assert parse_query("autistic downs", bare).words == "autistic downs"
 
 
-def test_codes_that_the_directory_does_not_have_are_not_understood(knowledge):
+def test_codes_outside_the_vocabulary_are_ignored(knowledge):
     assert keys(parse_query("secure site quiet", knowledge)) == ["access:low_sensory_times"]
 
 
@@ -92,18 +92,18 @@ def test_codes_that_the_directory_does_not_have_are_not_understood(knowledge):
         ("swimming coventry", None, "swimming"),
     ],
 )
-def test_a_place_is_understood_where_one_is_meant(knowledge, typed, label, words):
+def test_places_are_recognised(knowledge, typed, label, words):
     found = parse_query(typed, knowledge)
 
     assert (found.near and found.near.label, found.words) == (label, words)
 
 
-def test_near_me_asks_where_that_is(knowledge):
+def test_near_me_prompts_for_location(knowledge):
     assert parse_query("club near me", knowledge).asks_where
     assert not parse_query("club near me cv6", knowledge).asks_where
 
 
-def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
+def test_unknown_postcode_is_reported_and_consumed(knowledge):
     found = parse_query("swimming near CV6 9ZZ", knowledge)
 
     assert found.words == "swimming"
@@ -126,17 +126,17 @@ def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
         ("OT referral", "occupational therapy"),
     ],
 )
-def test_short_forms_mean_what_the_rest_tells(knowledge, typed, meaning):
+def test_abbreviations_expand_by_context(knowledge, typed, meaning):
     assert f"meaning:{meaning}" in keys(parse_query(typed, knowledge))
 
 
-def test_a_short_form_can_be_taken_as_typed(knowledge):
+def test_abbreviation_expansion_can_be_removed(knowledge):
     found = parse_query("cp physio", replace(knowledge, without={"meaning:cerebral palsy"}))
 
     assert (found.words, keys(found)) == ("cp physio", [])
 
 
-def test_days_that_suit_are_alternatives_and_children_are_not(knowledge):
+def test_days_are_alternatives_but_ages_are_not(knowledge):
     found = parse_query("saturday or wednesday for boys 8 and 11", knowledge)
 
     assert {preference.codes for preference in found.preferences if preference.filter == "day"} == {
@@ -145,40 +145,40 @@ def test_days_that_suit_are_alternatives_and_children_are_not(knowledge):
     assert len([preference for preference in found.preferences if preference.filter == "age"]) == 2
 
 
-def test_what_is_said_around_a_question_is_not_looked_for(knowledge):
+def test_filler_is_dropped(knowledge):
     assert parse_query("can anyone recommend someone to help my son with maths please", knowledge).words == "maths"
     assert parse_query("where can i take my daughter dancing", knowledge).words == "dancing"
 
 
-def test_a_saying_of_words_that_say_nothing_is_looked_for_whole(knowledge):
+def test_thesaurus_phrase_keeps_its_stop_words(knowledge):
     knowing = replace(knowledge, is_a_saying=lambda said: said == "other kids left out")
 
     assert parse_query("my other kids left out", knowing).words == "other kids left out"
     assert parse_query("my other kids left out", knowledge).words == "left"
 
 
-def test_a_need_is_sought_by_its_whole_name(knowledge):
+def test_need_is_searched_by_its_full_name(knowledge):
     found = parse_query("downs group", knowledge)
 
     assert found.asides == ("Down's syndrome",)
     assert "Down's syndrome" in {preference.words for preference in found.preferences}
 
 
-def test_who_asks_how_to_get_to_a_nursery_is_not_looking_for_one(knowledge):
+def test_type_after_preposition_is_not_a_filter(knowledge):
     assert keys(parse_query("helpline", knowledge)) == ["kind:helpline"]
     assert keys(parse_query("at the helpline", knowledge)) == []
 
 
-def test_a_question_of_nothing_but_common_words_keeps_them(knowledge):
+def test_query_of_only_generic_words_keeps_them(knowledge):
     assert parse_query("help", knowledge).words == "help"
 
 
-def test_a_topic_is_understood_only_when_it_is_all_that_is_asked(knowledge):
+def test_topic_is_a_filter_only_when_alone(knowledge):
     assert keys(parse_query("respite", knowledge)) == ["topic:breaks"]
     assert keys(parse_query("respite for horses", knowledge)) == []
 
 
-def test_a_page_that_explains_is_preferred_where_something_is_to_be_explained(knowledge):
+def test_how_to_query_prefers_guides(knowledge):
     [preference] = parse_query("how do i get an ehc plan", knowledge).preferences
 
     assert preference.weak
@@ -198,7 +198,7 @@ def test_each_part_can_be_switched_off_and_only_it(knowledge, typed):
 
 
 @given(st.text(max_size=300))
-def test_no_text_breaks_understanding(knowledge, typed):
+def test_arbitrary_text_never_raises(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert all(part.text in typed for part in found.parts)
@@ -256,20 +256,20 @@ def test_ages_days_and_places_beside_each_other(knowledge, typed, understood):
 
 
 @pytest.mark.parametrize("typed", ["he sat down and cried", "sat in class", "sat exams", "sun cream", "newly wed"])
-def test_what_is_no_day_is_none(knowledge, typed):
+def test_ambiguous_words_are_not_days(knowledge, typed):
     assert not [key for key in keys(parse_query(typed, knowledge)) if key.startswith("day:")]
 
 
-def test_words_as_they_are_texted_are_read_as_they_are_written(knowledge):
+def test_text_speak_is_normalised(knowledge):
     assert parse_query("sumthing musical 2moro nite", knowledge).words == "musical"
 
 
-def test_words_of_a_region_are_read_as_they_are_meant(knowledge):
+def test_regional_words_are_normalised(knowledge):
     assert parse_query("owt musical for my lass", knowledge).words == "musical"
 
 
 @pytest.mark.parametrize("typed", ["polish speaking mums", "speaks polish mums", "polish language mums"])
-def test_that_a_language_is_spoken_is_said_with_its_name(knowledge, typed):
+def test_speaking_is_consumed_with_the_language(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert ("language:pl" in keys(found), found.words) == (True, "mums")
@@ -291,19 +291,19 @@ def test_that_a_language_is_spoken_is_said_with_its_name(knowledge, typed):
         ("trains but cant cope with crowds", "trains crowds", ""),
     ],
 )
-def test_what_only_goes_with_what_is_wanted_is_not_missed(knowledge, typed, words, hints):
+def test_context_words_are_optional(knowledge, typed, words, hints):
     found = parse_query(typed, knowledge)
 
     assert (found.words, found.hints) == (words, hints)
 
 
 @pytest.mark.parametrize("typed", ["at nursery", "so we can see a film"])
-def test_what_goes_with_nothing_else_is_what_is_wanted(knowledge, typed):
+def test_context_alone_becomes_the_query(knowledge, typed):
     assert parse_query(typed, knowledge).words or parse_query(typed, knowledge).parts
 
 
 @pytest.mark.parametrize("typed", ["turned down", "she melts down", "calm down time"])
-def test_a_verbs_down_is_no_syndrome(knowledge, typed):
+def test_phrasal_verb_down_is_not_a_need(knowledge, typed):
     assert "need:downs" not in keys(parse_query(typed, knowledge))
 
 
@@ -311,13 +311,13 @@ def test_a_verbs_down_is_no_syndrome(knowledge, typed):
     ("typed", "is_the_childs"),
     [("im worried about him", False), ("my mum is worried", False), ("she is worried", True)],
 )
-def test_who_asks_may_be_worried_without_a_child_who_is(knowledge, typed, is_the_childs):
+def test_worried_parent_is_not_a_need(knowledge, typed, is_the_childs):
     anxious = replace(knowledge, terms={"need": (Term("anxiety", "Anxiety", aliases=("worried",)),)})
 
     assert ("need:anxiety" in keys(parse_query(typed, anxious))) is is_the_childs
 
 
-def test_who_is_heard_is_not_deaf(knowledge):
+def test_hearing_as_verb_or_adjective_is_not_a_need(knowledge):
     deaf = replace(knowledge, terms={"need": (Term("deaf", "Deaf", aliases=("hearing",)),)})
 
     assert keys(parse_query("hearing aids", deaf)) == ["need:deaf"]
@@ -326,7 +326,7 @@ def test_who_is_heard_is_not_deaf(knowledge):
     assert keys(parse_query("problems with his hearing, school says hes fine", deaf)) == ["need:deaf"]
 
 
-def test_to_speak_at_home_asks_for_nobody_to_come(knowledge):
+def test_speaks_at_home_is_not_a_home_visit(knowledge):
     assert keys(parse_query("physio at home", knowledge)) == ["delivery:home_visit"]
     assert keys(parse_query("only speaks at home", knowledge)) == []
 
@@ -337,25 +337,25 @@ def test_one_to_one_is_a_ratio_and_no_age(knowledge):
     assert keys(parse_query("swimming with 1:1 support", carers)) == ["access:one_to_one"]
 
 
-def test_whom_a_thing_is_for_counts_where_it_is_found(knowledge):
+def test_audience_is_an_optional_term(knowledge):
     assert "girls" in parse_query("girls group", knowledge).hints.split()
     assert "girls" not in parse_query("swimming for my two girls", knowledge).hints.split()
 
 
 @pytest.mark.parametrize("typed", ["borrow a wheelchair", "wheelchair repairs", "bsl classes", "learn polish"])
-def test_what_is_to_be_got_or_learnt_is_a_thing_to_look_for(knowledge, typed):
+def test_item_to_borrow_or_learn_is_a_search_term(knowledge, typed):
     found = parse_query(typed, knowledge)
 
     assert found.parts == ()
     assert not {"wheelchair", "bsl", "polish"}.isdisjoint(found.words.split())
 
 
-def test_who_wonders_whether_a_child_has_a_need_looks_for_somebody_who_can_tell(knowledge):
+def test_suspected_need_adds_assessment(knowledge):
     assert "assessment" in parse_query("could it be autism", knowledge).asides
     assert "assessment" not in parse_query("he has autism", knowledge).asides
 
 
-def test_a_way_to_get_help_that_is_refused_is_no_wish_for_it(knowledge):
+def test_delivery_method_can_be_negated(knowledge):
     assert keys(parse_query("dont want to talk on the phone", knowledge)) == ["delivery:not-phone"]
     assert keys(parse_query("someone to see not on zoom", knowledge)) == ["delivery:not-online"]
     assert keys(parse_query("wont speak on the phone or face to face", knowledge)) == [
@@ -364,32 +364,32 @@ def test_a_way_to_get_help_that_is_refused_is_no_wish_for_it(knowledge):
     ]
 
 
-def test_a_playscheme_is_in_the_holidays_and_counts_by_all_its_names(knowledge):
+def test_playscheme_implies_holidays_and_is_an_optional_term(knowledge):
     found = parse_query("playscheme", knowledge)
 
     assert (found.asides, keys(found)) == (("playscheme",), ["season:school_holidays"])
 
 
-def test_an_age_that_is_a_saying_is_said_in_other_words_too(knowledge):
+def test_age_phrase_in_thesaurus_keeps_its_synonyms(knowledge):
     said = "turns 18"
 
     assert said in parse_query(f"she {said}", replace(knowledge, is_a_saying=said.__eq__)).asides
 
 
-def test_a_show_at_christmas_is_no_wish_for_the_holidays(knowledge):
+def test_christmas_show_is_not_a_holiday_filter(knowledge):
     found = parse_query("christmas panto", knowledge)
 
     assert (found.words, found.hints, keys(found)) == ("panto", "christmas", [])
 
 
-def test_a_long_saying_is_not_broken_up(knowledge):
+def test_long_thesaurus_phrase_is_not_split(knowledge):
     said = "talks at home but"
     found = parse_query(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
 
     assert (found.words, keys(found)) == (said, [])
 
 
-def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
+def test_short_wait_is_dropped_with_a_note(knowledge):
     understood = parse_query("chess with no waiting list", knowledge)
 
     assert understood.words == "chess"
@@ -397,5 +397,5 @@ def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
 
 
 @pytest.mark.parametrize(("typed", "words"), [("just diagnosed with autism", ""), ("just diagnosed", "diagnosed")])
-def test_that_a_need_was_just_diagnosed_is_not_what_is_looked_for(knowledge, typed, words):
+def test_just_diagnosed_is_optional_next_to_a_need(knowledge, typed, words):
     assert parse_query(typed, knowledge).words == words

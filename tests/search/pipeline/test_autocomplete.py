@@ -1,4 +1,4 @@
-"""While a family types: needs, topics, names and words of the index, and never an error."""
+"""Autocomplete suggestions."""
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -32,41 +32,41 @@ def texts(typed):
     return [each.text for each in suggestions(typed)]
 
 
-def test_words_and_open_titles_that_begin_so():
+def test_words_and_open_titles_match_by_prefix():
     assert texts("swi") == ["swimming", "Quiet swimming", "Swimming lessons for beginners"]
 
 
-def test_a_term_that_is_also_a_word_of_many_texts_stands_before_longer_terms():
+def test_shorter_terms_come_first():
     registry.register_vocabulary("topic", lambda: [Term("lessons", "Swimming lessons"), Term("swim", "Swimming")])
 
     assert texts("swi")[:2] == ["Swimming", "Swimming lessons"]
 
 
-def test_every_word_typed_has_to_be_there_the_last_may_be_a_beginning():
+def test_all_words_must_match_with_last_as_prefix():
     assert texts("ehc pl") == ["How to ask for an EHC plan"]
     assert texts("lessons swi") == ["Swimming lessons for beginners"]
 
 
-def test_a_word_in_another_form_is_the_same():
+def test_inflected_word_matches():
     assert texts("EHC plans") == ["How to ask for an EHC plan"]
 
 
 @pytest.mark.parametrize("typed", ["swiming", "swimmming", "swimin", "swiminn"])
-def test_where_nothing_is_called_so_a_slip_is_mended(typed):
+def test_typo_is_corrected_when_nothing_matches(typed):
     assert texts(typed)[:2] == ["swimming", "Quiet swimming"]
 
 
-def test_where_no_name_has_all_words_the_last_is_completed_beside_the_others():
+def test_last_word_is_completed_when_no_name_matches():
     assert texts("Free sw") == ["Free swimming"]
     assert texts("hoist-sw") == ["hoist-swimming"]
     assert texts("quite begginers swi") == ["quite beginners swimming"]
 
 
-def test_after_a_word_that_says_nothing_comes_what_is_called_as_the_rest():
+def test_trailing_stop_word_is_dropped():
     assert texts("lessons with the") == texts("lessons")
 
 
-def test_a_word_that_families_ask_for_nothing_by_completes_none(directory):
+def test_word_outside_search_vocabulary_is_not_a_completion(directory):
     directory.put("farm", "Farm", body="Feed the geese.")
     outbox.enqueue("shelf", "farm")
     outbox.drain()
@@ -95,7 +95,7 @@ def test_too_little_or_unknown_gives_none(typed):
     assert texts(typed) == []
 
 
-def test_a_slip_that_editors_noted_is_not_offered():
+def test_recorded_misspelling_is_not_suggested():
     assert "swimmign" not in texts("swimm")
 
 
@@ -106,7 +106,7 @@ def test_no_text_raises(typed):
 
 
 @pytest.mark.urls("cms.urls")
-def test_they_are_given_as_json_that_nobody_keeps(client):
+def test_json_response_is_not_cached(client):
     answer = client.get("/local-offer/search/suggestions.json", {"q": "swi"})
 
     assert answer.headers["Cache-Control"] == "no-store"

@@ -1,4 +1,4 @@
-"""Who types what a thing is called finds that thing first."""
+"""Exact title matches are promoted."""
 
 import pytest
 
@@ -14,21 +14,21 @@ def shown(question, *titles, total=2, sort="best", closed=False):
     return [hit.title for hit in result.hits]
 
 
-def test_what_has_the_question_for_its_title_stands_first():
+def test_exact_title_comes_first():
     titles = ("Working while caring", "More time for you", "Time for You!")
 
     assert shown("time for you", *titles, total=50) == ["Time for You!", "Working while caring", "More time for you"]
 
 
 @pytest.mark.parametrize(("total", "first"), [(2, "Saturday Sunbeams"), (50, "Fun day")])
-def test_a_part_of_a_title_is_its_name_only_where_little_else_has_the_words(total, first):
+def test_partial_title_is_promoted_only_among_few_results(total, first):
     assert shown("sunbeams", "Fun day", "Saturday Sunbeams", total=total)[0] == first
 
 
-def test_what_several_titles_say_is_the_name_of_none():
+def test_word_in_several_titles_promotes_nothing():
     assert shown("swim", "Splash", "Quiet swim", "Family swim")[0] == "Splash"
 
 
 @pytest.mark.parametrize("how", [{"sort": "az"}, {"sort": "near"}, {"closed": True}])
-def test_a_name_changes_no_order_that_was_asked_for_and_lifts_nothing_closed(how):
+def test_explicit_sorts_and_closed_listings_are_unaffected(how):
     assert shown("sunbeams", "Fun day", "Sunbeams", **how)[0] == "Fun day"

@@ -1,5 +1,4 @@
-"""A facet says how many results choosing it would give, also where the question was understood as a wish of the
-same facet; and the words of such a wish are not lost."""
+"""A facet count equals the total after selecting it, even if the query has a soft filter on that facet."""
 
 from dataclasses import replace
 from urllib.parse import urlencode
@@ -47,27 +46,27 @@ def directory(shelf):
     engine().put("shelf", documents)
 
 
-def asked(query, *chosen):
+def search(query, *chosen):
     return answer(read_parameters(QueryDict(urlencode([("q", query), *chosen]))).request).result
 
 
 @pytest.mark.parametrize("query", QUESTIONS)
 def test_a_count_is_what_following_its_link_finds(query):
-    counted = [(facet, each) for facet, counts in asked(query).facets.items() for each in counts]
+    counted = [(facet, each) for facet, counts in search(query).facets.items() for each in counts]
 
     assert counted
     for facet, each in counted:
-        assert asked(query, (facet, each.value)).total == each.count, (facet, each)
+        assert search(query, (facet, each.value)).total == each.count, (facet, each)
 
 
-def test_the_words_of_a_wish_are_still_asked_for_when_its_filter_is_chosen_otherwise():
-    services = asked("", ("kind", "service")).total
+def test_soft_filter_words_still_apply_when_facet_is_selected():
+    services = search("", ("kind", "service")).total
 
-    clubs = asked("club", ("kind", "service"))
+    clubs = search("club", ("kind", "service"))
 
     assert 0 < clubs.total < services
     assert all("club" in hit.title for hit in clubs.hits[: clubs.total])
 
 
-def test_a_filter_settles_the_day_that_was_understood():
+def test_explicit_day_overrides_parsed_day():
     assert not read_parameters(QueryDict("q=swimming+saturday&day=sunday")).request.preferences

@@ -1,4 +1,4 @@
-"""Whatever stands in an address, a request comes out, and what we could not use is said."""
+"""Any URL parameters give a request, and invalid ones are reported."""
 
 from urllib.parse import urlencode
 
@@ -18,7 +18,7 @@ PARAMETERS = ["q", "near", "miles", "age", "need", "topic", "kind", "access", "d
 
 
 @pytest.fixture(autouse=True)
-def vocabulary(places, only_our_sources):
+def vocabulary(places, empty_registry):
     registry.register_vocabulary("need", lambda: [Term("autism", "Autism"), Term("adhd", "ADHD")])
 
 
@@ -40,7 +40,7 @@ def test_all_parameters_become_one_request():
     ("also", "within"),
     [("&near=cv6", [3.0]), ("+of+cv1", [3.0]), ("", []), ("&near=nowhere", []), ("&near=cv6&miles=5", [])],
 )
-def test_how_near_a_question_says_it_has_to_be_is_a_wish_once_we_know_from_where(also, within):
+def test_radius_applies_only_with_a_location(also, within):
     asked = read(f"q=swimming+within+3+miles{also}")
 
     assert [each.within for each in asked.request.preferences] == within
@@ -58,25 +58,25 @@ def test_how_near_a_question_says_it_has_to_be_is_a_wish_once_we_know_from_where
         ("near", "near", None),
     ],
 )
-def test_a_place_within_the_question_is_where_to_look(query, about, near):
+def test_place_in_query_sets_the_location(query, about, near):
     request = read(urlencode({"q": query})).request
 
     assert (request.words, request.near and request.near.label) == (about, near)
 
 
-def test_a_place_of_its_own_stands_before_the_one_in_the_question():
+def test_near_parameter_overrides_place_in_query():
     asked = read("q=swimming+near+cv6&near=cv1")
 
     assert (asked.request.words, asked.request.near.label) == ("swimming", "CV1")
 
 
-def test_words_taken_literally_name_no_place():
+def test_literal_query_has_no_location():
     asked = read("q=swimming+near+cv6&literal=1")
 
     assert (asked.request.words, asked.request.near) == ("swimming near cv6", None)
 
 
-def test_nothing_asked_is_everything():
+def test_empty_parameters_give_default_request():
     assert read("").request == pipeline_parameters.SearchRequest()
     assert read("q=&near=&age=&need=&sort=&page=").request == pipeline_parameters.SearchRequest()
 
@@ -100,14 +100,14 @@ def test_nothing_asked_is_everything():
         ("sort=near", "sort", "a postcode or place"),
     ],
 )
-def test_what_we_cannot_use_is_said_in_words(typed, parameter, says):
+def test_invalid_parameter_is_reported(typed, parameter, says):
     [problem] = read(typed).problems
 
     assert problem.parameter == parameter
     assert says in problem.text
 
 
-def test_what_we_cannot_use_is_left_out():
+def test_invalid_parameter_is_ignored():
     request = read("need=unicorns&need=autism&age=abc&near=nowhere&miles=inf&sort=price").request
 
     assert request == pipeline_parameters.SearchRequest(filters={"need": ("autism",)})
@@ -120,13 +120,13 @@ def test_an_age_is_read_as_people_write_it(typed, age):
     assert read(urlencode({"age": typed})).request.age == age
 
 
-def test_an_age_that_makes_no_sense_leaves_the_one_in_the_question():
+def test_invalid_age_keeps_the_parsed_age():
     assert [wish.ages for wish in read("q=swimming+for+a+7+year+old&age=abc").request.preferences] == [(7, 7)]
     assert not read("q=swimming+for+a+7+year+old&age=9").request.preferences
 
 
 @pytest.mark.parametrize("page", ["-1", "0", "abc", "", "1.5", "inf", "9" * 5000])
-def test_a_page_that_is_none_is_the_first(page):
+def test_invalid_page_is_clamped(page):
     assert read(f"page={page}").request.page in (1, pipeline_parameters.MAX_PAGE)
 
 
@@ -136,14 +136,14 @@ def test_of_a_repeated_single_parameter_the_last_counts():
     )
 
 
-def test_too_many_words_are_cut_and_said():
+def test_long_query_is_truncated_and_reported():
     asked = read("q=" + "+".join(["word"] * 10_000))
 
     assert len(asked.request.meant) <= pipeline_parameters.MAX_QUERY_LENGTH
     assert [problem.parameter for problem in asked.problems] == ["q"]
 
 
-def test_what_was_typed_stands_in_the_form_again():
+def test_input_is_kept_for_redisplay():
     asked = read("q=caf%C3%A9%00++club&near=nowhere&miles=x&age=abc&literal=1")
 
     assert (asked.query, asked.near, asked.miles, asked.age, asked.literal) == (
@@ -156,7 +156,7 @@ def test_what_was_typed_stands_in_the_form_again():
     assert asked.near_problem.startswith("We do not know the place")
 
 
-def test_a_question_about_a_board_lets_decisions_in():
+def test_governance_query_includes_decisions():
     assert read("q=scrutiny+board").request.with_decisions
     assert not read("q=respite").request.with_decisions
 
@@ -175,7 +175,7 @@ def test_no_parameter_raises(pairs):
     assert request.sort in pipeline_parameters.SORTS
 
 
-def test_who_names_danger_is_led_to_help_with_it_and_not_to_what_the_words_say(index):
+def test_crisis_query_finds_support_instead_of_literal_matches(index):
     titles = {
         "grief": "When somebody wants to die: bereavement",
         "line": "Mental health crisis line",
@@ -189,12 +189,12 @@ def test_who_names_danger_is_led_to_help_with_it_and_not_to_what_the_words_say(i
     assert result.total == 1
 
 
-def test_a_question_of_words_that_say_little_is_still_about_something():
+def test_query_of_common_words_still_has_topics():
     assert read("q=i want to tell the council what its really like").request.themes
     assert not read("q=football").request.themes
 
 
-def test_whose_baby_is_going_to_die_finds_the_hospice_beside_the_crisis_lines(index):
+def test_terminal_illness_finds_hospice_and_crisis_line(index):
     titles = {"line": "Mental health crisis line", "hospice": "Bluebell Hospice", "play": "Playgroup"}
     index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
 
@@ -203,7 +203,7 @@ def test_whose_baby_is_going_to_die_finds_the_hospice_beside_the_crisis_lines(in
     assert index.search(read("q=he says hes going to die").request).total == 1
 
 
-def test_who_names_danger_finds_what_the_rest_is_about(index):
+def test_crisis_query_also_matches_its_topic(index):
     titles = {"tics": "Tourette's families", "line": "Mental health crisis line", "play": "Playgroup"}
     index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
 
@@ -212,7 +212,7 @@ def test_who_names_danger_finds_what_the_rest_is_about(index):
     assert {hit.id for hit in index.search(asked).hits[:2]} == {"line", "tics"}
 
 
-def test_who_names_danger_finds_what_else_they_ask_for(index):
+def test_crisis_query_also_matches_its_other_terms(index):
     titles = {"line": "Mental health crisis line", "badge": "Parking badge"}
     index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
 
@@ -221,40 +221,40 @@ def test_who_names_danger_finds_what_else_they_ask_for(index):
     assert [hit.id for hit in result.hits][:1] == ["badge"]
 
 
-def test_what_holds_no_word_finds_everything_and_says_so():
+def test_query_without_words_is_reported():
     [problem] = read(urlencode({"q": "\N{PARTY POPPER}"})).problems
 
     assert "no words" in problem.text
 
 
-def test_a_question_is_not_about_what_it_refuses():
+def test_negated_term_is_not_embedded():
     assert "football" not in read_parameters(QueryDict("q=sport+not+football")).request.meant
 
 
 @pytest.mark.django_db
-def test_what_is_refused_is_not_what_the_question_says_word_for_word():
+def test_verbatim_phrase_keeps_negation():
     assert read_parameters(QueryDict("q=not+online+counselling")).request.verbatim.tokens[0] == "not"
 
 
 @pytest.mark.django_db
-def test_what_a_thing_has_to_have_is_not_what_the_question_is_about():
+def test_cost_filter_is_not_embedded():
     assert read_parameters(QueryDict("q=football+under+a+fiver")).request.meant.strip() == "football"
 
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("typed", "said"), [("a" * 10_000, "very long"), ("riding £20 max", "prices up to £10")])
-def test_what_was_left_out_of_a_question_is_said(typed, said):
+def test_ignored_input_is_reported(typed, said):
     [problem] = read_parameters(QueryDict(f"q={typed}")).problems
 
     assert said in problem.text
 
 
 @pytest.mark.django_db
-def test_when_something_is_wanted_is_not_what_it_is_about():
+def test_time_is_not_embedded_and_abbreviations_are_expanded():
     assert read_parameters(QueryDict("q=whats+on+tonight")).request.meant == ""
     assert read_parameters(QueryDict("q=SI+therapy")).request.meant == "sensory integration therapy"
 
 
 @pytest.mark.parametrize("postcode", ["ZZ99 9ZZ", "cv99"])
-def test_a_postcode_or_district_that_there_is_not_is_named(postcode):
+def test_unknown_postcode_is_reported(postcode):
     assert postcode in read_parameters(QueryDict(f"q=swimming {postcode}")).near_problem

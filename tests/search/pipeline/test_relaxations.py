@@ -1,4 +1,4 @@
-"""What a wish less would find is told with few trips to the engine: on a cluster each of them is time that a family waits."""
+"""Relaxations need few backend calls, since each is a round trip on a cluster."""
 
 from collections import Counter
 
@@ -16,27 +16,26 @@ from search.pipeline.run import answer
 
 pytestmark = pytest.mark.django_db
 
-FOUR_WISHES = "opera tuesday bsl free age 4"
-# The words of the index, how often those asked for are there, the search (where little is found four), and what is found with
-# one wish less, then with two.
-MOST_TRIPS = 8
+FOUR_FILTERS = "opera tuesday bsl free age 4"
+# One each for the lexicon and term frequencies, up to four for the search, and two for relaxations.
+MAX_ROUND_TRIPS = 8
 
 
 @pytest.fixture
 def opera(shelf):
-    """A directory in which not even two wishes less find anything: nothing takes more asking."""
+    """The worst case: removing two filters still finds nothing."""
     shelf.put("opera", "Opera", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16)
 
 
 @request_cache_scope()
-def asked(text):
-    """What a question finds with a wish or two less, by their filters."""
+def relaxed_totals(text):
+    """Return the total of each relaxation, by the filters it removes."""
     question = read_parameters(QueryDict(f"q={text}"))
     assert len({part.filter for part in question.understood}) == 4
     return {each.without: each.total for each in relaxations(question, answer(question.request).result)}
 
 
-def test_a_question_with_four_wishes_asks_for_each_thing_once(opera, monkeypatch):
+def test_backend_calls_are_not_repeated(opera, monkeypatch):
     indexing_actions.rebuild()
     calls = Counter()
 
@@ -50,17 +49,15 @@ def test_a_question_with_four_wishes_asks_for_each_thing_once(opera, monkeypatch
     for name in ("search", "totals", "frequencies", "lexicon"):
         monkeypatch.setattr(EmbeddedEngine, name, counted(name, getattr(EmbeddedEngine, name)))
 
-    assert asked(FOUR_WISHES) == {}
+    assert relaxed_totals(FOUR_FILTERS) == {}
     assert calls == {"search": 1, "totals": 2, "frequencies": 1, "lexicon": 1}
 
 
 @pytest.mark.cluster
-def test_a_question_with_four_wishes_makes_few_trips_to_the_cluster(
-    opera, monkeypatch, settings, cluster_url, clusters_index
-):
-    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), clusters_index.alias.rsplit("-", 1)[0]
+def test_cluster_round_trips_are_bounded(opera, monkeypatch, settings, cluster_url, cluster_index):
+    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), cluster_index.alias.rsplit("-", 1)[0]
     indexing_actions.rebuild()
-    asked(FOUR_WISHES)
+    relaxed_totals(FOUR_FILTERS)
     trips = []
     perform_request = CompatibleTransport.perform_request
 
@@ -70,6 +67,6 @@ def test_a_question_with_four_wishes_makes_few_trips_to_the_cluster(
 
     monkeypatch.setattr(CompatibleTransport, "perform_request", counted)
 
-    assert asked(FOUR_WISHES) == {}
+    assert relaxed_totals(FOUR_FILTERS) == {}
     assert not engine().is_failed_over
-    assert len(trips) <= MOST_TRIPS, trips
+    assert len(trips) <= MAX_ROUND_TRIPS, trips

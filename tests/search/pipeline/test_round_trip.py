@@ -1,4 +1,4 @@
-"""What a search says it understood, another program can send back as parameters, and finds the same (interchange 3)."""
+"""An API client can send parsed filters back as parameters and get the same results."""
 
 from itertools import groupby, product
 from urllib.parse import urlencode
@@ -32,8 +32,8 @@ CODES = {
 }
 NAMES = {"pl": "Polish", "ur": "Urdu"}
 ONLY_UNDERSTOOD = {"carer": ["not_needed", "must_stay"], "plan": ["not_needed", "needed"]}
-# Said so that nothing stands for it in a title, where the words would be found too.
-SAID = [
+# Worded to avoid the titles, where the words would match too.
+PHRASES = [
     "not sundays", "not saturdays or sundays", "not sundays not mondays", "saturdays", "weekdays", "mondays or tuesdays",
     "weekend", "for my 8 year old", "two boys 8 and 11", "teenager", "toddler", "18 months old", "7 months old", "over 16",
     "near cv6", "within 3 miles of cv6", "free", "under £5", "carer goes free", "autism", "he isnt autistic", "adhd", "step free", "hoist",
@@ -58,21 +58,21 @@ def directory(places, shelf):
     engine().put("shelf", shelf.values())
 
 
-def found(parameters):
+def search_json(parameters):
     asked = read_parameters(QueryDict(urlencode(parameters)))
     return as_json(asked, answer(asked.request), page="/search/")
 
 
-def whole(shape):
-    """Those on the page that lack nothing."""
+def full_matches(shape):
+    """Return the IDs of the results that lack nothing."""
     return {each["id"] for each in shape["results"] if "lacks" not in each}
 
 
 @settings(max_examples=examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(said=st.lists(st.sampled_from(SAID), min_size=1, max_size=3, unique=True))
-def test_what_was_understood_is_accepted_as_parameters_and_finds_the_same(directory, said):
+@given(said=st.lists(st.sampled_from(PHRASES), min_size=1, max_size=3, unique=True))
+def test_parsed_filters_round_trip_as_parameters(directory, said):
     typed = [("q", " ".join(said))]
-    before = found(typed)
+    before = search_json(typed)
 
     understood = sorted((part["filter"], part["value"]) for part in before.get("understood", ()))
     for name, values in groupby(understood, key=lambda each: each[0]):
@@ -80,20 +80,20 @@ def test_what_was_understood_is_accepted_as_parameters_and_finds_the_same(direct
         for each in sent_back:
             assert read_parameters(QueryDict(urlencode([*typed, each]))).problems == ()
         if name == "age" and len(sent_back) > 1:
-            sent_back = sent_back[:1]  # an address has one age; the others are still understood
-        after = found([*typed, *sent_back])
+            sent_back = sent_back[:1]  # A URL has one age. The others are still parsed.
+        after = search_json([*typed, *sent_back])
         if name in {"cost", "carer", "plan"} and len(sent_back) > 1:
-            # Two wishes, each of which has to fit; as parameters they are alternatives.
+            # As soft filters both must match, but as parameters they are alternatives.
             assert after["total"] >= before["total"]
             continue
         assert (name, after["total"]) == (name, before["total"])
         if before["pages"] == after["pages"] == 1:
-            assert whole(after) == whole(before)
+            assert full_matches(after) == full_matches(before)
 
 
-@pytest.mark.parametrize("said", SAID)
-def test_each_of_these_is_understood(directory, said):
-    assert found([("q", said)])["understood"]
+@pytest.mark.parametrize("said", PHRASES)
+def test_each_phrase_is_parsed(directory, said):
+    assert search_json([("q", said)])["understood"]
 
 
 @pytest.mark.parametrize(
@@ -103,71 +103,73 @@ def test_each_of_these_is_understood(directory, said):
         (("carer", "not_needed"), {"carer": {"not_needed"}}, {"carer": {"must_stay"}}),
     ],
 )
-def test_what_is_sent_back_is_hard(directory, shelf, parameter, fits, does_not):
+def test_parameter_is_a_hard_filter(directory, shelf, parameter, fits, does_not):
     shelf.clear()
     shelf.put("fits", "Drums", codes={name: frozenset(codes) for name, codes in fits.items()})
     shelf.put("does-not", "Drums", codes={name: frozenset(codes) for name, codes in does_not.items()})
     engine().put("shelf", shelf.values())
 
-    assert [each["id"] for each in found([("q", "drums"), parameter])["results"]] == ["fits"]
+    assert [each["id"] for each in search_json([("q", "drums"), parameter])["results"]] == ["fits"]
 
 
-def test_words_that_are_not_wanted_and_a_span_of_ages_are_hard_without_a_question(directory, shelf):
-    everything = found([])["total"]
+def test_negated_words_and_age_range_work_without_a_query(directory, shelf):
+    everything = search_json([])["total"]
 
-    assert 0 < found([("words", "not-swimming")])["total"] < everything
-    assert found([("age", "13-16")])["total"] == sum(
+    assert 0 < search_json([("words", "not-swimming")])["total"] < everything
+    assert search_json([("age", "13-16")])["total"] == sum(
         (each.minimum_age or 0) <= 16 and (99 if each.maximum_age is None else each.maximum_age) >= 13
         for each in shelf.values()
     )
 
 
-def test_neither_of_two_days_is_less_than_not_the_one_and_not_the_other(directory, shelf):
+def test_negated_days_combine(directory, shelf):
     shelf["weekend"] = shelf["id-000"].__class__(
         id="weekend", kind="guide", url="/w/", title="Drums", codes={"day": frozenset({"saturday", "sunday"})}
     )
     engine().put("shelf", shelf.values())
 
-    assert found([("q", "drums"), ("day", "not-saturday"), ("day", "not-sunday")])["total"] == 0
-    assert found([("q", "drums"), ("day", "not-saturday")])["total"] == 1
+    assert search_json([("q", "drums"), ("day", "not-saturday"), ("day", "not-sunday")])["total"] == 0
+    assert search_json([("q", "drums"), ("day", "not-saturday")])["total"] == 1
 
 
 @pytest.mark.parametrize("value", ["16-13", "1-999", "-", "13-", "x-y"])
-def test_ages_that_are_none_are_said(directory, value):
-    assert found([("age", value)])["problems"]
+def test_invalid_age_range_is_reported(directory, value):
+    assert search_json([("age", value)])["problems"]
 
 
-def test_a_refusal_of_nothing_we_know_is_said(directory):
-    assert found([("day", "not-someday")])["problems"] == ["We do not know the day “not-someday”, so we left it out."]
+def test_unknown_negated_code_is_reported(directory):
+    assert search_json([("day", "not-someday")])["problems"] == [
+        "We do not know the day “not-someday”, so we left it out."
+    ]
 
 
-def test_a_part_that_stands_for_several_codes_gives_each_and_is_taken_away_whole(directory):
-    understood = found([("q", "drums weekdays")])["understood"]
+def test_multi_code_part_lists_each_code_and_is_removed_whole(directory):
+    understood = search_json([("q", "drums weekdays")])["understood"]
 
     assert [part["value"] for part in understood] == DAYS[:5]
     assert {part["without"] for part in understood} == {"/search/?q=drums+weekdays&without=day%3Amonday"}
-    assert "understood" not in found([("q", "drums weekdays"), ("without", "day:monday")])
+    assert "understood" not in search_json([("q", "drums weekdays"), ("without", "day:monday")])
 
 
-def test_what_fits_every_part_and_is_not_counted_lacks_the_words(directory):
-    shape = found([("q", "chess on saturdays")])
+def test_backfill_that_meets_all_filters_lacks_words(directory):
+    shape = search_json([("q", "chess on saturdays")])
 
     assert shape["total"] == 0
     assert shape["results"]
     assert {tuple(each["lacks"]) for each in shape["results"]} == {("words",)}
 
 
-def test_a_result_says_what_it_lacks_where_parts_are_all_that_was_asked(directory, shelf):
+def test_filter_only_query_reports_unmatched_filters(directory, shelf):
     shelf.clear()
     shelf.put("monday", "Drums", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})
     engine().replace_all(("shelf", each) for each in shelf.values())
 
-    assert [each["lacks"] for each in found([("q", "free saturday")])["results"]] == [["day"]]
+    assert [each["lacks"] for each in search_json([("q", "free saturday")])["results"]] == [["day"]]
 
 
-def test_the_meaning_of_a_short_form_sent_back_changes_nothing(directory):
+def test_meaning_parameter_is_ignored(directory):
     typed = [("q", "asc drums")]
-    part = found(typed)["understood"][0]
+    part = search_json(typed)["understood"][0]
 
     assert part["filter"] == "meaning"
-    assert found([*typed, ("meaning", part["value"])]) == found(typed)
+    assert search_json([*typed, ("meaning", part["value"])]) == search_json(typed)

@@ -1,4 +1,4 @@
-"""A search's answer has interchange 3's shape."""
+"""The search.json format."""
 
 import json
 from dataclasses import replace
@@ -24,16 +24,16 @@ def home(db):
     Postcode.objects.get_or_create(code="CV15RR", defaults={"latitude": 52.4071, "longitude": -1.5076})
 
 
-def asked(text):
+def search_json(text):
     question = read_parameters(QueryDict(text))
     return as_json(question, answer(question.request), page="/search/")
 
 
-def test_an_empty_answer_has_the_keys_that_always_stand(shelf):
-    assert asked("") == {"query": "", "total": 0, "page": 1, "pages": 1, "results": [], "facets": {}}
+def test_empty_response_has_required_keys(shelf):
+    assert search_json("") == {"query": "", "total": 0, "page": 1, "pages": 1, "results": [], "facets": {}}
 
 
-def test_a_result_says_all_we_know_and_nothing_more(shelf):
+def test_full_response_format(shelf):
     registry.register_vocabulary("need", lambda: [registry.Term("autism", "Autism")])
     shelf.put(
         "sunbeams",
@@ -47,7 +47,7 @@ def test_a_result_says_all_we_know_and_nothing_more(shelf):
     shelf.put("line", "Sunbeams telephone line", reach="national")
     engine().put("shelf", shelf.values())
 
-    shape = asked("q=saturday+sunbeams&near=CV1+5RR")
+    shape = search_json("q=saturday+sunbeams&near=CV1+5RR")
 
     assert json.loads(json.dumps(shape)) == {
         "query": "saturday sunbeams",
@@ -97,7 +97,7 @@ def test_a_result_says_all_we_know_and_nothing_more(shelf):
 
 
 def test_crisis_words_bring_the_contacts(shelf):
-    urgent = asked("q=suicide")["urgent"]
+    urgent = search_json("q=suicide")["urgent"]
 
     assert urgent["title"]
     assert urgent["contacts"][0] == {
@@ -108,68 +108,68 @@ def test_crisis_words_bring_the_contacts(shelf):
     }
 
 
-def test_what_could_not_be_used_is_said(shelf):
-    assert asked("age=abc")["problems"] == ["The age has to be a number of years, such as 7, not “abc”."]
+def test_problems_are_listed(shelf):
+    assert search_json("age=abc")["problems"] == ["The age has to be a number of years, such as 7, not “abc”."]
 
 
-def test_decisions_stand_in_a_group_of_their_own(shelf):
+def test_decisions_are_listed_separately(shelf):
     engine().put("shelf", [SearchDocument(id="decision:1", kind="decision", url="/d/", title="Respite agreed")])
 
-    shape = asked("q=respite")
+    shape = search_json("q=respite")
 
     assert (shape["total"], [each["id"] for each in shape["decisions"]]) == (0, ["decision:1"])
 
 
-def test_a_question_first_brings_the_index_up_to_date(shelf):
+def test_search_drains_the_outbox_first(shelf):
     shelf.put("sleep", "Sleep well")
     Note.objects.create(source="shelf", document_id="sleep")
 
-    assert asked("q=sleep")["total"] == 1
+    assert search_json("q=sleep")["total"] == 1
 
 
-def test_where_nothing_has_the_word_it_says_what_would_be_found_without_it(shelf):
+def test_no_results_offers_word_relaxation(shelf):
     shelf.put("swim", "Swimming", codes={"day": frozenset({"saturday"})})
     Note.objects.create(source="shelf", document_id="swim")
 
-    shape = asked("q=submarines+on+saturdays")
+    shape = search_json("q=submarines+on+saturdays")
 
     assert (shape["total"], [(each["without"], each["total"]) for each in shape["relaxations"]]) == (0, [("words", 1)])
 
 
-def test_the_listing_that_is_called_as_the_question_comes_before_one_that_says_it_more_often(shelf):
+def test_exact_title_outranks_higher_term_frequency(shelf):
     shelf.put("seniors", "Brickworks Seniors", other_names="Brickworks", terms="Brickworks", body="Brickworks")
     shelf.put("it", "Brickworks", body="A club where children build whatever they like, by themselves or together.")
     engine().put("shelf", shelf.values())
 
-    assert [each["id"] for each in asked("q=brickworks")["results"]] == ["it", "seniors"]
+    assert [each["id"] for each in search_json("q=brickworks")["results"]] == ["it", "seniors"]
 
 
-def test_words_of_danger_in_another_language_are_not_mended_into_english(shelf):
+def test_foreign_crisis_words_are_not_spell_corrected(shelf):
     shelf.put("bikes", "Bike hire")
     engine().put("shelf", shelf.values())
 
-    answered = asked("q=mąż mnie bije")
+    answered = search_json("q=mąż mnie bije")
 
     assert "urgent" in answered
     assert "corrected" not in answered
 
 
-def test_not_every_activity_is_said_to_be_a_youth_club(shelf):
+def test_type_is_a_reason_only_if_the_card_names_it(shelf):
     shelf.put("club", "Friday youth club")
     shelf.put("choir", "Choir", body="Youth welcome at our club.")
     engine().put("shelf", [replace(each, kind="activity") for each in shelf.values()])
 
-    why = {each["id"]: each.get("why") for each in asked("q=youth club")["results"]}
+    why = {each["id"]: each.get("why") for each in search_json("q=youth club")["results"]}
 
     assert why == {"club": ["Youth club"], "choir": None}
 
 
-def test_a_result_is_not_said_to_mention_a_word_of_which_it_may_have_a_synonym(shelf):
+def test_body_match_reason_allows_for_synonyms(shelf):
     shelf.put("home", "Changes to your home", body="We fit a through floor lift, and a handrail.")
     engine().put("shelf", shelf.values())
 
     with thesaurus.override_synonyms([thesaurus.Group("stairlift", same=("through floor lift",))]):
-        why = [asked(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
+        why = [search_json(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
 
     assert why == [["mentions stairlift or something like it"], ["mentions handrail"]]
 
@@ -177,32 +177,32 @@ def test_a_result_is_not_said_to_mention_a_word_of_which_it_may_have_a_synonym(s
 @pytest.mark.parametrize(
     ("question", "shown"), [("art+studio", ["studio"]), ("art+zebras+saturday", ["studio", "room"])]
 )
-def test_another_order_than_the_best_shows_what_comes_close_only_where_nothing_is_found(shelf, question, shown):
+def test_other_sorts_show_partial_matches_only_without_results(shelf, question, shown):
     shelf.put("studio", "Art studio")
     shelf.put("room", "A big hall with many rooms", body="There is a corner for art.")
     engine().put("shelf", shelf.values())
 
-    assert [each["id"] for each in asked(f"q={question}&sort=az")["results"]] == shown
+    assert [each["id"] for each in search_json(f"q={question}&sort=az")["results"]] == shown
 
 
-def test_what_comes_close_says_that_it_lacks_the_thing_that_was_named_beside_a_wish(shelf):
+def test_partial_match_reports_missing_topic_words(shelf):
     monday, free = {"day": frozenset({"monday"})}, {"cost": frozenset({"free"})}
     shelf.put("chess", "Chess", codes=monday | free)
     shelf.put("bells", "Bells", codes=monday | free)
     engine().put("shelf", shelf.values())
 
-    lacks = {each["id"]: each["lacks"] for each in asked("q=free chess sunday")["results"]}
+    lacks = {each["id"]: each["lacks"] for each in search_json("q=free chess sunday")["results"]}
 
     assert lacks == {"chess": ["day"], "bells": ["day", "words"]}
 
 
-def test_what_is_for_autism_too_is_not_said_to_be_there_for_not_being_so(shelf):
+def test_negated_need_is_not_a_reason(shelf):
     needs = [registry.Term("autism", "Autism"), registry.Term("adhd", "ADHD")]
     registry.register_vocabulary("need", lambda: needs)
     shelf.put("chess", "Chess", codes={"need": frozenset({"autism", "adhd"})})
     engine().put("shelf", shelf.values())
 
-    answered = asked("q=chess, he does not have autism")
+    answered = search_json("q=chess, he does not have autism")
 
     assert [each["value"] for each in answered["understood"]] == ["not-autism"]
     assert answered["results"][0]["why"] == ["chess"]

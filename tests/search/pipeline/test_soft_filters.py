@@ -1,5 +1,4 @@
-"""What was understood is soft: what fits it all stands first and is counted, the rest fills up and says what it
-lacks; what is asked for by a parameter is hard."""
+"""Parsed filters are soft: full matches rank first and are counted, and partial matches report what they lack."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -31,7 +30,7 @@ MOMENTS = [
     datetime(2040, 8, 1, 9, tzinfo=UTC),
 ]
 HOME = Near(Point(52.4, -1.5), "home")
-PLACES = [Point(52.41, -1.5), Point(52.5, -1.5)]  # less than a mile from there, and about seven
+PLACES = [Point(52.41, -1.5), Point(52.5, -1.5)]  # Under one mile from HOME, and about seven.
 ages = st.none() | st.integers(0, 25).map(float)
 
 
@@ -98,22 +97,22 @@ requests = st.builds(
 )
 
 
-def test_totals_counts_and_what_is_lacking_equal_brute_force(emptied, settings):
+def test_totals_facets_and_unmatched_filters_equal_brute_force(engine_factory, settings):
     settings.TODAY = TODAY
 
-    @emptied.examples(120)
+    @engine_factory.examples(120)
     @given(held=documents(), asked=st.lists(requests, min_size=1, max_size=4))
-    def whatever_is_held(held, asked):
-        engine = emptied()
+    def check(held, asked):
+        engine = engine_factory()
         engine.put("test", held)
 
         for request in asked:
             answer = engine.search(request)
             _equals_brute_force(answer, held, request)
             assert engine.totals([request]) == [answer.total]
-            _is_shown_once_on_some_page(answer, engine, request)
+            _assert_pages_have_no_repeats(answer, engine, request)
 
-    whatever_is_held()
+    check()
 
 
 def _equals_brute_force(answer, held, request):
@@ -140,18 +139,26 @@ def _equals_brute_force(answer, held, request):
     for hit in answer.hits:
         document = by_id[hit.id]
         assert brute_force.fits(document, request)
-        assert set(hit.lacks) == {each for each in needed if not brute_force.fits_wish(document, each, request)}
-        assert set(hit.fits) == {each for each in request.preferences if brute_force.fits_wish(document, each, request)}
-    _what_fits_all_stands_first(answer.hits, by_id, request)
+        assert set(hit.lacks) == {
+            each for each in needed if not brute_force.matches_preference(document, each, request)
+        }
+        assert set(hit.fits) == {
+            each for each in request.preferences if brute_force.matches_preference(document, each, request)
+        }
+    _assert_full_matches_first(answer.hits, by_id, request)
 
 
 def _counted(held, request):
     needed = [preference for preference in request.preferences if not preference.weak]
-    whole = {document.id for document in held if all(brute_force.fits_wish(document, each, request) for each in needed)}
+    whole = {
+        document.id
+        for document in held
+        if all(brute_force.matches_preference(document, each, request) for each in needed)
+    }
     return [document for document in brute_force.results(held, request) if document.id in whole]
 
 
-def _is_shown_once_on_some_page(first, engine, request):
+def _assert_pages_have_no_repeats(first, engine, request):
     pages = [engine.search(replace(request, page=page)) for page in range(1, first.pages + 1)]
     shown = [hit.id for page in pages for hit in page.hits]
 
@@ -160,7 +167,7 @@ def _is_shown_once_on_some_page(first, engine, request):
     assert all(len(page.hits) <= PAGE_SIZE for page in pages)
 
 
-def _what_fits_all_stands_first(hits, by_id, request):
+def _assert_full_matches_first(hits, by_id, request):
     whole = [not hit.lacks and hit.matched_all_words for hit in hits]
 
     assert whole == sorted(whole, reverse=True)
@@ -180,7 +187,7 @@ def two(index):
     return index
 
 
-def test_when_nothing_fits_the_best_stands_there_and_says_what_it_lacks(two):
+def test_partial_matches_report_unmatched_filter(two):
     answer = two.search(SearchRequest("swimming", preferences=(SATURDAY,)))
 
     assert answer.total == 0
@@ -193,19 +200,19 @@ def test_a_parameter_stays_hard(two):
     assert [hit.id for hit in answer.hits] == ["monday"]
 
 
-def test_what_fits_is_found_though_it_has_none_of_the_words(two):
+def test_soft_filter_match_backfills_without_the_words(two):
     answer = two.search(SearchRequest("unicorns", preferences=(Preference("day", ("monday",)),)))
 
     assert (answer.total, [hit.id for hit in answer.hits]) == (0, ["monday"])
 
 
-def test_a_day_that_does_not_suit_is_not_the_only_one(two):
+def test_negated_day_excludes_listing_only_on_that_day(two):
     answer = two.search(SearchRequest("swimming", preferences=(Preference("day", ("monday",), refused=True),)))
 
     assert [hit.id for hit in answer.hits if not hit.lacks] == ["unsaid"]
 
 
-def test_what_is_refused_by_name_stands_last(index):
+def test_negated_term_ranks_last(index):
     for name, title in (("pool", "Swimming club"), ("gym", "Gym club")):
         index.put("test", [SearchDocument(id=name, kind="activity", url="/", title=title)])
 
@@ -215,7 +222,7 @@ def test_what_is_refused_by_name_stands_last(index):
     assert [(hit.id, hit.lacks) for hit in answer.hits] == [("gym", ()), ("pool", (refused,))]
 
 
-def test_having_other_facts_of_access_does_not_say_that_this_one_is_missing(index):
+def test_other_access_codes_are_not_a_mismatch(index):
     def document(name, access):
         return SearchDocument(id=name, kind="activity", url="/", title=f"Swimming {name}", codes={"access": access})
 
@@ -226,7 +233,7 @@ def test_having_other_facts_of_access_does_not_say_that_this_one_is_missing(inde
     assert [hit.id for hit in answer.hits] == ["a", "b"]
 
 
-def test_to_help_with_another_need_does_not_say_that_this_one_is_refused(index):
+def test_other_needs_are_not_a_mismatch(index):
     def document(name, need):
         return SearchDocument(id=name, kind="activity", url="/", title=f"Swimming {name}", codes={"need": need})
 
@@ -237,7 +244,7 @@ def test_to_help_with_another_need_does_not_say_that_this_one_is_refused(index):
     assert [hit.id for hit in answer.hits] == ["a", "b"]
 
 
-def test_to_be_a_service_says_no_kind(index):
+def test_service_kind_counts_as_unknown(index):
     for kind in ("helpline", "service"):
         index.put(
             "test", [SearchDocument(id=kind, kind=kind, url="/", title="Swimming", codes={"kind": frozenset({kind})})]
@@ -248,7 +255,7 @@ def test_to_be_a_service_says_no_kind(index):
     assert [hit.id for hit in answer.hits] == ["service", "helpline"]
 
 
-def test_what_only_its_own_sentences_tell_fits_below_what_was_set_and_is_no_filter(index):
+def test_inferred_codes_rank_lower_and_fail_hard_filters(index):
     club = SearchDocument(id="set", kind="activity", url="/", title="Swimming", codes={"need": frozenset({"autism"})})
     tells = replace(club, id="a-told", codes={}, told={"need": frozenset({"autism"})})
     index.put("test", [club, tells, replace(club, id="b-silent", codes={})])

@@ -1,4 +1,4 @@
-"""Slips are mended by the words the index holds, said, and undone; a word that somebody may mean is left alone."""
+"""Spelling correction."""
 
 import pytest
 from django.http import QueryDict
@@ -65,7 +65,7 @@ def corrected(text):
         ("Where is a DISLEXIA tutor?", "Where is a dyslexia tutor?"),
     ],
 )
-def test_a_slip_is_mended(typed, meant):
+def test_typo_is_corrected(typed, meant):
     assert corrected(typed) == meant
 
 
@@ -78,11 +78,11 @@ def test_a_slip_is_mended(typed, meant):
         "speech-therapy", "schools", "play", "theirs",
     ],
 )  # fmt: skip
-def test_what_somebody_may_mean_is_left_alone(typed):
+def test_plausible_words_are_unchanged(typed):
     assert corrected(typed) == typed
 
 
-def test_a_word_is_known_as_soon_as_a_listing_says_it(directory):
+def test_indexed_word_is_not_corrected(directory):
     assert corrected("dislexia") == "dyslexia"
     directory.put("new", "The Dislexia Band")
     outbox.enqueue("shelf", "new")
@@ -91,7 +91,7 @@ def test_a_word_is_known_as_soon_as_a_listing_says_it(directory):
     assert corrected("dislexia") == "dislexia"
 
 
-def test_a_slip_noted_among_other_names_is_one_all_the_same(directory):
+def test_misspelling_in_other_names_is_still_corrected(directory):
     directory.put("new", "Reading help", other_names="dislexia\nDCD")
     outbox.enqueue("shelf", "new")
     outbox.drain()
@@ -100,7 +100,7 @@ def test_a_slip_noted_among_other_names_is_one_all_the_same(directory):
     assert corrected("dcd") == "dcd"
 
 
-def test_a_word_gone_from_the_index_is_no_mending(directory):
+def test_deleted_word_is_not_a_correction(directory):
     del directory["doc-4"]
     outbox.enqueue("shelf", "doc-4")
     outbox.drain()
@@ -108,7 +108,7 @@ def test_a_word_gone_from_the_index_is_no_mending(directory):
     assert corrected("cahms") == "cahms"
 
 
-def test_a_slip_noted_among_synonyms_is_said_but_a_word_of_its_own_is_not(directory):
+def test_misspelt_synonym_is_corrected_but_real_synonym_is_not(directory):
     SynonymGroup.objects.create(term="dyslexia", same="dislexia\nSpLD")
     SynonymGroup.objects.create(term="occupational therapy", same="OT\nrehab")
     publish(by=None)
@@ -117,8 +117,8 @@ def test_a_slip_noted_among_synonyms_is_said_but_a_word_of_its_own_is_not(direct
     assert corrected("spld rehab") == "spld rehab"
 
 
-def test_words_run_together_are_parted_where_both_together_are_known(directory):
-    """Though listings speak of riding alone."""
+def test_run_together_thesaurus_phrase_is_split(directory):
+    """No listing contains "horse"."""
     directory.put("new", "Riding for the disabled")
     outbox.enqueue("shelf", "new")
     outbox.drain()
@@ -129,7 +129,7 @@ def test_words_run_together_are_parted_where_both_together_are_known(directory):
 
 
 @pytest.mark.usefixtures("directory")
-def test_the_correction_is_said_and_can_be_undone():
+def test_correction_is_reported_and_can_be_undone():
     asked = read_parameters(QueryDict("q=dislexia+tutor"))
     undone = read_parameters(QueryDict("q=dislexia+tutor&literal=1"))
 
@@ -142,11 +142,11 @@ def test_the_correction_is_said_and_can_be_undone():
 @pytest.mark.parametrize(
     ("typed", "meant"), [("wensday", "wednesday"), ("saterday", "saturday"), ("teusday", "tuesday")]
 )
-def test_a_misspelt_day_is_mended_and_understood(typed, meant):
+def test_misspelt_day_is_corrected_and_parsed(typed, meant):
     assert [part.key for part in read_parameters(QueryDict(f"q={typed}")).understood] == [f"day:{meant}"]
 
 
-def test_a_word_that_is_known_without_its_s_is_mended_with_it(directory):
+def test_plural_of_known_word_is_corrected(directory):
     SynonymGroup.objects.create(term="stammer", same="stutter")
     publish(by=None)
 
@@ -162,16 +162,16 @@ def test_a_long_word_may_miss_more_letters(directory):
 
 
 @pytest.mark.usefixtures("directory")
-def test_what_is_meant_is_a_word_and_no_stem_of_one():
+def test_correction_is_a_word_not_a_stem():
     assert read_parameters(QueryDict("q=tourrets")).corrected.text == "tourettes"
 
 
 @pytest.mark.usefixtures("directory")
-def test_what_is_meant_is_no_slip_that_is_understood_as_well():
+def test_correction_is_not_a_known_misspelling():
     assert read_parameters(QueryDict("q=counsiling")).corrected.text == "counselling"
 
 
-def test_a_word_written_wholly_by_ear_is_mended(directory):
+def test_phonetic_spelling_is_corrected(directory):
     directory.put("new", "Physio for teenagers")
     outbox.enqueue("shelf", "new")
     outbox.drain()
@@ -180,11 +180,11 @@ def test_a_word_written_wholly_by_ear_is_mended(directory):
 
 
 @pytest.mark.usefixtures("directory")
-def test_the_name_of_help_in_danger_is_no_slip():
+def test_crisis_service_name_is_not_corrected():
     assert read_parameters(QueryDict("q=childline")).corrected is None
 
 
-def test_a_place_is_no_slip_of_two_words(directory):
+def test_place_name_is_not_split(directory):
     directory.put("new", "Walks over hill and fields")
     outbox.enqueue("shelf", "new")
     outbox.drain()
@@ -193,7 +193,7 @@ def test_a_place_is_no_slip_of_two_words(directory):
 
 
 @pytest.mark.usefixtures("directory")
-def test_what_understanding_knows_is_left_alone():
+def test_also_known_words_are_not_corrected():
     assert spelling.correct_spelling("dislexia", also_known=frozenset({"dislexia"})) is None
 
 
@@ -216,7 +216,7 @@ def listed(directory, *titles):
 @pytest.mark.parametrize(
     "typed", ["truanting", "smacking", "fleeing", "dairy", "we've", "he'll", "my son Callum", "rett"]
 )
-def test_a_word_that_is_right_stays_though_the_directory_has_only_one_like_it(directory, typed):
+def test_dictionary_word_is_unchanged_despite_similar_indexed_word(directory, typed):
     listed(directory, "Grunting, smoking and feeling calm", "The red wave diary")
 
     assert corrected(typed) == typed
@@ -230,13 +230,13 @@ def test_a_word_that_is_right_stays_though_the_directory_has_only_one_like_it(di
         ("schoolntransport", "school transport"),
     ],
 )  # fmt: skip
-def test_of_several_near_words_the_likeliest_slip_in_that_place_is_meant(directory, typed, meant):
+def test_likeliest_candidate_in_context_wins(directory, typed, meant):
     listed(directory, "Claiming", "Brain nurse", "Sofa run", "Climbing, football", "Braille nursery", "Soft room")
 
     assert corrected(typed) == meant
 
 
-def test_a_real_word_is_a_slip_where_its_neighbour_says_so_unless_something_is_called_that(directory):
+def test_real_word_error_is_corrected_unless_it_is_a_title(directory):
     listed(directory, "Short breaks", "Mental health", "Metal work")
     assert (corrected("short brakes"), corrected("metal health")) == ("short breaks", "mental health")
     assert corrected("bike brakes") == "bike brakes"
@@ -246,7 +246,7 @@ def test_a_real_word_is_a_slip_where_its_neighbour_says_so_unless_something_is_c
     assert corrected("metal health") == "metal health"
 
 
-def test_a_part_of_town_is_mended_and_a_word_in_two_is_joined(directory):
+def test_place_name_is_corrected_and_split_word_is_joined(directory):
     listed(directory, "Meltdowns")
 
     assert read_parameters(QueryDict("q=melt+downs+foleshil")).corrected.text == "meltdowns foleshill"

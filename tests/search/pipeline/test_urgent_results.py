@@ -22,7 +22,7 @@ LISTINGS = {
 
 
 @pytest.fixture(autouse=True)
-def directory(places, own_index, only_our_sources):
+def directory(places, own_index, empty_registry):
     documents = [
         SearchDocument(key, kind, f"/{key}/", title, codes={"kind": frozenset({kind})})
         for key, (kind, title) in LISTINGS.items()

@@ -1,4 +1,4 @@
-"""What a text is about: near what says the same in other words, whatever stands in it."""
+"""Embeddings and semantic ranking."""
 
 from dataclasses import replace
 from urllib.parse import urlencode
@@ -20,14 +20,16 @@ def document(document_id: str, title: str, **more) -> SearchDocument:
     return SearchDocument(id=document_id, kind="service", url=f"/{document_id}/", title=title, **more)
 
 
-def nearness(question: str, title: str) -> float:
+def similarity(question: str, title: str) -> float:
     asked = embeddings.embed_query(question)
     assert asked is not None
-    return embeddings.cosine_similarity(asked, embeddings.as_rows([embeddings.embed_document(document("it", title))]))[0]
+    return embeddings.cosine_similarity(asked, embeddings.as_rows([embeddings.embed_document(document("it", title))]))[
+        0
+    ]
 
 
 @given(st.text(max_size=400))
-def test_every_text_has_a_direction_of_one_unit_or_none(text):
+def test_embedding_is_unit_length_or_none(text):
     direction = embeddings.embed_query(text)
 
     assert direction is None or np.linalg.norm(direction) == pytest.approx(1, abs=1e-3)
@@ -38,19 +40,24 @@ def test_every_text_has_a_direction_of_one_unit_or_none(text):
         st.sampled_from(["help", "for", "my", "son", "who", "cannot", "sleep", "at", "night"]), min_size=1, max_size=6
     )
 )
-def test_in_a_short_question_the_order_of_words_says_nothing(said):
-    assert np.allclose(embeddings.embed_query(" ".join(said)), embeddings.embed_query(" ".join(reversed(said))), atol=1e-4)
+def test_short_query_embedding_ignores_word_order(said):
+    assert np.allclose(
+        embeddings.embed_query(" ".join(said)), embeddings.embed_query(" ".join(reversed(said))), atol=1e-4
+    )
 
 
 @given(st.text(max_size=80), st.text(max_size=80), st.floats(0, 50), st.floats(0, 1))
-def test_what_a_text_is_about_never_takes_worth_away(question, title, score, left):
+def test_similarity_never_lowers_a_score(question, title, score, left):
     kept = embeddings.as_rows([embeddings.embed_document(document("it", title))])
     if (asked := embeddings.embed_query(question)) is not None:
-        assert embeddings.hybrid_score(np.array([score]), np.array([left]), embeddings.cosine_similarity(asked, kept))[0] >= score
+        assert (
+            embeddings.hybrid_score(np.array([score]), np.array([left]), embeddings.cosine_similarity(asked, kept))[0]
+            >= score
+        )
 
 
 @given(st.binary(min_size=embeddings.width(), max_size=embeddings.width()))
-def test_both_engines_keep_the_same_direction(kept):
+def test_cluster_encoding_round_trips(kept):
     assert np.array_equal(decode_embeddings([encode_embedding(kept)]), embeddings.as_rows([kept]))
 
 
@@ -63,14 +70,14 @@ def test_both_engines_keep_the_same_direction(kept):
         ("she wont eat anything but crisps", "Fussy eaters", "Bus passes"),
     ],
 )
-def test_what_says_the_same_in_other_words_is_nearer(question, nearer, farther):
-    assert nearness(question, nearer) > nearness(question, farther)
+def test_paraphrase_is_more_similar(question, nearer, farther):
+    assert similarity(question, nearer) > similarity(question, farther)
 
 
 NOTHING_KNOWN = "zzzz qqqq"
 
 
-def test_words_that_nobody_knows_mean_nothing():
+def test_unknown_words_have_no_embedding():
     assert embeddings.embed_query(NOTHING_KNOWN) is None
     assert embeddings.embed_document(document("it", NOTHING_KNOWN)) == bytes(embeddings.width())
 
@@ -79,7 +86,7 @@ def shown(index, request: SearchRequest) -> list[str]:
     return [hit.id for hit in index.search(request).hits]
 
 
-def test_of_what_has_the_words_that_stands_first_which_is_about_the_question(index):
+def test_similarity_reranks_lexical_matches(index):
     index.put(
         "test",
         [
@@ -93,7 +100,7 @@ def test_of_what_has_the_words_that_stands_first_which_is_about_the_question(ind
     assert shown(index, replace(asked, meant="")) == ["boats", "sums"]
 
 
-def test_what_fits_all_that_was_asked_but_is_about_something_else_goes_below_what_is_about_it(index):
+def test_off_topic_full_match_is_demoted(index):
     index.put(
         "test",
         [
@@ -109,7 +116,7 @@ def test_what_fits_all_that_was_asked_but_is_about_something_else_goes_below_wha
     assert index.search(asked).total == 1
 
 
-def test_where_words_find_too_little_the_page_goes_on_with_what_means_the_same(index):
+def test_semantic_matches_backfill_few_results(index):
     index.put(
         "test",
         [
@@ -125,7 +132,7 @@ def test_where_words_find_too_little_the_page_goes_on_with_what_means_the_same(i
     assert (found.total, found.pages, found.hits[0].matched_all_words) == (0, 1, False)
 
 
-def test_meaning_changes_no_total_count_or_filter(index):
+def test_similarity_does_not_affect_totals_facets_or_filters(index):
     index.put(
         "test",
         [
@@ -147,7 +154,7 @@ def test_meaning_changes_no_total_count_or_filter(index):
 
 
 @pytest.mark.django_db
-def test_a_question_taken_literally_is_taken_by_its_words_alone():
+def test_literal_query_is_not_embedded():
     def asked(**parameters: str) -> SearchRequest:
         return read_parameters(QueryDict(urlencode(parameters))).request
 

@@ -1,4 +1,4 @@
-"""What families say, led back to what it is about, whatever words a listing has for it."""
+"""Topic inference from example phrases."""
 
 import pytest
 from hypothesis import given
@@ -10,12 +10,12 @@ from search.query import SearchRequest
 from search.semantic import example_phrases
 
 
-def surest(text: str, how_many: int = 8) -> set[str]:
+def top_topic_words(text: str, how_many: int = 8) -> set[str]:
     themes = sorted(example_phrases.themes(text, len(text.split())), key=lambda theme: -theme.weight)
     return {theme.ways[0].tokens[0] for theme in themes[:how_many]}
 
 
-def asked(text: str, left: str) -> SearchRequest:
+def build_request(text: str, left: str) -> SearchRequest:
     return SearchRequest(words=left, themes=example_phrases.themes(text, len(left.split())))
 
 
@@ -34,25 +34,27 @@ def directory(index):
         ("he pinches and headbutts his little sister", "behaviour"),
     ],
 )
-def test_a_saying_is_about_what_services_call_it(said, about):
-    assert analysis.stem(about) in surest(said)
+def test_phrase_maps_to_topic(said, about):
+    assert analysis.stem(about) in top_topic_words(said)
 
 
-def test_a_listing_is_found_that_has_none_of_the_words(directory):
-    hits = directory.search(asked("he keeps jerking his head and squeaking", "keeps jerking head squeaking")).hits
+def test_topic_finds_listing_without_the_words(directory):
+    hits = directory.search(
+        build_request("he keeps jerking his head and squeaking", "keeps jerking head squeaking")
+    ).hits
 
     assert hits[0].id == "tics"
 
 
-def test_the_more_is_explained_otherwise_the_less_a_saying_counts():
+def test_topic_weight_grows_with_unparsed_words():
     said = "wakes at night"
 
     assert not example_phrases.themes(said, 1)
     assert example_phrases.themes(said, 2)[0].weight < example_phrases.themes(said, 3)[0].weight
 
 
-def test_results_and_counts_do_not_hang_on_what_is_only_about_it(directory):
-    question = asked("holding on when he cant sleep at all", "holding on")
+def test_topics_do_not_affect_the_total(directory):
+    question = build_request("holding on when he cant sleep at all", "holding on")
 
     assert directory.search(question).total == 1
 

@@ -1,4 +1,4 @@
-"""A listing's words tell what kind of thing it is where nobody said so."""
+"""Inferring a listing's type from its text."""
 
 import pytest
 from hypothesis import given
@@ -17,12 +17,12 @@ from search.semantic import listing_kind, topics
         ("Little Acorns. Day nursery for children from nine months. Funded hours.", "childcare"),
     ],
 )
-def test_a_listing_reads_like_its_kind(text, told):
+def test_kind_is_inferred(text, told):
     assert told in listing_kind.infer_kinds(text)
 
 
 @pytest.mark.parametrize("text", ["Wheelchair Service. Repairs and new cushions.", "Appeals to the tribunal.", "", "?"])
-def test_what_is_none_of_them_reads_like_none(text):
+def test_other_text_has_no_kind(text):
     assert listing_kind.infer_kinds(text) == frozenset()
 
 
@@ -31,5 +31,5 @@ def test_no_text_raises(text):
     listing_kind.infer_kinds(text)
 
 
-def test_each_kind_is_made_of_things_that_are_known():
+def test_kinds_refer_to_known_topics():
     assert {row["thing"] for row in data_files.rows("things_by_kind.csv")} <= {*topics.names()}

@@ -1,4 +1,4 @@
-"""Which of the things that families ask for a text is about."""
+"""The topic classifiers."""
 
 import numpy as np
 import pytest
@@ -17,7 +17,7 @@ from search.training import topics, word_vectors
         ("he wants to take the bus to college by himself", "travel training"),
     ],
 )
-def test_a_text_is_about_a_thing_whatever_words_it_has(text, thing):
+def test_short_text_is_classified(text, thing):
     direction = embeddings.word_vector(text)
     assert direction is not None
 
@@ -27,11 +27,11 @@ def test_a_text_is_about_a_thing_whatever_words_it_has(text, thing):
     assert shares.sum() == pytest.approx(1)
 
 
-def test_every_thing_that_is_asked_for_is_known():
+def test_classifier_knows_every_training_topic():
     assert {*semantic_topics.names()} == {thing for thing, _, _ in word_vectors.texts()}
 
 
-def test_things_are_told_apart_by_what_was_said_of_each():
+def test_training_separates_topics():
     said = np.eye(3, dtype=np.float32)[[0, 0, 1, 1, 2, 2]]
 
     weights, bias = topics.train(said, np.array([0, 0, 1, 1, 2, 2]))
@@ -47,14 +47,14 @@ def test_things_are_told_apart_by_what_was_said_of_each():
         ("she holds it in all day then screams when we get home", "masking at school"),
     ],
 )
-def test_a_long_question_is_about_a_thing_that_no_word_of_it_names(text, thing):
+def test_long_query_is_classified_without_topic_words(text, thing):
     shares = long_query_topics.probabilities(text)
 
     assert semantic_topics.names()[int(shares.argmax())] == thing
     assert shares.sum() == pytest.approx(1, abs=1e-4)
 
 
-def test_what_else_helps_is_looked_for_too():
+def test_related_topics_get_some_weight():
     friendship = np.array([name == "friendship" for name in semantic_topics.names()], np.float32)
 
     shares = dict(zip(semantic_topics.names(), semantic_topics.with_related_topics(friendship), strict=True))
@@ -63,11 +63,13 @@ def test_what_else_helps_is_looked_for_too():
     assert sum(shares.values()) == pytest.approx(1)
 
 
-def test_a_reader_learns_what_tells_things_apart():
+def test_long_query_head_learns_nonlinear_boundary():
     meant = np.eye(4, dtype=np.float32)[[0, 1, 2, 3]].repeat(20, axis=0)
-    things_of = np.array([0, 1, 1, 0]).repeat(20)  # which no line parts
+    things_of = np.array([0, 1, 1, 0]).repeat(20)  # Two clusters per class.
 
     weights = training_long_query_topics.train(meant, things_of, steps=40)
 
-    between = np.maximum(long_query_topics.INPUT_SCALE * meant @ weights["between.weight"].T + weights["between.bias"], 0)
+    between = np.maximum(
+        long_query_topics.INPUT_SCALE * meant @ weights["between.weight"].T + weights["between.bias"], 0
+    )
     assert ((between @ weights["thing.weight"].T + weights["thing.bias"]).argmax(axis=1) == things_of).all()

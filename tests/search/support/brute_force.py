@@ -1,5 +1,4 @@
-"""What a search has to answer, found by looking at every document: slow, short, and by other means than the
-engines' (no index, no arrays). The engines are held against it."""
+"""A slow, simple reference implementation of search, with no index or arrays, to test the backends against."""
 
 from calendar import day_name
 from collections import Counter
@@ -40,7 +39,7 @@ def codes(document: SearchDocument, facet: str) -> frozenset[str]:
 
 
 def fits(document: SearchDocument, request: SearchRequest, leaving_out: str = "") -> bool:
-    """Whether it passes all that is hard, but for one facet's selection."""
+    """Return whether the document passes the hard filters, ignoring the facet `leaving_out`."""
     minimum, maximum = document.minimum_age, document.maximum_age
     if request.age is not None and not (minimum is None or minimum <= request.age):
         return False
@@ -48,7 +47,7 @@ def fits(document: SearchDocument, request: SearchRequest, leaving_out: str = ""
         return False
     if request.miles is not None and distance(document, request) > request.miles:
         return False
-    if not all(fits_wish(replace(document, told={}), demand, request) for demand in request.demands):
+    if not all(matches_preference(replace(document, told={}), demand, request) for demand in request.demands):
         return False
     return all(
         (all if facet == "access" else any)(code in codes(document, facet) for code in chosen)
@@ -57,8 +56,7 @@ def fits(document: SearchDocument, request: SearchRequest, leaving_out: str = ""
     )
 
 
-def fits_wish(document: SearchDocument, preference: Preference, request: SearchRequest) -> bool:
-    """Whether it lacks nothing of what is preferred, or demanded."""
+def matches_preference(document: SearchDocument, preference: Preference, request: SearchRequest) -> bool:
     if preference.within is not None:
         return distance(document, request) <= preference.within
     if preference.ages:
@@ -86,7 +84,7 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
 
 
 def is_on(document: SearchDocument, start: datetime, preference: Preference) -> bool:
-    """Whether any minute of the occurrence that is still to come, on the day it starts, is within the hours that are wished for."""
+    """Return whether any remaining minute of the occurrence, on its first day, is in the requested hours."""
     length = document.ends.get(start, start + timedelta(hours=1)) - start
     minutes = [start + timedelta(minutes=step) for step in range(length // timedelta(minutes=1))]
     left = [minute.time() for minute in minutes if minute >= dates.now() and minute.date() == start.date()]
@@ -94,7 +92,7 @@ def is_on(document: SearchDocument, start: datetime, preference: Preference) -> 
 
 
 def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving_out: str = "") -> list[SearchDocument]:
-    """All that answers, in no order."""
+    """Return the matching documents, unordered."""
     asked = analysis.query_terms(request.words)
     having = {document.id: set(chain(*texts(document))) for document in documents}
     full = [document for document in documents if having[document.id].issuperset(asked)]
@@ -119,43 +117,41 @@ def facets(documents: list[SearchDocument], request: SearchRequest) -> dict[str,
 
 
 def scores(documents: list[SearchDocument], request: SearchRequest) -> dict[str, float]:
-    """BM25 as FTS5 has it: the weighted occurrences in all fields saturate together."""
+    """Return FTS5's BM25 scores, in which the weighted frequencies of all fields saturate together."""
     fields = {document.id: texts(document) for document in documents}
     lengths = {document_id: sum(map(len, its)) for document_id, its in fields.items()}
     average = sum(lengths.values()) / (len(documents) or 1) or 1
     score: Counter[str] = Counter()
     for token in analysis.query_terms(request.words):
-        often = {
+        frequencies = {
             each: sum(w * f.count(token) for w, f in zip(WEIGHTS, its, strict=True)) for each, its in fields.items()
         }
-        number = sum(map(bool, often.values()))
-        rarity = max(log((len(documents) - number + 0.5) / (number + 0.5)), 0) or 1e-6
-        for each, times in often.items():
-            score[each] += (
-                rarity * times * 2.2 / (times + 1.2 * (0.25 + 0.75 * lengths[each] / average)) if times else 0
-            )
+        number = sum(map(bool, frequencies.values()))
+        idf = max(log((len(documents) - number + 0.5) / (number + 0.5)), 0) or 1e-6
+        for each, times in frequencies.items():
+            score[each] += idf * times * 2.2 / (times + 1.2 * (0.25 + 0.75 * lengths[each] / average)) if times else 0
     return score
 
 
-def standing(documents: list[SearchDocument], score: dict[str, float], today: date) -> dict[str, float]:
-    """What each result is worth beside its words and its distance."""
-    worth = {}
+def static_boosts(documents: list[SearchDocument], score: dict[str, float], today: date) -> dict[str, float]:
+    """Return each result's multiplier for dates, freshness and near-duplicates."""
+    boosts = {}
     for document in documents:
         age = (today - document.confirmed_on).days if document.confirmed_on else None
         soon = any(0 <= (moment.date() - today).days <= 14 for moment in document.occurrences)
-        worth[document.id] = (weights().soon if soon else 1) * (
+        boosts[document.id] = (weights().soon if soon else 1) * (
             1 if age is None else weights().fresh if age < 183 else weights().overdue if age >= 365 else 1
         )
     seen: set[int] = set()
-    for document in sorted(documents, key=lambda each: (-score[each.id] * worth[each.id], alphabetical(each))):
+    for document in sorted(documents, key=lambda each: (-score[each.id] * boosts[each.id], alphabetical(each))):
         keys = duplicates.keys(document)
-        worth[document.id] *= 1 if seen.isdisjoint(keys) else weights().twin
+        boosts[document.id] *= 1 if seen.isdisjoint(keys) else weights().twin
         seen.update(keys)
-    return worth
+    return boosts
 
 
 def next_start(document: SearchDocument, request: SearchRequest) -> float:
-    """The moment it is next on, on one of the days that were chosen; what has no such date to come stands after all others."""
+    """Return the next start on a selected day, or infinity if there is none."""
     chosen = {day for day in map(str.lower, day_name) if day in request.filters.get("day", ())}
     to_come = [start for start in document.occurrences if start >= dates.now()]
     on_them = [start for start in to_come if not chosen or day_name[start.weekday()].lower() in chosen]

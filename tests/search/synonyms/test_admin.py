@@ -1,4 +1,4 @@
-"""Editors write synonyms, see what they would change, publish them, and bring an earlier version back."""
+"""Editing, previewing, publishing and restoring synonyms in the admin."""
 
 import pytest
 from django.contrib.auth.models import Group
@@ -43,7 +43,7 @@ def test_an_editor_adds_a_group_sees_what_it_changes_and_publishes_it(client):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("published")
-def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
+def test_draft_changed_after_preview_is_not_published(client):
     editor = signed_in(client, "Editor")
     editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"})
     previewed = editor.get(reverse(PUBLISHING)).context_data["form"].initial
@@ -65,7 +65,7 @@ def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
         ("SWIMMING", "dip", "already has a synonym group"),
     ],
 )
-def test_a_group_that_would_not_do_what_the_editor_means_is_refused(client, term, same, told):
+def test_invalid_group_is_rejected(client, term, same, told):
     editor = signed_in(client, "Editor")
 
     answer = editor.post(reverse("synonyms:add"), {"term": term, "same": same})
@@ -74,13 +74,13 @@ def test_a_group_that_would_not_do_what_the_editor_means_is_refused(client, term
 
 
 @pytest.mark.usefixtures("published")
-def test_every_group_of_a_new_site_can_be_saved_as_it_is():
+def test_default_groups_are_valid():
     for group in SynonymGroup.objects.all():
         group.full_clean()
 
 
 @pytest.mark.usefixtures("published")
-def test_who_saves_a_group_is_told_that_it_is_only_a_draft(client):
+def test_saving_shows_draft_message(client):
     editor = signed_in(client, "Editor")
 
     added = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"}, follow=True)
@@ -105,7 +105,7 @@ def test_an_earlier_version_becomes_the_draft_again(client):
 @pytest.mark.usefixtures("published")
 @pytest.mark.parametrize("screen", [PUBLISHING, "synonym_publishing:versions", "synonyms:index"])
 @pytest.mark.parametrize("role", ["Governance officer", "Chair"])
-def test_others_may_not(client, role, screen):
+def test_other_roles_are_denied(client, role, screen):
     answer = signed_in(client, role).get(reverse(screen))
 
     assert answer.status_code in (302, 403)

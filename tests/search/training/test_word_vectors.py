@@ -1,4 +1,4 @@
-"""Words learn to mean what families and services mean by them."""
+"""Contrastive fine-tuning of word vectors."""
 
 import numpy as np
 
@@ -8,11 +8,11 @@ COT, CLINIC, BALL, TEAM, RARE = range(5)
 
 
 def directions() -> np.ndarray:
-    """Five words that English takes to have nothing to do with each other."""
+    """Return five orthogonal word vectors."""
     return np.eye(5, dtype=np.float32)
 
 
-def test_what_is_asked_for_turns_towards_what_is_offered_and_away_from_the_rest():
+def test_queries_move_towards_matching_descriptions():
     things = [([np.array([COT])], [np.array([CLINIC])]), ([np.array([BALL])], [np.array([TEAM])])]
 
     turned = word_vectors.train(directions(), things)
@@ -21,7 +21,7 @@ def test_what_is_asked_for_turns_towards_what_is_offered_and_away_from_the_rest(
     assert np.allclose(turned[RARE], directions()[RARE])
 
 
-def test_every_thing_is_asked_for_and_offered():
+def test_every_topic_has_queries_and_descriptions():
     asked, offered = set(), set()
     for thing, is_asked, _ in word_vectors.texts():
         (asked if is_asked else offered).add(thing)

@@ -1,4 +1,4 @@
-"""Which counts may be told: no small one, and none that gives a small one away."""
+"""Primary and secondary suppression."""
 
 import numpy as np
 from hypothesis import given
@@ -14,7 +14,7 @@ cubes = st.tuples(st.integers(1, 3), st.integers(1, 4), st.integers(1, 4)).flatm
 
 
 @given(cubes)
-def test_no_small_number_is_told(counts):
+def test_small_counts_are_suppressed(counts):
     whole = with_margins(counts)
 
     secret = suppression_mask(whole)
@@ -23,7 +23,7 @@ def test_no_small_number_is_told(counts):
 
 
 @given(cubes)
-def test_no_part_of_what_is_held_back_is_told(counts):
+def test_components_of_suppressed_totals_are_suppressed(counts):
     secret = suppression_mask(with_margins(counts))
 
     assert (secret >= secret[:1]).all()
@@ -31,35 +31,35 @@ def test_no_part_of_what_is_held_back_is_told(counts):
         assert (secret >= secret.take([-1], axis)).all()
 
 
-def gives_away(whole, secret, axis):
-    """Whether a line whose sum is told lacks a single number that is not 0, or a small number of people."""
+def is_derivable(whole, secret, axis):
+    """Return whether a line with a visible total hides a single non-zero cell, or a small sum."""
     lacking, is_told = (whole * secret).sum(axis=axis), ~secret.take(-1, axis)
     return (is_told & (lacking > 0) & ((secret.sum(axis=axis) == 1) | (lacking < MIN_PUBLISHED_COUNT))).any()
 
 
 @given(cubes)
-def test_no_line_lacks_so_little_that_the_others_give_it_away(counts):
+def test_suppressed_cells_cannot_be_derived(counts):
     whole = with_margins(counts)
 
-    assert not any(gives_away(whole, suppression_mask(whole), axis) for axis in range(1, whole.ndim))
+    assert not any(is_derivable(whole, suppression_mask(whole), axis) for axis in range(1, whole.ndim))
 
 
-def test_the_smallest_of_the_others_is_held_back_beside_a_single_small_one():
+def test_smallest_other_cell_is_suppressed_too():
     whole = with_margins(np.array([[3, 9, 6, 0]]))
 
     assert whole.tolist() == [[3, 9, 6, 0, 18]]
     assert suppression_mask(whole).tolist() == [[True, False, True, False, False]]
 
 
-def test_large_numbers_are_all_told():
+def test_large_counts_are_published():
     assert not suppression_mask(with_margins(np.array([[[5, 7], [9, 11]]]))).any()
 
 
 @given(cubes)
-def test_neither_a_year_nor_a_month_of_it_gives_the_other_away(counts):
+def test_years_and_months_do_not_reveal_each_other(counts):
     whole = with_margins(counts)
 
     secret = suppression_mask(whole, last_is_within=True)
 
-    assert not gives_away(whole, secret, -1)
-    assert not gives_away(whole[..., -1], secret[..., -1], -1)
+    assert not is_derivable(whole, secret, -1)
+    assert not is_derivable(whole[..., -1], secret[..., -1], -1)
