@@ -109,11 +109,13 @@ def _is_archive_with(data: bytes, member: str) -> bool:
 
 def _check_unpacked_size(members: list[zipfile.ZipInfo], *, is_word: bool) -> None:
     if sum(each.file_size for each in members) > limits.MAX_UNPACKED_BYTES:
-        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked")
+        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
     # Only Word files are parsed, and parsed XML takes many times its own size in memory.
     xml_size = sum(each.file_size for each in members if each.filename.endswith((".xml", ".rels")))
     if is_word and xml_size > limits.MAX_WORD_XML_BYTES:
-        raise LimitError(f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting")
+        raise LimitError(
+            f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting", code="too_much_text"
+        )
 
 
 def _opens_in_word(data: bytes) -> bool:

@@ -84,17 +84,20 @@ def read(text: bytes) -> PublishedMeeting:
         _check_html_size(root)
     except LimitError as error:
         raise UnreadableInputError(
-            f"The file {error}. Check that it is Modern.gov’s XML for a single meeting."
+            f"The file {error}. Check that it is Modern.gov’s XML for a single meeting.", code=error.code
         ) from error
     except (UnicodeDecodeError, ParseError, DefusedXmlException) as error:
         raise UnreadableInputError(
             f"This is not Modern.gov’s XML: {_describe_parse_error(error)}. Save the GetMeeting response as it is, without "
-            "opening it, and choose that file."
+            "opening it, and choose that file.",
+            code="invalid_xml",
         ) from error
     meeting = next(_find_all(root, "meeting"), root)
     number, day = _text(meeting, "meetingid"), _text(meeting, "meetingdate")
     if _parse_id(number) is None or not day:
-        raise UnreadableInputError("The file contains no meeting: it needs a meetingid and a meetingdate.")
+        raise UnreadableInputError(
+            "The file contains no meeting: it needs a meetingid and a meetingdate.", code="no_meeting"
+        )
     return PublishedMeeting(
         id=int(number),
         committee=_parse_id(_text(meeting, "committeeid")),
@@ -116,9 +119,11 @@ def outcome_of(resolution: str) -> Outcome | None:
 def _check_html_size(root: Element) -> None:
     tags = [text.count("<") for text in root.itertext()]
     if sum(tags) > limits.MAX_HTML_TAGS:
-        raise LimitError(f"has more than {limits.MAX_HTML_TAGS:,} HTML tags")
+        raise LimitError(f"has more than {limits.MAX_HTML_TAGS:,} HTML tags", code="too_many_tags")
     if max(tags, default=0) > limits.MAX_HTML_TAGS_PER_FIELD:
-        raise LimitError(f"has more than {limits.MAX_HTML_TAGS_PER_FIELD:,} HTML tags in one field")
+        raise LimitError(
+            f"has more than {limits.MAX_HTML_TAGS_PER_FIELD:,} HTML tags in one field", code="too_many_tags_in_field"
+        )
 
 
 def _describe_parse_error(error: Exception) -> str:
@@ -194,9 +199,11 @@ def _parse_date(text: str) -> date:
             except ValueError:
                 break
             if not _YEARS[0] <= day.year <= _YEARS[1]:
-                raise UnreadableInputError(f"“{text}” is in the year {day.year:04}: correct the year in the file.")
+                raise UnreadableInputError(
+                    f"“{text}” is in the year {day.year:04}: correct the year in the file.", code="implausible_year"
+                )
             return day
-    raise UnreadableInputError(f"“{text}” is not a date. Use a format like 18/06/2024.")
+    raise UnreadableInputError(f"“{text}” is not a date. Use a format like 18/06/2024.", code="invalid_date")
 
 
 def _parse_time(text: str) -> time:
@@ -210,4 +217,4 @@ def _parse_time(text: str) -> time:
     try:
         return time(hour, minute)
     except ValueError:
-        raise UnreadableInputError(f"“{text}” is not a time. Use a format like 2.00 pm.") from None
+        raise UnreadableInputError(f"“{text}” is not a time. Use a format like 2.00 pm.", code="invalid_time") from None

@@ -87,7 +87,7 @@ def read_layout(file: IO[bytes]) -> Layout:
     filters = {heading: cells for heading, cells in values.items() if _is_filter(cells)}
     columns = [heading for heading in values if heading not in filters]
     if not columns or not any(values.values()):
-        raise UnreadableInputError("The table has no figures.")
+        raise UnreadableInputError("The table has no figures.", code="no_figures")
     return Layout(columns, filters)
 
 
@@ -96,13 +96,15 @@ def read_extract(file: IO[bytes], *, column: str, filters: Mapping[str, str], pr
     with _open(file) as table:
         positions = _find_column(table, column)
         if table.columns[positions[0]] in TIME_AND_PLACE:
-            raise UnreadableInputError(f"“{column}” gives the time or place. Choose a column of figures.")
+            raise UnreadableInputError(
+                f"“{column}” gives the time or place. Choose a column of figures.", code="not_a_figure_column"
+            )
         extract = Extract(table.headings[positions[0]], dict(filters))
         duplicate = _read_rows(progress(_filter_rows(table, table, filters)), positions, extract)
     if duplicate:
-        raise UnreadableInputError(_describe_duplicate(file, extract, *duplicate))
+        raise UnreadableInputError(_describe_duplicate(file, extract, *duplicate), code="duplicate_rows")
     if not extract.observations:
-        raise UnreadableInputError(_describe_no_match(file, extract))
+        raise UnreadableInputError(_describe_no_match(file, extract), code="no_matching_rows")
     return extract
 
 
@@ -112,24 +114,31 @@ def parse_filters(expressions: Iterable[str]) -> dict[str, str]:
     for expression in expressions:
         column, equals, value = (part.strip() for part in expression.partition("="))
         if not (column and equals):
-            raise UnreadableInputError(f"Write the filter “{expression}” as COLUMN=VALUE.")
+            raise UnreadableInputError(f"Write the filter “{expression}” as COLUMN=VALUE.", code="invalid_filter")
         if filters.setdefault(column, value) != value:
-            raise UnreadableInputError(f"Give one value for “{column}”. Rows are never added up.")
+            raise UnreadableInputError(
+                f"Give one value for “{column}”. Rows are never added up.", code="repeated_filter"
+            )
     return filters
 
 
 @contextmanager
 def _open(file: IO[bytes]) -> Iterator[Table]:
     if file.seek(0, 2) > limits.MAX_INDICATOR_FILE_BYTES:
-        raise UnreadableInputError(f"The file is larger than {limits.format_size(limits.MAX_INDICATOR_FILE_BYTES)}.")
+        raise UnreadableInputError(
+            f"The file is larger than {limits.format_size(limits.MAX_INDICATOR_FILE_BYTES)}.", code="too_large"
+        )
     with open_table(file, expected=REQUIRED_COLUMNS, full_rows=True) as table:
         if missing := [column for column in REQUIRED_COLUMNS if column not in table.positions]:
             raise UnreadableInputError(
                 f"This is not a Department for Education data table: it has no {' or '.join(missing)} column. "
-                "Use a file from the “data” folder of a release on Explore Education Statistics."
+                "Use a file from the “data” folder of a release on Explore Education Statistics.",
+                code="missing_columns",
             )
         if repeated := sorted(table.repeated & TIME_AND_PLACE):
-            raise UnreadableInputError(f"The table has more than one {repeated[0]} column. Remove one.")
+            raise UnreadableInputError(
+                f"The table has more than one {repeated[0]} column. Remove one.", code="repeated_column"
+            )
         yield table
 
 
@@ -144,7 +153,9 @@ def _find_column(table: Table, name: str) -> list[int]:
     others = [column for column in table.positions if column not in TIME_AND_PLACE]
     similar = difflib.get_close_matches(key, others, n=MAX_EXAMPLES)
     names = _quote([table.headings[table.positions[column]] for column in similar or others])
-    raise UnreadableInputError(f"The table has no column “{name}”. {'Similar' if similar else 'Its'} columns: {names}.")
+    raise UnreadableInputError(
+        f"The table has no column “{name}”. {'Similar' if similar else 'Its'} columns: {names}.", code="unknown_column"
+    )
 
 
 def _filter_rows(table: Table, rows: Iterable[Row], filters: Mapping[str, str]) -> Iterator[Row]:
@@ -170,9 +181,11 @@ def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> t
         if first is not observation:
             return first, observation
         if len(found) > limits.MAX_INDICATOR_READINGS:
-            raise UnreadableInputError(f"More than {limits.MAX_INDICATOR_READINGS:,} rows match. Add a filter.")
+            raise UnreadableInputError(
+                f"More than {limits.MAX_INDICATOR_READINGS:,} rows match. Add a filter.", code="too_many_rows"
+            )
     if errors:
-        raise UnreadableInputError("\n".join(errors))
+        raise UnreadableInputError("\n".join(errors), code="invalid_rows")
     extract.observations = list(found.values())
     return None
 

@@ -93,10 +93,12 @@ def read_actions(file: IO[bytes], year: PlanYear) -> Preview:
             reader.preview.warnings.append(f"These lines are above the headings and are ignored: {lines}.")
         for count, row in enumerate(table, start=1):
             if count > limits.MAX_PLAN_IMPORT_ROWS:
-                raise UnreadableInputError(f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.")
+                raise UnreadableInputError(
+                    f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.", code="too_many_rows"
+                )
             reader.read(row)
     if not (reader.preview.actions or reader.preview.errors):
-        raise UnreadableInputError("The file has headings but no actions.")
+        raise UnreadableInputError("The file has headings but no actions.", code="no_rows")
     return reader.preview
 
 
@@ -107,11 +109,14 @@ def _find_columns(table: Table) -> dict[str, int]:
             if name in positions:
                 raise UnreadableInputError(
                     f"The columns “{table.headings[positions[name]]}” and “{table.headings[position]}” mean the same "
-                    "thing. Remove or rename one."
+                    "thing. Remove or rename one.",
+                    code="repeated_column",
                 )
             positions[name] = position
     if missing := [f"“{HEADINGS[name][0]}”" for name in REQUIRED if name not in positions]:
-        raise UnreadableInputError(f"These columns are missing: {', '.join(missing)}. Use the template’s headings.")
+        raise UnreadableInputError(
+            f"These columns are missing: {', '.join(missing)}. Use the template’s headings.", code="missing_columns"
+        )
     return positions
 
 

@@ -54,7 +54,7 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
                     _read_ndjson(_skip_bom(file)) if path.suffix.lower() in NDJSON_EXTENSIONS else _read_json(file)
                 )
     except OSError as error:
-        raise UnreadableInputError(f"{place}: {error.strerror or error}") from None
+        raise UnreadableInputError(f"{place}: {error.strerror or error}", code="cannot_open") from None
 
 
 def download_csv(address: str) -> bytes:
@@ -64,7 +64,7 @@ def download_csv(address: str) -> bytes:
 
 def _check_total_size(size: int) -> None:
     if size > limits.MAX_SERVICES_BYTES:
-        raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}")
+        raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}", code="too_large")
 
 
 def _is_csv(path: str) -> bool:
@@ -74,7 +74,7 @@ def _is_csv(path: str) -> bool:
 def _skip_bom(file: IO[bytes]) -> IO[bytes]:
     start = file.read(4)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        raise UnreadableInputError("it is UTF-16; save it as UTF-8")
+        raise UnreadableInputError("it is UTF-16; save it as UTF-8", code="bad_encoding")
     file.seek(len(codecs.BOM_UTF8) if start.startswith(codecs.BOM_UTF8) else 0)
     return file
 
@@ -115,18 +115,20 @@ def _find_prefix(file: IO[bytes]) -> str:
     """Return the JSON path of the rows. Reads the whole file, so that a malformed one yields no rows."""
     start = file.tell()
     if not file.read(1000).strip():
-        raise UnreadableInputError("it is empty")
+        raise UnreadableInputError("it is empty", code="empty")
     file.seek(start)
     try:
         prefix = bounded_json.find_records(file, ENVELOPES)
     except LimitError as error:
-        raise UnreadableInputError(f"it {error}") from None
+        raise UnreadableInputError(f"it {error}", code=error.code) from None
     except bounded_json.PARSE_ERRORS as error:
         if "trailing garbage" in str(error) and _is_ndjson(file, start):
-            raise UnreadableInputError("it has one JSON object per line; rename it to end in .ndjson") from None
-        raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}") from None
+            raise UnreadableInputError(
+                "it has one JSON object per line; rename it to end in .ndjson", code="json_lines"
+            ) from None
+        raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}", code="invalid_json") from None
     if prefix is None:
-        raise UnreadableInputError("it contains a single value, not services")
+        raise UnreadableInputError("it contains a single value, not services", code="no_services")
     return prefix
 
 
@@ -155,7 +157,7 @@ def _download_feed(base: str, buffer: IO[bytes]) -> None:
         records, has_pages = _rows_of(*page)
         if records is None and number == 1:
             # It may be an error page, which must not mark every listing as removed.
-            raise UnreadableInputError("its first page has no list of services")
+            raise UnreadableInputError("its first page has no list of services", code="no_services")
         lines = bytearray()
         for row in records or ():
             lines += _serialize_row(row) + b"\n"
@@ -169,7 +171,7 @@ def _download_feed(base: str, buffer: IO[bytes]) -> None:
             buffer.write(lines)
         if not has_pages:
             return
-    raise UnreadableInputError(f"it has more than {MAX_PAGES} pages")
+    raise UnreadableInputError(f"it has more than {MAX_PAGES} pages", code="too_many_pages")
 
 
 def _serialize_row(row: Any) -> bytes:
@@ -198,25 +200,25 @@ def _fetch_page(base: str, number: int) -> tuple[bytes, str] | None:
     try:
         body = _fetch(url)
     except _HTTPStatusError as error:
-        if error.code in (400, 404, 410) and number > 1:
+        if error.status in (400, 404, 410) and number > 1:
             return None
         raise
     body = body.removeprefix(codecs.BOM_UTF8)
     try:
         prefix = bounded_json.find_records(BytesIO(body), ENVELOPES)
     except LimitError as error:
-        raise UnreadableInputError(f"{url} {error}") from None
+        raise UnreadableInputError(f"{url} {error}", code=error.code) from None
     except bounded_json.PARSE_ERRORS as error:
-        raise UnreadableInputError(f"{url} is not JSON: {_describe_error(error)}") from None
+        raise UnreadableInputError(f"{url} is not JSON: {_describe_error(error)}", code="invalid_json") from None
     if prefix is None:
-        raise UnreadableInputError("a page contains a single value, not services")
+        raise UnreadableInputError("a page contains a single value, not services", code="no_services")
     return body, prefix
 
 
 class _HTTPStatusError(UnreadableInputError):
-    def __init__(self, address: str, code: int) -> None:
-        super().__init__(f"{address} returned HTTP {code}")
-        self.code = code
+    def __init__(self, address: str, status: int) -> None:
+        super().__init__(f"{address} returned HTTP {status}", code="http_error")
+        self.status = status
 
 
 def _fetch(url: str) -> bytes:
@@ -226,11 +228,11 @@ def _fetch(url: str) -> bytes:
             url, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=PAGE_TIMEOUT_SECONDS
         )
     except safe_http.RequestError as error:
-        raise UnreadableInputError(f"{url} cannot be read: {_describe_error(error)}") from None
+        raise UnreadableInputError(f"{url} cannot be read: {_describe_error(error)}", code=error.code) from None
     if response.status >= 300:
         raise _HTTPStatusError(url, response.status)
     if len(response.body) > limits.MAX_FEED_PAGE_BYTES:
-        raise UnreadableInputError(f"{url} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
+        raise UnreadableInputError(f"{url} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}", code="too_large")
     return response.body
 
 

@@ -27,6 +27,10 @@ _NAT64 = ipaddress.ip_network("64:ff9b::/96")
 class RequestError(Exception):
     """The request got no response."""
 
+    def __init__(self, message: str, code: str = "request_failed") -> None:
+        super().__init__(message)
+        self.code = code
+
 
 class ForbiddenURLError(RequestError):
     """The URL is invalid or points to a private network."""
@@ -85,7 +89,7 @@ def send_request(
     except ValueError:
         port = 0
     if parts.scheme not in PORTS or not parts.hostname or not port or parts.username is not None:
-        raise ForbiddenURLError("it is not an HTTP or HTTPS URL")
+        raise ForbiddenURLError("it is not an HTTP or HTTPS URL", code="invalid_url")
     ip = _resolve_public_ip(parts.hostname, port)
     target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
     connection = _connection(parts.scheme, parts.hostname, port, ip)
@@ -97,9 +101,11 @@ def send_request(
         content = _read_body(response, most) if method != "HEAD" else b""
         return Response(response.status, {name.lower(): value for name, value in response.getheaders()}, content)
     except ssl.SSLError as error:
-        raise RequestError(f"its certificate is not valid: {error.reason or error}"[:200]) from None
+        raise RequestError(
+            f"its certificate is not valid: {error.reason or error}"[:200], code="invalid_certificate"
+        ) from None
     except (OSError, HTTPException, ValueError) as error:
-        raise RequestError(str(error)[:200] or type(error).__name__) from None
+        raise RequestError(str(error)[:200] or type(error).__name__, code="connection_failed") from None
     finally:
         connection.close()
 
@@ -122,8 +128,8 @@ def follow_redirects(address: str, asked: Callable[[str], Response]) -> tuple[st
         try:
             address = urljoin(address, response.headers["location"])
         except ValueError:
-            raise RedirectError("it redirects to an invalid URL") from None
-    raise RedirectError(f"it redirects more than {MAX_REDIRECTS} times")
+            raise RedirectError("it redirects to an invalid URL", code="invalid_redirect") from None
+    raise RedirectError(f"it redirects more than {MAX_REDIRECTS} times", code="too_many_redirects")
 
 
 def _read_body(response: HTTPResponse, max_bytes: int) -> bytes:
@@ -162,9 +168,9 @@ def _resolve_public_ip(host: str, port: int) -> str:
     try:
         addresses = [str(entry[4][0]) for entry in socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)]
     except (OSError, UnicodeError):
-        raise RequestError(f"the host {host} was not found"[:200]) from None
+        raise RequestError(f"the host {host} was not found"[:200], code="host_not_found") from None
     if not addresses or not all(is_public(entry) for entry in addresses):
-        raise ForbiddenURLError("it points to a private network")
+        raise ForbiddenURLError("it points to a private network", code="private_network")
     return addresses[0]
 
 

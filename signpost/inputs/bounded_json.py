@@ -19,7 +19,7 @@ _DIGITS_TO_ZERO = bytes.maketrans(b"123456789", b"000000000")
 def _check_digits(data: bytes) -> None:
     """Reject a long run of digits. ijson's C parser crashes the process on an integer too long for `int()`."""
     if b"0" * (limits.MAX_JSON_DIGITS + 1) in data.translate(_DIGITS_TO_ZERO):
-        raise LimitError(f"has a number with more than {limits.MAX_JSON_DIGITS:,} digits")
+        raise LimitError(f"has a number with more than {limits.MAX_JSON_DIGITS:,} digits", code="number_too_long")
 
 
 class _RecordMeter:
@@ -33,7 +33,10 @@ class _RecordMeter:
     def read(self, size: int) -> bytes:
         # The parser asks for more only once it has reported everything in the previous buffer.
         if self.size > limits.MAX_JSON_RECORD_BYTES:
-            raise LimitError(f"has a record or value larger than {format_size(limits.MAX_JSON_RECORD_BYTES)}")
+            raise LimitError(
+                f"has a record or value larger than {format_size(limits.MAX_JSON_RECORD_BYTES)}",
+                code="record_too_large",
+            )
         data = self.file.read(size)
         self.size += len(data)
         # A number can span two reads.
@@ -63,11 +66,14 @@ def find_records(file: IO[bytes], envelopes: Collection[str] = ()) -> str | None
                 prefix, record_depth = f"{key}.item", 2
             depth += 1
             if depth > max_depth:
-                raise LimitError(f"is nested more than {max_depth:,} levels deep")
+                raise LimitError(f"is nested more than {max_depth:,} levels deep", code="too_deep")
             path_lengths.append(path_lengths[-1] + len(key))
             key = ""
             if path_lengths[-1] > limits.MAX_JSON_PATH_CHARACTERS:
-                raise LimitError(f"has nested keys longer than {limits.MAX_JSON_PATH_CHARACTERS:,} characters in total")
+                raise LimitError(
+                    f"has nested keys longer than {limits.MAX_JSON_PATH_CHARACTERS:,} characters in total",
+                    code="keys_too_long",
+                )
         else:
             key = ""
             if event in ("end_map", "end_array"):

@@ -18,7 +18,7 @@ from .limits import LimitError, format_size
 def read_stream(stream: IO[bytes], max_bytes: int) -> bytes:
     data = stream.read(max_bytes + 1)
     if len(data) > max_bytes:
-        raise LimitError(f"is larger than {format_size(max_bytes)}")
+        raise LimitError(f"is larger than {format_size(max_bytes)}", code="too_large")
     return data
 
 
@@ -45,7 +45,8 @@ def read_csv(
             if length > limits.MAX_CSV_ROW_CHARACTERS:
                 raise LimitError(
                     f"has more than {limits.MAX_CSV_ROW_CHARACTERS:,} characters in row {number}. "
-                    "Shorten that row, or check it for a missing quotation mark"
+                    "Shorten that row, or check it for a missing quotation mark",
+                    code="row_too_long",
                 )
             # Remove stray NULs only after measuring, or a line cut at the limit would pass for a whole one.
             yield line if strict else line.replace("\0", "")
@@ -53,7 +54,9 @@ def read_csv(
     for cells in csv.reader(measure_lines(), delimiter=delimiter, strict=strict, skipinitialspace=skip_initial_space):
         if len(cells) > limits.MAX_CSV_COLUMNS:
             if any(cells[limits.MAX_CSV_COLUMNS :]):
-                raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}")
+                raise LimitError(
+                    f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}", code="too_many_columns"
+                )
             del cells[limits.MAX_CSV_COLUMNS :]
         yield cells
         number, length = number + 1, 0
@@ -73,9 +76,9 @@ class _BoundedTreeBuilder(TreeBuilder):
         self.depth += 1
         self.elements += 1
         if self.depth > limits.MAX_XML_DEPTH:
-            raise LimitError(f"is nested more than {limits.MAX_XML_DEPTH} levels deep")
+            raise LimitError(f"is nested more than {limits.MAX_XML_DEPTH} levels deep", code="too_deep")
         if self.elements > limits.MAX_XML_ELEMENTS:
-            raise LimitError(f"has more than {limits.MAX_XML_ELEMENTS:,} XML elements")
+            raise LimitError(f"has more than {limits.MAX_XML_ELEMENTS:,} XML elements", code="too_many_elements")
         return super().start(tag, attrs)
 
     def end(self, tag: str, /) -> Element:
@@ -94,16 +97,16 @@ def parse_xml(text: str) -> Element:
 def check_front_matter(text: str) -> None:
     """Check YAML front matter before it is loaded. Also raises YAMLError."""
     if len(text) > limits.MAX_FRONT_MATTER_CHARACTERS:
-        raise LimitError(f"is longer than {limits.MAX_FRONT_MATTER_CHARACTERS:,} characters")
+        raise LimitError(f"is longer than {limits.MAX_FRONT_MATTER_CHARACTERS:,} characters", code="too_long")
     depth = aliases = 0
     for event in yaml.parse(text, Loader=yaml.SafeLoader):
         depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
         # Aliases of aliases expand exponentially.
         aliases += isinstance(event, yaml.AliasEvent)
         if depth > limits.MAX_YAML_DEPTH:
-            raise LimitError(f"is nested more than {limits.MAX_YAML_DEPTH} levels deep")
+            raise LimitError(f"is nested more than {limits.MAX_YAML_DEPTH} levels deep", code="too_deep")
         if aliases > limits.MAX_YAML_ALIASES:
-            raise LimitError(f"has more than {limits.MAX_YAML_ALIASES} YAML aliases")
+            raise LimitError(f"has more than {limits.MAX_YAML_ALIASES} YAML aliases", code="too_many_aliases")
 
 
 def parse_email(data: bytes) -> Message:
@@ -117,14 +120,17 @@ def parse_email(data: bytes) -> Message:
             parts += 1
             payload.depth = self.depth + 1
             if payload.depth > limits.MAX_EMAIL_DEPTH:
-                raise LimitError(f"is nested more than {limits.MAX_EMAIL_DEPTH} levels deep")
+                raise LimitError(f"is nested more than {limits.MAX_EMAIL_DEPTH} levels deep", code="too_deep")
             if parts > limits.MAX_EMAIL_PARTS:
-                raise LimitError(f"has more than {limits.MAX_EMAIL_PARTS:,} parts")
+                raise LimitError(f"has more than {limits.MAX_EMAIL_PARTS:,} parts", code="too_many_parts")
             super().attach(payload)
 
         def set_raw(self, name: str, value: str) -> None:
             if len(value) > limits.MAX_EMAIL_HEADER_CHARACTERS:
-                raise LimitError(f"has a header longer than {limits.MAX_EMAIL_HEADER_CHARACTERS:,} characters")
+                raise LimitError(
+                    f"has a header longer than {limits.MAX_EMAIL_HEADER_CHARACTERS:,} characters",
+                    code="header_too_long",
+                )
             super().set_raw(name, value)
 
     return message_from_bytes(data, BoundedMessage)

@@ -55,6 +55,10 @@ class LimitError(Exception):
     The message has no subject ("is larger than 10 MB"), so that the caller can name the file, page or row.
     """
 
+    def __init__(self, message: str, code: str = "limit_exceeded") -> None:
+        super().__init__(message)
+        self.code = code
+
 
 def format_size(size: int) -> str:
     """Format a limit for a message: "50 MB", or "1,000 bytes" if it is not a whole number of megabytes."""

@@ -33,7 +33,9 @@ def read_csv_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tuple
         nonlocal lines_read
         lines_read += 1
         if "\0" in line:
-            raise UnreadableInputError(f"Line {lines_read} is not text. Check that the file is a table. {SAVE_AS_CSV}")
+            raise UnreadableInputError(
+                f"Line {lines_read} is not text. Check that the file is a table. {SAVE_AS_CSV}", code="not_text"
+            )
         return line
 
     try:
@@ -49,10 +51,13 @@ def read_csv_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tuple
             row_start = lines_read + 1
     except csv.Error as error:
         raise UnreadableInputError(
-            f"Line {row_start} has a quotation mark that is not closed, or text after the closing one."
+            f"Line {row_start} has a quotation mark that is not closed, or text after the closing one.",
+            code="unmatched_quote",
         ) from error
     except UnicodeError as error:
-        raise UnreadableInputError(f"The file has characters that cannot be read. {SAVE_AS_CSV}") from error
+        raise UnreadableInputError(
+            f"The file has characters that cannot be read. {SAVE_AS_CSV}", code="bad_encoding"
+        ) from error
     finally:
         # Otherwise the wrapper would close the caller's file.
         if not file.closed:
@@ -80,7 +85,9 @@ def _detect_encoding(file: IO[bytes]) -> str:
     if is_utf_8 and not decoder.getstate()[0]:
         return "utf-8-sig"
     if has_utf_8:
-        raise UnreadableInputError(f"The file mixes UTF-8 with another character encoding. {SAVE_AS_CSV}")
+        raise UnreadableInputError(
+            f"The file mixes UTF-8 with another character encoding. {SAVE_AS_CSV}", code="mixed_encodings"
+        )
     return "cp1252"
 
 

@@ -35,7 +35,8 @@ def read_excel_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tup
         raise
     except Exception as error:  # openpyxl has no exception class of its own for a damaged file.
         raise UnreadableInputError(
-            "The file is damaged or is not an Excel workbook. Save it as .xlsx or “CSV UTF-8” and try again."
+            "The file is damaged or is not an Excel workbook. Save it as .xlsx or “CSV UTF-8” and try again.",
+            code="damaged_workbook",
         ) from error
 
 
@@ -43,7 +44,7 @@ def _check_unpacked_size(file: IO[bytes]) -> None:
     with zipfile.ZipFile(file) as archive:
         members = archive.infolist()
     if sum(member.file_size for member in members) > limits.MAX_UNPACKED_BYTES:
-        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked")
+        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
     # Only the sheets are streamed. Shared text and styles are held in memory.
     held = sum(
         member.file_size
@@ -51,7 +52,9 @@ def _check_unpacked_size(file: IO[bytes]) -> None:
         if member.filename.endswith(".xml") and not member.filename.startswith("xl/worksheets/")
     )
     if held > limits.MAX_WORKBOOK_TEXT_BYTES:
-        raise LimitError(f"has more than {format_size(limits.MAX_WORKBOOK_TEXT_BYTES)} of text and styles")
+        raise LimitError(
+            f"has more than {format_size(limits.MAX_WORKBOOK_TEXT_BYTES)} of text and styles", code="too_much_text"
+        )
 
 
 def _choose_sheet(sheets: list[Any], expected: Collection[str]) -> Any:
@@ -63,7 +66,8 @@ def _choose_sheet(sheets: list[Any], expected: Collection[str]) -> Any:
     if len(best) > 1 and max(scores):
         names = ", ".join(f"“{sheet.title}”" for sheet in best)
         raise UnreadableInputError(
-            f"The workbook has more than one sheet with these columns: {names}. Save each as a separate file."
+            f"The workbook has more than one sheet with these columns: {names}. Save each as a separate file.",
+            code="ambiguous_sheet",
         )
     return best[0]
 
@@ -73,12 +77,12 @@ def _read_sheet(sheet: Any) -> Iterator[list[str]]:
     sheet.reset_dimensions()
     for number, row in enumerate(sheet.iter_rows(), start=1):
         if number > MAX_EXCEL_ROWS:
-            raise LimitError(f"has more than {MAX_EXCEL_ROWS:,} rows")
+            raise LimitError(f"has more than {MAX_EXCEL_ROWS:,} rows", code="too_many_rows")
         cells = [_format_cell(cell) for cell in row]
         while cells and not cells[-1]:
             cells.pop()
         if len(cells) > limits.MAX_CSV_COLUMNS:
-            raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}")
+            raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}", code="too_many_columns")
         yield cells
 
 

@@ -45,7 +45,7 @@ class Table:
         filled = ((line, cells) for line, cells in stripped if any(cells))
         first_rows = list(islice(filled, MAX_ROWS_BEFORE_HEADINGS))
         if not first_rows:
-            raise UnreadableInputError("The file is empty.")
+            raise UnreadableInputError("The file is empty.", code="empty")
         start = max(range(len(first_rows)), key=lambda index: count_expected(first_rows[index][1], expected))
         self.heading_line, headings = first_rows[start]
         self.skipped_lines = [line for line, _ in first_rows[:start]]
@@ -74,11 +74,13 @@ class Table:
                     else "Put quotation marks around any value that contains a comma or semicolon."
                 )
                 raise UnreadableInputError(
-                    f"Line {line} has {len(cells)} cells but there are {width} headings. {advice}"
+                    f"Line {line} has {len(cells)} cells but there are {width} headings. {advice}",
+                    code="too_many_cells",
                 )
             elif len(cells) < width and self._full_rows:
                 raise UnreadableInputError(
-                    f"Line {line} has {len(cells)} cells but there are {width} headings. The file may be incomplete."
+                    f"Line {line} has {len(cells)} cells but there are {width} headings. The file may be incomplete.",
+                    code="too_few_cells",
                 )
             else:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions)
@@ -98,7 +100,8 @@ def open_table(file: IO[bytes], *, expected: Collection[str] = (), full_rows: bo
     signature = file.read(4)
     if signature == OLD_EXCEL_SIGNATURE:
         raise UnreadableInputError(
-            "The file is in an old Office format or has a password. Save it as .xlsx or “CSV UTF-8” and try again."
+            "The file is in an old Office format or has a password. Save it as .xlsx or “CSV UTF-8” and try again.",
+            code="unsupported_format",
         )
     is_workbook = signature == ZIP_SIGNATURE
     read_rows = read_excel_rows if is_workbook else read_csv_rows
@@ -106,4 +109,4 @@ def open_table(file: IO[bytes], *, expected: Collection[str] = (), full_rows: bo
         with closing(read_rows(file, expected)) as rows:
             yield Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows)
     except LimitError as error:
-        raise UnreadableInputError(f"The file {error}.") from error
+        raise UnreadableInputError(f"The file {error}.", code=error.code) from error

@@ -104,9 +104,11 @@ def read_file(file: Path) -> Iterator[dict[str, str]]:
         text = bounded_readers.read_file(file, limits.MAX_GOVERNANCE_IMPORT_BYTES).decode("utf-8-sig")
         yield from read(io.StringIO(text, newline=""))
     except LimitError as error:
-        raise UnreadableInputError(f"The file {error}. Split it and import each part.") from error
+        raise UnreadableInputError(f"The file {error}. Split it and import each part.", code=error.code) from error
     except UnicodeDecodeError as error:
-        raise UnreadableInputError("The file is not in UTF-8. Save it as “CSV UTF-8” and try again.") from error
+        raise UnreadableInputError(
+            "The file is not in UTF-8. Save it as “CSV UTF-8” and try again.", code="bad_encoding"
+        ) from error
 
 
 def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
@@ -123,15 +125,18 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
         if missing := [name for name in REQUIRED_HEADINGS if name not in headings]:
             raise UnreadableInputError(
                 f"The first line must name the columns; missing: {', '.join(missing)}. "
-                f"The columns are: {', '.join(HEADINGS)}."
+                f"The columns are: {', '.join(HEADINGS)}.",
+                code="missing_columns",
             )
         if not _is_text("".join(headings)):
-            raise UnreadableInputError(f"The first line {_INVALID_CHARACTER_MESSAGE}")
+            raise UnreadableInputError(f"The first line {_INVALID_CHARACTER_MESSAGE}", code="invalid_character")
         for number, cells in enumerate(reader, start=2):
             if not _is_text("".join(cells)):
-                raise UnreadableInputError(f"Line {number} {_INVALID_CHARACTER_MESSAGE}")
+                raise UnreadableInputError(f"Line {number} {_INVALID_CHARACTER_MESSAGE}", code="invalid_character")
             if any(len(cell) > MAX_CELL_LENGTH for cell in cells):
-                raise UnreadableInputError(f"Line {number} has a cell with more than {MAX_CELL_LENGTH:,} characters.")
+                raise UnreadableInputError(
+                    f"Line {number} has a cell with more than {MAX_CELL_LENGTH:,} characters.", code="cell_too_long"
+                )
             if any(map(str.strip, cells)):
                 by_heading = dict(zip(headings, map(str.strip, cells), strict=False))
                 values = {name: by_heading.get(name, "") for name in headings if name in HEADINGS}
@@ -140,11 +145,12 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
                     EXTRA_CELLS: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
                 }
     except LimitError as error:
-        raise UnreadableInputError(f"The file {error}.") from error
+        raise UnreadableInputError(f"The file {error}.", code=error.code) from error
     except csv.Error as error:
         raise UnreadableInputError(
             f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or unmatched. "
-            "Save it from your spreadsheet as “CSV UTF-8” and try again."
+            "Save it from your spreadsheet as “CSV UTF-8” and try again.",
+            code="invalid_csv",
         ) from error
 
 
@@ -289,7 +295,7 @@ def parse_row(values: dict[str, str]) -> Row:
 
 def _save_row(row: Row, *, by: Actor) -> bool:
     """Save the row and return whether it was new. Raises ActionError if it conflicts with an existing decision."""
-    existing = Decision.objects.standing().filter(
+    existing = Decision.objects.current().filter(
         basis=Basis.IMPORTED, body=row.body, title=row.title, source=row.source
     )
     for decision in existing.filter(decided_on=row.decided_on, minute_number=row.minute_number):

@@ -218,7 +218,7 @@ class _PlanBuilder:
         """Save plan rows. Raises UnreadableInputError if a newer plan has replaced this one."""
         with batch_transaction():
             if not ImportPlan.objects.select_for_update().filter(pk=self.plan.pk).exists():
-                raise UnreadableInputError(SUPERSEDED_MESSAGE)
+                raise UnreadableInputError(SUPERSEDED_MESSAGE, code="superseded")
             PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
 
     def _flush_errors(self) -> None:

@@ -127,7 +127,8 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
         if "name" not in known.values():
             raise UnmappedColumnsError(
                 "the column that contains the listing name has not been chosen. Map the columns in the "
-                "admin, under Local Offer, Data sharing, Imports"
+                "admin, under Local Offer, Data sharing, Imports",
+                code="unmapped_columns",
             )
         for number, cells in enumerate(lines, start=1):
             service = TableRow(_build_service(dict(zip(headings, cells, strict=False)), known, source, number))
@@ -180,7 +181,9 @@ def _open_text(file: IO[bytes]) -> _TextReader:
     file.seek(start)
     if encoding != "utf-16":
         if b"\0" in file.readline(limits.MAX_CSV_ROW_CHARACTERS):
-            raise UnreadableInputError("it is not a CSV file. In your spreadsheet, choose “Save as”, then “CSV UTF-8”")
+            raise UnreadableInputError(
+                "it is not a CSV file. In your spreadsheet, choose “Save as”, then “CSV UTF-8”", code="not_csv"
+            )
         file.seek(start)
         encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
     file.seek(start)
@@ -219,7 +222,7 @@ def _read_rows(text: io.TextIOWrapper, delimiter: str) -> Iterator[list[str]]:
     try:
         yield from bounded_readers.read_csv(bounded_readers.read_csv_lines(text), delimiter=delimiter)
     except LimitError as error:
-        raise UnreadableInputError(f"it {error}") from None
+        raise UnreadableInputError(f"it {error}", code=error.code) from None
 
 
 def _widths(lines: list[str], mark: str) -> list[int]:
@@ -228,7 +231,7 @@ def _widths(lines: list[str], mark: str) -> list[int]:
 
 def _headings(first: Cells | None) -> list[str]:
     if first is None:
-        raise UnreadableInputError("it is empty")
+        raise UnreadableInputError("it is empty", code="empty")
     headings: list[str] = []
     for number, cell in enumerate(first, start=1):
         named = " ".join(cell.split())[:100] or f"Column {number}"

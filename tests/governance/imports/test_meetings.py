@@ -204,14 +204,14 @@ def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere,
 
 @pytest.mark.parametrize("year", ["0001", "9999"])
 def test_implausible_year_is_rejected(year):
-    with pytest.raises(UnreadableInputError, match="correct the year in the file"):
+    with raises_code(UnreadableInputError, "implausible_year"):
         moderngov.read(GET_MEETING.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
 def test_overlong_meeting_id_is_rejected():
     number = str(moderngov.read(GET_MEETING).id).encode()
 
-    with pytest.raises(UnreadableInputError, match="contains no meeting"):
+    with raises_code(UnreadableInputError, "no_meeting"):
         moderngov.read(GET_MEETING.replace(number, b"9" * 30))
 
 

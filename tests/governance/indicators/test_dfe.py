@@ -11,6 +11,7 @@ from governance.indicators.periods import Period, parse_period
 from governance.indicators.values import parse_value
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.governance.indicators.tables import BRISTOL, PUBLISHED, row, table
 
 
@@ -106,7 +107,7 @@ def test_a_truncated_download_is_refused():
     data = (PUBLISHED / "caseload.csv").read_bytes()
     truncated = io.BytesIO(data[: data.index(b",3477,") + len(b",34")])
 
-    with pytest.raises(UnreadableInputError, match="may be incomplete"):
+    with raises_code(UnreadableInputError, "too_few_cells"):
         dfe.read_extract(truncated, column="ehcplans", filters={"breakdown": "All EHC plans"})
 
 

@@ -636,7 +636,7 @@ def test_unread_referral_triggers_reminders(
     assert [message.to for message in mail.outbox] == [[moderator.email]]
     first = text(parse_html(signed_in(moderator).get("/admin/")))
     assert "1 comment referred to safeguarding: read now" in first
-    assert "speak of danger" not in text(parse_html(signed_in(editor).get("/admin/")))
+    assert "referred to safeguarding" not in text(parse_html(signed_in(editor).get("/admin/")))
 
     with django_capture_on_commit_callbacks(execute=True):
         assert send_safeguarding_reminders(now=timezone.now()) == 0
@@ -646,7 +646,7 @@ def test_unread_referral_triggers_reminders(
     assert DANGER not in mail.outbox[-1].body
     respond.acknowledge(comment=comment, by=moderator)
     assert send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5)) == 0
-    assert "speak of danger" not in text(parse_html(signed_in(moderator).get("/admin/")))
+    assert "referred to safeguarding" not in text(parse_html(signed_in(moderator).get("/admin/")))
 
 
 def test_withdrawal_does_not_erase_a_referred_comment(client: Client) -> None:

@@ -12,6 +12,7 @@ import pytest
 from localoffer.imports import sources
 from localoffer.lib import safe_http
 from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.localoffer.support.feeds import a_service, run
 from tests.localoffer.support.local_server import serving
 
@@ -149,7 +150,7 @@ def test_error_page_marks_nothing_as_removed(serve: Any) -> None:
     "address", ["http://127.0.0.1:9/api", "http://169.254.169.254/latest", "http://[::1]/feed.csv"]
 )
 def test_private_network_urls_are_rejected(address: str) -> None:
-    with pytest.raises(UnreadableInputError, match="private network"):
+    with raises_code(UnreadableInputError, "private_network"):
         list(sources.rows(address))
 
 
@@ -160,7 +161,7 @@ def test_redirects_are_followed_except_to_private_networks(monkeypatch: pytest.M
         server.bodies["/new/services?page=1"] = json.dumps([a_service("One")]).encode()
         assert names(sources.rows(f"{server.address}/api")) == ["One"]
         server.answers["/api/services?page=1"] = (302, {"Location": "http://10.0.0.1/admin"})
-        with pytest.raises(UnreadableInputError, match="private network"):
+        with raises_code(UnreadableInputError, "private_network"):
             list(sources.rows(f"{server.address}/api"))
 
 

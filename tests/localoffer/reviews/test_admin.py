@@ -189,7 +189,7 @@ def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: 
     editor.post(mend, {"address": "new@knots.example"})
 
     assert mail.outbox[-1].to == ["new@knots.example"]
-    assert not any("came back" in line for line in dashboard_links(editor))
+    assert not any("bounced email" in line for line in dashboard_links(editor))
 
 
 def test_review_views_require_permission(clubs: ReviewRequest) -> None:

@@ -7,6 +7,7 @@ import pytest
 
 from signpost.inputs import bounded_json, bounded_readers, limits
 from signpost.inputs.limits import MB, LimitError
+from tests.errors import raises_code
 
 
 @pytest.fixture
@@ -25,32 +26,32 @@ def test_a_stream_is_read_up_to_its_limit_and_no_further():
 
 
 @pytest.mark.parametrize(
-    ("start", "filler", "message"),
+    ("start", "filler", "code"),
     [
-        (b"", b"[", "nested more than"),
-        (b'[{"name": "', b"a", "larger than 1 MB"),
-        (b'{"contents": [{"tags": [', b'"many small values",', "larger than 1 MB"),
-        (b'[{"age": ', b"1", "digits"),
+        (b"", b"[", "too_deep"),
+        (b'[{"name": "', b"a", "record_too_large"),
+        (b'{"contents": [{"tags": [', b'"many small values",', "record_too_large"),
+        (b'[{"age": ', b"1", "number_too_long"),
     ],
 )
-def test_json_reading_stops_at_a_limit(small_records, start, filler, message):
+def test_json_reading_stops_at_a_limit(small_records, start, filler, code):
     file = io.BytesIO(start + filler * (4 * MB // len(filler)))
 
-    with pytest.raises(LimitError, match=message):
+    with raises_code(LimitError, code):
         bounded_json.find_records(file, ["contents"])
 
     assert file.tell() < 2 * MB
 
 
 def test_long_keys_cannot_multiply_with_depth():
-    with pytest.raises(LimitError, match="nested keys"):
+    with raises_code(LimitError, "keys_too_long"):
         bounded_json.parse_record(b'{"' + b"k" * 100_000 + b'":' + b"[" * 900 + b"]" * 900 + b"}")
 
 
 def test_a_long_number_is_found_across_two_reads():
     data = b"[" + b" " * (bounded_json.BUFFER_BYTES - 3_000) + b"1" * 6_000 + b"]"
 
-    with pytest.raises(LimitError, match="digits"):
+    with raises_code(LimitError, "number_too_long"):
         bounded_json.find_records(io.BytesIO(data))
 
 
@@ -79,15 +80,15 @@ def test_only_filled_columns_count_towards_the_column_limit():
 
 
 @pytest.mark.parametrize(
-    ("line", "message"),
+    ("line", "code"),
     [
-        (b"Content-Type: message/rfc822\n\n", "nested more than"),
-        (b"--x\n\npart\n", "parts"),
-        (b" ;;;;;;;;;;;;;;;;;;;;\n", "header longer than"),
+        (b"Content-Type: message/rfc822\n\n", "too_deep"),
+        (b"--x\n\npart\n", "too_many_parts"),
+        (b" ;;;;;;;;;;;;;;;;;;;;\n", "header_too_long"),
     ],
 )
-def test_an_email_with_too_much_structure_is_rejected(line, message):
-    start = b"" if message.startswith("nested") else b"Content-Type: multipart/report; boundary=x\n"
+def test_an_email_with_too_much_structure_is_rejected(line, code):
+    start = b"" if code == "too_deep" else b"Content-Type: multipart/report; boundary=x\n"
 
-    with pytest.raises(LimitError, match=message):
+    with raises_code(LimitError, code):
         bounded_readers.parse_email(start + line * 2_000)

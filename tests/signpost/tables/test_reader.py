@@ -7,6 +7,7 @@ from openpyxl import Workbook
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.reader import open_table
+from tests.errors import raises_code
 
 TEXT = 'Title,Due date\r\n"Café, £5",2025-03-13\r\n'
 
@@ -70,17 +71,28 @@ def test_reports_repeated_headings_and_leaves_the_file_open():
         (b'Title,Due date\n"a,b\n"c",d\n', "Line 2 has a quotation mark"),
         (b"Title,Due date\na,b\nc,d,e\n", "Line 3 has 3 cells"),
         (b"Title,Due date\nc,d,\na,b\n", "Line 2 has 3 cells"),
-        (b"\n,,\n", "empty"),
         (b"%PDF\n\0\0", "Line 2 is not text"),
-        (TEXT.encode() + TEXT.encode("cp1252"), "mixes UTF-8"),
-        (b"PK\x03\x04 and no more", "damaged"),
-        (b"\xd0\xcf\x11\xe0", "old Office format"),
         (b"a," * limits.MAX_CSV_COLUMNS + b"a", "more than 500 columns"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_rejects_a_file_that_cannot_be_read(data, message):
+def test_error_names_the_line_or_limit(data, message):
     with pytest.raises(UnreadableInputError, match=message):
+        read(data)
+
+
+@pytest.mark.parametrize(
+    ("data", "code"),
+    [
+        (b"\n,,\n", "empty"),
+        (TEXT.encode() + TEXT.encode("cp1252"), "mixed_encodings"),
+        (b"PK\x03\x04 and no more", "damaged_workbook"),
+        (b"\xd0\xcf\x11\xe0", "unsupported_format"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_rejects_a_file_that_cannot_be_read(data, code):
+    with raises_code(UnreadableInputError, code):
         read(data)
 
 
