@@ -14,18 +14,18 @@ mkdirSync(out, { recursive: true });
 const { css } = sass.compile(join(here, "scss", "site.scss"), {
   loadPaths: [join(here, "node_modules")],
   style: "compressed",
-  charset: false, // its byte order mark would spoil the first rule, which follows our comment
+  charset: false, // a byte order mark after our licence comment would break the first rule
   quietDeps: true,
 });
 if (css.includes("@font-face") || css.includes("GDS Transport") || css.includes("crest")) {
-  throw new Error("The stylesheet holds something that only GOV.UK may use.");
+  throw new Error("The stylesheet contains a font or crest that only GOV.UK may use.");
 }
 writeFileSync(
   join(out, "site.css"),
   '@charset "UTF-8";\n/*! Contains govuk-frontend, (c) Crown copyright, MIT licence: see LICENCE-govuk-frontend.txt */\n' + css + "\n",
 );
 
-// The map of the minified file is not shipped, so its address goes too.
+// The source map is not shipped, so remove its URL.
 const script = readFileSync(join(govuk, "dist", "govuk", "govuk-frontend.min.js"), "utf8");
 writeFileSync(
   join(out, "govuk-frontend.min.js"),

@@ -14,7 +14,7 @@
     return isNew ? new window[name](...values) : window[name](...values);
   };
 
-  const start = {
+  const initialisers = {
     chooser,
     date: (element, options) => window.initDateChooser(element.dataset.of, options),
     datetime: (element, options) => window.initDateTimeChooser(element.dataset.of, options),
@@ -23,18 +23,18 @@
     "multiple-chooser-panel": (element, options) => new window.MultipleChooserPanel(options),
   };
 
-  const startAllWithin = (root) => {
+  const initWidgets = (root) => {
     for (const element of root.querySelectorAll("[data-starts]")) {
       const { starts, options } = element.dataset;
       element.removeAttribute("data-starts");
-      start[starts](element, options && JSON.parse(options));
+      initialisers[starts](element, options && JSON.parse(options));
     }
   };
 
   new MutationObserver((changes) => {
     for (const change of changes) {
       for (const node of change.addedNodes) {
-        if (node.parentElement) startAllWithin(node.parentElement);
+        if (node.parentElement) initWidgets(node.parentElement);
       }
     }
   }).observe(document, { childList: true, subtree: true });
@@ -42,7 +42,7 @@
   // The rich text editor updates its form field 250 ms after the last key, so saving sooner would lose text.
   // Update the field on submit instead. The editor's own `saveState` does nothing while comments are enabled.
   // Comment positions are marked with inline styles, which must not be saved.
-  const write = (field) => {
+  const syncField = (field) => {
     const content = window.Draftail.serialiseEditorStateToRaw(field.draftailEditor.getEditorState());
     for (const block of content?.blocks ?? []) {
       block.inlineStyleRanges = block.inlineStyleRanges.filter(({ style }) => !style.startsWith("COMMENT-"));
@@ -53,7 +53,7 @@
   document.addEventListener(
     "submit",
     ({ target }) => {
-      for (const field of target.elements) if (field.draftailEditor) write(field);
+      for (const field of target.elements) if (field.draftailEditor) syncField(field);
     },
     { capture: true },
   );

@@ -1,7 +1,7 @@
-// Suggestions under a search box, after the combobox pattern of WAI-ARIA 1.2. Without this script the box is
-// an ordinary form field. Nothing that is typed leaves the site, and nothing is kept.
-const WAIT = 120; // milliseconds after the last key
-const SHORTEST = 2;
+// Search suggestions, following the WAI-ARIA 1.2 combobox pattern. Without this script the input is an ordinary
+// form field. Nothing typed leaves the site or is stored.
+const DEBOUNCE_MS = 120; // milliseconds after the last key
+const MIN_LENGTH = 2;
 
 function enhance(input) {
   const list = document.createElement("ul");
@@ -29,25 +29,25 @@ function enhance(input) {
     input.setAttribute(name, value);
   }
 
-  let typed = input.value;
-  let chosen = -1;
+  let query = input.value;
+  let selectedIndex = -1;
   let timer = 0;
-  let asking = new AbortController();
+  let controller = new AbortController();
 
   function close() {
     list.hidden = true;
     list.replaceChildren();
-    chosen = -1;
+    selectedIndex = -1;
     input.setAttribute("aria-expanded", "false");
     input.removeAttribute("aria-activedescendant");
     status.textContent = "";
   }
 
-  function choose(position) {
+  function selectOption(position) {
     const options = [...list.children];
-    options[chosen]?.setAttribute("aria-selected", "false");
-    chosen = position;
-    const option = options[chosen];
+    options[selectedIndex]?.setAttribute("aria-selected", "false");
+    selectedIndex = position;
+    const option = options[selectedIndex];
     if (option) {
       option.setAttribute("aria-selected", "true");
       option.scrollIntoView({ block: "nearest" });
@@ -55,25 +55,25 @@ function enhance(input) {
       input.value = option.dataset.text;
     } else {
       input.removeAttribute("aria-activedescendant");
-      input.value = typed;
+      input.value = query;
     }
   }
 
-  function take(option) {
+  function submitOption(option) {
     input.value = option.dataset.text;
     close();
     input.form.requestSubmit();
   }
 
-  function show(found) {
-    if (!found.length) {
+  function show(suggestions) {
+    if (!suggestions.length) {
       close();
       return;
     }
     list.replaceChildren(
-      ...found.map(({ text }, at) => {
+      ...suggestions.map(({ text }, index) => {
         const option = document.createElement("li");
-        option.id = `${list.id}-${at}`;
+        option.id = `${list.id}-${index}`;
         option.className = "suggestions__option";
         option.dataset.text = text;
         option.setAttribute("role", "option");
@@ -82,68 +82,68 @@ function enhance(input) {
         return option;
       }),
     );
-    chosen = -1;
+    selectedIndex = -1;
     input.removeAttribute("aria-activedescendant");
     list.hidden = false;
     input.setAttribute("aria-expanded", "true");
-    status.textContent = `${found.length} suggestion${found.length === 1 ? "" : "s"}. Use up and down arrows to choose one.`;
+    status.textContent = `${suggestions.length} suggestion${suggestions.length === 1 ? "" : "s"}. Use up and down arrows to choose one.`;
   }
 
-  async function ask() {
-    asking.abort();
-    asking = new AbortController();
+  async function fetchSuggestions() {
+    controller.abort();
+    controller = new AbortController();
     try {
-      const address = `${input.dataset.suggestions}?${new URLSearchParams({ q: typed })}`;
-      const answer = await fetch(address, { signal: asking.signal, headers: { Accept: "application/json" } });
-      const { suggestions } = await answer.json();
+      const url = `${input.dataset.suggestions}?${new URLSearchParams({ q: query })}`;
+      const response = await fetch(url, { signal: controller.signal, headers: { Accept: "application/json" } });
+      const { suggestions } = await response.json();
       if (document.activeElement === input) {
         show(suggestions);
       }
     } catch {
-      close(); // suggestions are a convenience: without them the search goes on as ever
+      close(); // search still works without suggestions
     }
   }
 
   input.addEventListener("input", () => {
-    typed = input.value;
+    query = input.value;
     clearTimeout(timer);
-    if (typed.trim().length < SHORTEST) {
-      asking.abort();
+    if (query.trim().length < MIN_LENGTH) {
+      controller.abort();
       close();
     } else {
-      timer = setTimeout(ask, WAIT);
+      timer = setTimeout(fetchSuggestions, DEBOUNCE_MS);
     }
   });
   input.addEventListener("keydown", (event) => {
     const last = list.children.length - 1;
     if (event.key === "Escape" && !list.hidden) {
       event.preventDefault();
-      input.value = typed;
+      input.value = query;
       close();
     } else if (event.key === "ArrowDown" && last >= 0) {
       event.preventDefault();
-      choose(chosen === last ? -1 : chosen + 1);
-    } else if (event.key === "ArrowDown" && typed.trim().length >= SHORTEST) {
-      ask();
+      selectOption(selectedIndex === last ? -1 : selectedIndex + 1);
+    } else if (event.key === "ArrowDown" && query.trim().length >= MIN_LENGTH) {
+      fetchSuggestions();
     } else if (event.key === "ArrowUp" && last >= 0) {
       event.preventDefault();
-      choose(chosen === -1 ? last : chosen - 1);
-    } else if (event.key === "Enter" && chosen >= 0) {
+      selectOption(selectedIndex === -1 ? last : selectedIndex - 1);
+    } else if (event.key === "Enter" && selectedIndex >= 0) {
       event.preventDefault();
-      take(list.children[chosen]);
+      submitOption(list.children[selectedIndex]);
     }
   });
-  // A press on the list must not take the focus away before the click arrives.
+  // Keep focus on the input, or blur would close the list before the click event.
   list.addEventListener("mousedown", (event) => event.preventDefault());
   list.addEventListener("click", (event) => {
     const option = event.target.closest("[role=option]");
     if (option) {
-      take(option);
+      submitOption(option);
     }
   });
   input.addEventListener("blur", () => {
     clearTimeout(timer);
-    asking.abort();
+    controller.abort();
     close();
   });
   input.form.addEventListener("submit", close);

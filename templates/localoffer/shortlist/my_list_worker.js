@@ -1,23 +1,23 @@
-// Shows the copy of My list that localoffer/static/localoffer/my-list.js keeps, when there is no connection. Its scope is
-// the address of My list: browsers tell it of no other page that somebody opens.
+// Serves the copy of My list cached by localoffer/static/localoffer/my-list.js when offline. The worker's scope is
+// the My list URL, so it sees no other page that the user opens.
 const MY_LIST = self.registration.scope;
-const COPY = "my-list";
-const KEPT_FOR = {{ kept_for }}; // milliseconds: as long as the list itself
+const CACHE_NAME = "my-list";
+const MAX_AGE = {{ kept_for }}; // milliseconds: as long as the list itself
 
-async function copy() {
-  const kept = await caches.match(MY_LIST);
-  if (kept && Date.now() - Date.parse(kept.headers.get("Date")) < KEPT_FOR) return kept;
-  await caches.delete(COPY);
+async function getCachedPage() {
+  const cached = await caches.match(MY_LIST);
+  if (cached && Date.now() - Date.parse(cached.headers.get("Date")) < MAX_AGE) return cached;
+  await caches.delete(CACHE_NAME);
   return Response.error();
 }
 
 self.addEventListener("fetch", (event) => {
-  const address = event.request.url.split("#")[0];
-  if (address === `${MY_LIST}forget/`) {
-    event.waitUntil(caches.delete(COPY)); // at once, also without a connection
-  } else if (address === MY_LIST) {
-    event.respondWith(fetch(event.request).catch(copy));
+  const url = event.request.url.split("#")[0];
+  if (url === `${MY_LIST}forget/`) {
+    event.waitUntil(caches.delete(CACHE_NAME)); // immediately, even when offline
+  } else if (url === MY_LIST) {
+    event.respondWith(fetch(event.request).catch(getCachedPage));
   } else if (event.request.destination === "style") {
-    event.respondWith(caches.match(address).then((kept) => kept || fetch(event.request)));
+    event.respondWith(caches.match(url).then((cached) => cached || fetch(event.request)));
   }
 });
