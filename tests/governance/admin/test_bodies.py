@@ -37,7 +37,7 @@ def test_a_clerk_appoints_someone_and_it_is_in_the_ledger(cast, clerk, newcomer)
 
 
 def test_body_page_warns_when_clerk_cannot_sign_in(cast, clerk):
-    assert "It has no clerk who can sign in" not in officers.text(clerk.get(inspect(cast.board)))
+    assert "has no clerk who can sign in" not in officers.text(clerk.get(inspect(cast.board)))
     lead = officers.signed_in(cast.lead)
     cast.clerk.user.is_active = False
     cast.clerk.user.save()

@@ -51,7 +51,8 @@ def test_owner_without_seat_sees_actions_but_no_papers(cast):
     for text in (nothing, shown):
         assert "Your actions" in text
         assert "seat" not in text
-        assert "papers are out" not in text
+        assert "not listed as a member" not in text
+        assert "papers have been published" not in text
     action.refresh_from_db()
     assert action.progress == "Two have answered."
 

@@ -153,7 +153,7 @@ def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     for model in ledger_registry.recorded_models():
         for row in model._base_manager.all()[:1]:
             shown = auditor.get(reverse("governance_admin:record", args=[model._meta.model_name, row.pk]))
-            assert "Nothing is in the ledger" not in officers.text(shown), model
+            assert "No history yet" not in officers.text(shown), model
     assert auditor.get(reverse("governance_admin:record", args=["user", 1])).status_code == 404
 
 

@@ -160,18 +160,28 @@ def test_outcome_is_parsed_only_when_unambiguous(resolution, outcome):
 
 
 @pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        (b"not xml", "invalid_xml"),
+        (b"<html><body>404</body></html>", "no_meeting"),
+        (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "invalid_date"),
+        (GET_MEETING.replace(b"2.00 pm", b"27.00"), "invalid_time"),
+    ],
+)
+def test_invalid_xml_is_rejected(text, code):
+    with raises_code(UnreadableInputError, code):
+        moderngov.read(text)
+
+
+@pytest.mark.parametrize(
     ("text", "because"),
     [
-        (b"not xml", "not Modern.gov"),
-        (b"<html><body>404</body></html>", "contains no meeting"),
-        (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "not a date"),
-        (GET_MEETING.replace(b"2.00 pm", b"27.00"), "not a time"),
         (b'<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "not Modern.gov’s XML: it contains a DTD"),
         (b"<a>\n<b></a>", "not Modern.gov’s XML: line 2 of it cannot be read"),
         (b"\xff\xfe", "not Modern.gov’s XML: it is not encoded as UTF-8"),
     ],
 )
-def test_invalid_xml_is_rejected(text, because):
+def test_xml_error_gives_the_details(text, because):
     with pytest.raises(UnreadableInputError, match=because):
         moderngov.read(text)
 

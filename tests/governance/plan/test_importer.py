@@ -69,16 +69,17 @@ def test_a_bad_row_stops_the_import(send_board, year, row, error):
 
 
 @pytest.mark.parametrize(
-    ("headings", "message"),
+    ("headings", "code", "detail"),
     [
-        ("Priority,Action\n", "missing: “Due date”"),
-        ("Priority,Action,Due,Deadline\n", "same"),
-        (HEADINGS, "no actions"),
+        ("Priority,Action\n", "missing_columns", "“Due date”"),
+        ("Priority,Action,Due,Deadline\n", "repeated_column", "“Deadline”"),
+        (HEADINGS, "no_rows", ""),
     ],
 )
-def test_rejects_a_file_with_the_wrong_shape(year, headings, message):
-    with pytest.raises(UnreadableInputError, match=message):
+def test_rejects_a_file_with_the_wrong_shape(year, headings, code, detail):
+    with raises_code(UnreadableInputError, code) as raised:
         read_actions(csv_file("", headings), year)
+    assert detail in str(raised.value)
 
 
 def test_names_what_it_ignores(year):
