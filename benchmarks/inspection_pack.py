@@ -55,7 +55,9 @@ def generate(decisions: int) -> None:
                     decision=decision, confirmed_by=officers.chair, confirmed_at=now, manner=Terms.Confirming.values[0]
                 )
                 chain.save_with_entry(confirmation, action="decision.confirmed", by=BY)
-            chain.save_with_entry(Minutes(meeting=meeting, text=generate_draft(meeting), written_at=now), action="minutes.written", by=BY)
+            chain.save_with_entry(
+                Minutes(meeting=meeting, text=generate_draft(meeting), written_at=now), action="minutes.written", by=BY
+            )
 
 
 def main(decisions: int) -> None:

@@ -15,7 +15,7 @@ class DecisionSitemap(Sitemap):
     """Decisions that are fully public."""
 
     def items(self) -> QuerySet[Decision]:
-        return Decision.objects.open().standing()
+        return Decision.objects.open().current()
 
 
 class ListingSitemap(Sitemap):

@@ -95,7 +95,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
 
 
 def _boards_can_be_quorate() -> bool:
-    stages = RouteStage.objects.standing().exclude(purpose=RouteStage.Purpose.WORKSHOP)
+    stages = RouteStage.objects.current().exclude(purpose=RouteStage.Purpose.WORKSHOP)
     boards = Body.objects.filter(pk__in=stages.values("body"))
     return bool(boards) and all(_can_be_quorate(board) for board in boards)
 
@@ -105,4 +105,6 @@ def _can_be_quorate(board: Body) -> bool:
     if not Membership.objects.on(today).filter(body=board, voting=True, substitute=False).exists():
         return False
     terms = terms_of_reference.in_force(board, today)
-    return not (terms and terms.quorum_rule and quorum.validate_rule_achievable(terms.quorum_rule, body=board, on=today))
+    return not (
+        terms and terms.quorum_rule and quorum.validate_rule_achievable(terms.quorum_rule, body=board, on=today)
+    )

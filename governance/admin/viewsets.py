@@ -426,7 +426,7 @@ class RouteInspect(Inspect):
                 _join_outcomes(each.accepts),
                 action_registry.get_available("route-stage", each, by, names=("take-off",)),
             )
-            for each in self.instance.stages.standing()
+            for each in self.instance.stages.current()
         ]
         taken_off = self.instance.stages.exclude(taken_off_on=None).select_related("body").order_by("taken_off_on")
         may_keep = self.permission_helper.user_can_edit_obj(self.request.user, self.instance)
@@ -450,7 +450,7 @@ class RouteAdmin(GovernanceModelAdmin):
     edit_handler = ObjectList([FieldPanel("name"), FieldPanel("assumption")], base_form_class=RegisterForm)
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Route]:
-        return super().get_queryset(request).prefetch_related(Prefetch("stages", RouteStage.objects.standing()))
+        return super().get_queryset(request).prefetch_related(Prefetch("stages", RouteStage.objects.current()))
 
     @display(description="Stages")
     def stage_names(self, route: Route) -> str:

@@ -31,7 +31,7 @@ def workshop_as_at(edition: Edition, day: date) -> Workshop | None:
 
 def workshop_routes() -> QuerySet[Route]:
     """Return the routes that start with a workshop, oldest first."""
-    stages = RouteStage.objects.standing().filter(purpose=RouteStage.Purpose.WORKSHOP)
+    stages = RouteStage.objects.current().filter(purpose=RouteStage.Purpose.WORKSHOP)
     return Route.objects.filter(pk__in=stages.values("route")).order_by("pk")
 
 
@@ -53,7 +53,7 @@ def default_route(edition: Edition) -> Route | None:
         return workshop.route
     if edition.document.kind != Document.Kind.STRATEGY or edition.passages.exists():
         return None
-    stages = RouteStage.objects.standing().filter(body=edition.document.overseen_by_id)
+    stages = RouteStage.objects.current().filter(body=edition.document.overseen_by_id)
     return workshop_routes().filter(pk__in=stages.values("route")).first()
 
 

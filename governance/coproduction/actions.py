@@ -42,7 +42,9 @@ def save_group(
         raise_if_errors(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
         row = StakeholderGroup.objects.get(pk=group.pk) if group else StakeholderGroup()
         row.name, row.is_active = name.strip(), is_active
-        return chain.save_with_entry(row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by)
+        return chain.save_with_entry(
+            row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by
+        )
 
 
 def validate_group_name(*, name: str, group: StakeholderGroup | None = None) -> list[str]:
@@ -141,7 +143,9 @@ def _set_sources(theme: FeedbackTheme, engagement_ids: set[int], by: Person) -> 
     for pk in sorted(linked ^ engagement_ids):
         source = existing.get(pk) or ThemeSource(theme=theme, engagement_id=pk)
         source.is_removed = pk in linked
-        chain.save_with_entry(source, action="themesource.unlinked" if source.is_removed else "themesource.linked", by=by)
+        chain.save_with_entry(
+            source, action="themesource.unlinked" if source.is_removed else "themesource.linked", by=by
+        )
 
 
 def respond_to_theme(

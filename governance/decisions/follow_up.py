@@ -65,7 +65,7 @@ class FollowUp:
 
 def for_decision(decision: Decision, *, on: date | None = None) -> FollowUp:
     notice = DecisionNotice.objects.filter(decision=decision).first()
-    holds = Decision.objects.write_lock().filter(pk=decision.pk).exists()
+    holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
     item, later = decision.agenda_item, _later_decisions(decision)
     return FollowUp(
         decision=decision,

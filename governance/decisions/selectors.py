@@ -42,7 +42,9 @@ def open_conditions() -> QuerySet[Condition]:
 
     Excludes conditions on an edition that has ended or been resubmitted with a material change.
     """
-    decided = Q(decision__in=Decision.objects.write_lock().values("pk")) | Q(decision__in=Decision.objects.unconfirmed())
+    decided = Q(decision__in=Decision.objects.still_valid().values("pk")) | Q(
+        decision__in=Decision.objects.unconfirmed()
+    )
     queryset = Condition.objects.filter(decided, state=ConditionState.OPEN)
     return queryset.exclude(decision__submission__passage__edition__state__in=ENDED_STATES).exclude(
         Exists(_LATER_MATERIAL_ROUNDS)

@@ -21,7 +21,7 @@ ENDED = frozenset({EditionState.SUPERSEDED, EditionState.LAPSED})
 
 def get_effective_decisions(edition: Edition) -> DecisionQuerySet:
     """Return the decisions that are in effect or, for an ended edition, were in effect when it came into force."""
-    return Decision.objects.write_lock(in_force_from=edition.effective_on if edition.state in ENDED else None)
+    return Decision.objects.still_valid(in_force_from=edition.effective_on if edition.state in ENDED else None)
 
 
 def get_decisions_effective_at_start() -> DecisionQuerySet:
@@ -131,7 +131,9 @@ def _get_referral(pin: Pin) -> Decision | None:
     )
     referring = get_effective_decisions(pin.edition).filter(outcome=Outcome.REFERRED_BACK, pin=pin.amends_id)
     is_effective = _is_among(referring, decision)
-    is_valid = is_effective and matches_ledger(decision, pin) and any(chain.matches_ledger(passage) for passage in agreed)
+    is_valid = (
+        is_effective and matches_ledger(decision, pin) and any(chain.matches_ledger(passage) for passage in agreed)
+    )
     return decision if is_valid else None
 
 

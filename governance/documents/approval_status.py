@@ -43,7 +43,7 @@ def is_awaiting_amendment(passage: Passage) -> bool:
     if submission.state in OPEN_STATES:
         met = submission.agenda_items.listed().filter(meeting__state__in=HAS_MET, decisions__isnull=True)
         return met.exists()
-    settled = Decision.objects.write_lock().filter(submission=submission)
+    settled = Decision.objects.still_valid().filter(submission=submission)
     return settled.filter(conditions__state=ConditionState.OPEN).exists()
 
 
@@ -145,7 +145,7 @@ def _iter_resolutions(editions: Iterable[Edition]) -> Iterator[Decision]:
         (ended if edition.state in amendments.ENDED and edition.effective_on else others).append(edition)
     kinds = [Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION]
     for get_decisions, group in (
-        (Decision.objects.write_lock, others),
+        (Decision.objects.still_valid, others),
         (amendments.get_decisions_effective_at_start, ended),
     ):
         filters = {"kind__in": kinds, "submission__passage__edition__in": group}
@@ -254,7 +254,7 @@ def is_public(edition: Edition, on: date | None = None) -> bool:
 
 def is_readable(pin: Pin) -> bool:
     """Return whether a snapshot is public: as an edition's text, through a public decision, or as a published paper."""
-    return pin.decisions.open().standing().exists() or pin.papers.public().exists() or public_pin(pin.edition) == pin
+    return pin.decisions.open().current().exists() or pin.papers.public().exists() or public_pin(pin.edition) == pin
 
 
 def validate_publish(revision: Revision, on: date | None = None) -> list[str]:

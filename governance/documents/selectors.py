@@ -58,7 +58,7 @@ class PublicEdition:
         return self.edition.is_past_its_end(self.on)
 
     @property
-    def standing(self) -> str:
+    def current(self) -> str:
         """The edition's status as a sentence."""
         return self.edition.standing_on(self.on)
 
@@ -131,7 +131,7 @@ def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | 
     on = on or timezone.localdate()
     if not approval_status.is_public(edition, on):
         return None
-    decisions = Decision.objects.open().standing().with_fate().filter(submission__passage__edition=edition)
+    decisions = Decision.objects.open().current().with_fate().filter(submission__passage__edition=edition)
     overview = get_document_overview(edition.document, on)
     start_dates = [
         other.effective_on for other in (overview.in_force, *overview.before) if other and other.effective_on

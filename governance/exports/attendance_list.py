@@ -68,7 +68,7 @@ def _withdrawals(meeting: Meeting) -> dict[int, list[int]]:
 
     The minute of an item does not say which unnamed member declared an interest, so this list must not either.
     """
-    interests = Interest.objects.standing().filter(agenda_item__in=meeting.agenda, left_room=True)
+    interests = Interest.objects.current().filter(agenda_item__in=meeting.agenda, left_room=True)
     numbers: dict[int, list[int]] = {}
     for each in interests.select_related("membership__person", "agenda_item").order_by("agenda_item__number"):
         if _is_named(each.membership) and not exempt_information.is_private(each.agenda_item):

@@ -79,12 +79,12 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Return the agenda items with their related rows, in a constant number of queries."""
     seats = "mover__person", "seconder__person"
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
-    decisions = Decision.objects.standing().select_related("confirmation", "concerns__agenda_item", *seats)
+    decisions = Decision.objects.current().select_related("confirmation", "concerns__agenda_item", *seats)
     return (
         meeting.agenda.order_by("number")
         .for_the_public()
         .prefetch_related(
-            Prefetch("interests", Interest.objects.standing().select_related("membership__person").for_the_public()),
+            Prefetch("interests", Interest.objects.current().select_related("membership__person").for_the_public()),
             Prefetch("decisions", decisions.order_by("pk").prefetch_related(conditions).for_the_public()),
             Prefetch("actions", MeetingAction.objects.for_the_public()),
         )

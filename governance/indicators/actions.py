@@ -90,7 +90,9 @@ def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:
     """Create or update an indicator."""
     with chain.write_transaction():
         raise_if_errors(validate_indicator(indicator=indicator, by=by))
-        return chain.save_with_entry(indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by)
+        return chain.save_with_entry(
+            indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by
+        )
 
 
 def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[str]:

@@ -230,7 +230,7 @@ def _private_texts() -> Iterator[tuple[QuerySet, str]]:
 def _amended_in_private(model: type[Model], pin: str) -> QuerySet:
     """Return the amended texts of editions considered in private, unless the amended text was decided on in public."""
     filters = {f"{pin}submissions": None, f"{pin}edition__passages__submissions__access__in": CLOSED}
-    in_public = {f"{pin}decisions__in": Decision.objects.open().standing()}
+    in_public = {f"{pin}decisions__in": Decision.objects.open().current()}
     return model._default_manager.filter(**filters).exclude(**in_public)
 
 
@@ -239,7 +239,7 @@ def _submitted_only_in_private(model: type[Model]) -> QuerySet:
     access_of = f"{submissions}__access"
     closed = model._default_manager.filter(**{f"{access_of}__in": CLOSED}).exclude(**{access_of: Access.OPEN})
     if decisions:
-        closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().standing()})
+        closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().current()})
     return closed.exclude(editions__in=_public_editions()) if model is Document else closed
 
 
@@ -248,7 +248,7 @@ def _public_editions() -> QuerySet[Edition]:
 
     An edition that a body decided on in public stays known when it returns to draft.
     """
-    decided = Decision.objects.open().standing().filter(submission__isnull=False).values("submission__passage__edition")
+    decided = Decision.objects.open().current().filter(submission__isnull=False).values("submission__passage__edition")
     is_known = ~Q(state=EditionState.DRAFTING) | Q(pk__in=decided)
     return Edition.objects.filter(is_known).exclude(pk__in=private_editions())
 

@@ -55,13 +55,13 @@ def taken_in_private(way: str = "") -> Q:
 
 
 class DecisionQuerySet(GovernedQuerySet):
-    def standing(self) -> "DecisionQuerySet":
+    def current(self) -> "DecisionQuerySet":
         """Exclude decisions that were re-recorded before confirmation."""
         return self.filter(replaced_by__isnull=True)
 
     def settled(self) -> "DecisionQuerySet":
         """Return the decisions that count: those confirmed here or imported from an official record."""
-        return self.standing().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
+        return self.current().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
 
     def made(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
@@ -73,7 +73,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def unconfirmed(self) -> "DecisionQuerySet":
         """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
-        drafts = self.standing().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
+        drafts = self.current().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
         return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
 
     def made_private(self) -> dict[int, dict[str, str]]:
@@ -82,7 +82,7 @@ class DecisionQuerySet(GovernedQuerySet):
         The notices also replace repeats in other rows. They never use the public wording, which would read as what
         those rows decided.
         """
-        now = self.standing().filter(kept_private(), replaces__isnull=False)
+        now = self.current().filter(kept_private(), replaces__isnull=False)
         notices: dict[int, dict[str, str]] = {}
         before = {pk: {"": NOT_PUBLIC, "title": title} for pk, title in now.values_list("replaces", "public_title")}
         while before:
@@ -99,7 +99,7 @@ class DecisionQuerySet(GovernedQuerySet):
         queryset = self.exclude(call_ins__state=sent_back).exclude(**correction, concerns__call_ins__state=sent_back)
         return queryset.exclude(**again, concerns__concerns__call_ins__state=sent_back)
 
-    def write_lock(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
+    def still_valid(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
         """Return settled decisions that have not been rescinded, corrected or referred back on a call-in.
 
         With `in_force_from`, ignore rescissions and corrections confirmed on or after that date.
@@ -122,15 +122,15 @@ class DecisionQuerySet(GovernedQuerySet):
         corrects_a_text = Q(kind=Decision.Kind.RESOLUTION, pin__isnull=False, submission__isnull=True)
         is_dependent = ~Q(kind=Decision.Kind.RESOLUTION) | corrects_a_text
         return self.filter(is_dependent, concerns__isnull=False).exclude(
-            concerns__in=Decision.objects.write_lock().values("pk")
+            concerns__in=Decision.objects.still_valid().values("pk")
         )
 
     def rescinding_what_was_corrected(self) -> "DecisionQuerySet":
         """Return unconfirmed rescissions of a decision that has since been corrected. They should target the
         correction.
         """
-        corrections = Decision.objects.write_lock().filter(kind=Decision.Kind.CORRECTION)
-        drafts = self.standing().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
+        corrections = Decision.objects.still_valid().filter(kind=Decision.Kind.CORRECTION)
+        drafts = self.current().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
         return drafts.filter(concerns__in=corrections.values("concerns"))
 
     def with_fate(self) -> "DecisionQuerySet":
@@ -164,7 +164,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def open_in_part(self) -> "DecisionQuerySet":
         """Return the private decisions that have a public title, ground and summary to show."""
-        queryset = self.entered().standing().with_fate().filter(taken_in_private()).exclude(public_wording="")
+        queryset = self.entered().current().with_fate().filter(taken_in_private()).exclude(public_wording="")
         return queryset.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
 
 
@@ -279,7 +279,7 @@ class Decision(AppendOnly):
     @property
     def has_public_page(self) -> bool:
         """Whether the decision's URL shows anything to the public."""
-        shown = Decision.objects.open().standing(), Decision.objects.open_in_part()
+        shown = Decision.objects.open().current(), Decision.objects.open_in_part()
         return any(queryset.filter(pk=self.pk).exists() for queryset in shown)
 
     @property

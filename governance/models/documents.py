@@ -155,7 +155,7 @@ class Route(Ledgered):
 
 
 class RouteStageQuerySet(GovernedQuerySet):
-    def standing(self) -> "RouteStageQuerySet":
+    def current(self) -> "RouteStageQuerySet":
         """Return the stages that have not been removed, in order."""
         return self.filter(taken_off_on=None).select_related("body").order_by("route", "number")
 

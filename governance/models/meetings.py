@@ -210,7 +210,7 @@ class AgendaItem(Ledgered):
 
 
 class InterestQuerySet(GovernedQuerySet):
-    def standing(self) -> Self:
+    def current(self) -> Self:
         """Exclude interests that were voided as entered by mistake."""
         return self.filter(taken_back_on=None)
 

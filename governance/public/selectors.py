@@ -78,7 +78,7 @@ def edition_in_force(document: Document, on: date) -> InForce | None:
 def decisions_register() -> DecisionQuerySet:
     """Return every public decision, latest first."""
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
-    return Decision.objects.open().standing().with_fate().select_related(*related)
+    return Decision.objects.open().current().with_fate().select_related(*related)
 
 
 def get_route_steps(edition: Edition, public: document_selectors.PublicEdition | None = None) -> tuple[Step, ...]:
@@ -95,7 +95,7 @@ def get_route_steps(edition: Edition, public: document_selectors.PublicEdition |
         before = (*before, _workshop_step(workshop))
     if passage is None:
         return (*before, *_expected_steps(edition, workshop)) if is_draft else before
-    current = Decision.objects.entered().standing().with_fate().select_related("confirmation", "agenda_item")
+    current = Decision.objects.entered().current().with_fate().select_related("confirmation", "agenda_item")
     prefetches = Prefetch("decisions", current.order_by("-pk")), "agenda_items__meeting"
     submissions = {
         submission.stage: submission for submission in _round_submissions(passage).prefetch_related(*prefetches)
@@ -117,7 +117,7 @@ def _expected_steps(edition: Edition, workshop: Workshop | None) -> tuple[Step, 
     route = workshop.route if workshop else approval_selectors.default_route(edition)
     if route is None:
         return ()
-    stages = route.stages.standing() if workshop is None else approval_routes.board_stages(route)
+    stages = route.stages.current() if workshop is None else approval_routes.board_stages(route)
     steps = [Step(stage.body.name, "ahead") for stage in stages]
     if steps and (workshop is None or workshop.is_completed):
         steps[0] = Step(steps[0].title, "here", detail="Draft being prepared" if workshop else "No date set")
@@ -392,7 +392,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         return events
     later = (
         Decision.objects.open()
-        .standing()
+        .current()
         .made()
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )

@@ -99,7 +99,7 @@ def drafts(document: Document, as_at: date) -> list[Edition]:
 
 def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
     """Return each stage's latest confirmed public decision on the edition, in the order of its approval route."""
-    queryset = Decision.objects.open().write_lock().made().filter(submission__passage__edition=edition)
+    queryset = Decision.objects.open().still_valid().made().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
@@ -109,7 +109,7 @@ def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
 def public_decisions(as_at: date) -> list[Decision]:
     """Return the decisions of which the public may read all or part, oldest first."""
     readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
-    queryset = Decision.objects.standing().with_fate().filter(readable).for_the_public()
+    queryset = Decision.objects.current().with_fate().filter(readable).for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
     decisions = queryset.select_related(*related).prefetch_related("conditions")
     return sorted(

@@ -46,7 +46,7 @@ class Stage:
 
 def validate_route(route: Route) -> list[str]:
     """Return the errors that prevent the route from being used."""
-    route_stages = list(route.stages.standing())
+    route_stages = list(route.stages.current())
     boards = [stage for stage in route_stages if not stage.is_workshop]
     errors = [] if route_stages else [ErrorDetail(f"The approval route “{route}” has no stages.", code="route_empty")]
     if route_stages and not boards:
@@ -83,12 +83,12 @@ def validate_workshop_position(route_stages: Iterable[RouteStage]) -> list[str]:
 
 
 def workshop_stage(route: Route) -> RouteStage | None:
-    return route.stages.standing().filter(purpose=RouteStage.Purpose.WORKSHOP).first()
+    return route.stages.current().filter(purpose=RouteStage.Purpose.WORKSHOP).first()
 
 
 def board_stages(route: Route) -> list[RouteStage]:
     """Return the stages that consider a submitted text. A workshop comes before submission, so it is not one of them."""
-    return [stage for stage in route.stages.standing() if not stage.is_workshop]
+    return [stage for stage in route.stages.current() if not stage.is_workshop]
 
 
 def validate_no_loops(asked: Iterable[RouteStage]) -> list[str]:

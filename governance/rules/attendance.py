@@ -175,7 +175,7 @@ def of_meeting(meeting: Meeting) -> list[Presence]:
 
 def for_item(item: AgendaItem) -> list[Presence]:
     """Return the voting members and substitutes who attended, with their interests in this item."""
-    return list(_presences(item.meeting, interests=item.interests.standing().select_related("membership")))
+    return list(_presences(item.meeting, interests=item.interests.current().select_related("membership")))
 
 
 def entitled_members(item: AgendaItem) -> list[Membership]:
@@ -295,7 +295,7 @@ def describe_interests(decision: Decision) -> tuple[str, ...]:
     item = decision.agenda_item
     if item is None:
         return ()
-    standing = item.interests.standing().select_related("membership__person").order_by("pk")
+    standing = item.interests.current().select_related("membership__person").order_by("pk")
     return tuple(map(describe_interest, standing))
 
 

@@ -162,10 +162,10 @@ def unpublished_decisions(bodies: Iterable[Body]) -> list[Decision]:
     Only bodies whose terms have ever allowed call-in are checked, because others publish no notice.
     """
     called_in = Terms.objects.filter(body__in=list(bodies), call_in_days__gt=0)
-    holding = Decision.objects.write_lock()
+    holding = Decision.objects.still_valid()
     corrections = holding.filter(kind=Decision.Kind.CORRECTION, outcome__in=GRANTING, body__in=called_in.values("body"))
     corrected = [granted_by(decision).pk for decision in corrections.select_related("concerns") if _grants(decision)]
-    candidates = Decision.objects.standing().filter(
+    candidates = Decision.objects.current().filter(
         Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.objects.unconfirmed().values("pk")),
         body__in=called_in.values("body"),
         published_notice=None,
@@ -190,7 +190,7 @@ def awaiting_reconsideration(body: Body, *, replaces: Decision | None = None) ->
     Decisions on editions are excluded, because those return through their route. Each can be reconsidered only once,
     or a second decision citing it would escape call-in. A reconsideration passed as `replaces` is ignored.
     """
-    reconsidered = Decision.objects.standing().made().filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
+    reconsidered = Decision.objects.current().made().filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
     if replaces:
         reconsidered = reconsidered.exclude(pk=replaces.pk)
     referred = body.decisions.settled().filter(call_ins__state=CallInState.REFERRED_BACK, submission__isnull=True)

@@ -281,7 +281,7 @@ def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
                 code="earlier_decision_unconfirmed",
             )
         )
-    elif not Decision.objects.write_lock().filter(pk=concerns.pk).exists():
+    elif not Decision.objects.still_valid().filter(pk=concerns.pk).exists():
         errors.append(
             ErrorDetail(
                 "That decision has already been rescinded, corrected or referred back.",

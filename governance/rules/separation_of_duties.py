@@ -28,7 +28,7 @@ def validate_not_author(person: Person, *, duty: Override.Duty, pin: Pin | None,
 
 def validate_no_interest(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> list[str]:
     """Prevent someone with a declared interest from acting on the item. This cannot be overridden."""
-    if item is None or not Interest.objects.standing().filter(agenda_item=item, membership__person=person).exists():
+    if item is None or not Interest.objects.current().filter(agenda_item=item, membership__person=person).exists():
         return []
     return [
         ErrorDetail(

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
-from localoffer.lib.formatting import format_age_range, format_time, format_price, format_waiting
+from localoffer.lib.formatting import format_age_range, format_price, format_time, format_waiting
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
-from localoffer.schedules.descriptions import is_upcoming, one_off_day, describe_pattern, describe_season
+from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import get_cancellations
 from search import geography
@@ -110,7 +110,11 @@ def format_cancellations(service: Service, on: date, places: Collection[ServiceA
 def _format_schedule(schedule: Schedule) -> str:
     once = one_off_day(schedule)
     days = format_weekday_day_month(once) if once else describe_pattern(schedule)
-    hours = " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at) if schedule.opens_at else ""
+    hours = (
+        " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at)
+        if schedule.opens_at
+        else ""
+    )
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
         return ""  # a run of consecutive days is shown under the next dates
     text = ", ".join(filter(None, (days, hours, describe_season(schedule))))

@@ -17,7 +17,9 @@ def get_listings_for_guide(guide: GuidePage) -> tuple[Hit, ...]:
     needs = [term.code for term in guide.needs()]
     if not topics or not _get_service_kinds():
         return ()
-    return find_similar(guide.title, codes={"need": needs}, filters={"kind": _get_service_kinds(), "topic": tuple(topics)})
+    return find_similar(
+        guide.title, codes={"need": needs}, filters={"kind": _get_service_kinds(), "topic": tuple(topics)}
+    )
 
 
 def get_similar_listings(service: Service) -> tuple[Hit, ...]:

@@ -36,7 +36,7 @@ from search.lib import dates
 from signpost import throttling
 
 PAGES = dict(editable_fields.PAGES)
-Params = ParamSpec("Given")
+Params = ParamSpec("Params")
 ProviderView = Callable[Concatenate[HttpRequest, Provider, Params], HttpResponse]
 
 

@@ -11,7 +11,7 @@ from datetime import date
 from django.db.models import Count, QuerySet
 
 from localoffer.coverage.selectors import Checklist, CoverageStatus, get_checklist
-from localoffer.lib.outline import Bullets, CommentExtract, Heading, Report, Paragraph, Part, Table
+from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paragraph, Part, Report, Table
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment

@@ -206,7 +206,9 @@ def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str
     if service.kind != Kind.SERVICE:
         return result
     return result | {
-        "kind": listing_kind.infer_kinds(_join_lines((service.name, *service.also_called, summarise(service.description))))
+        "kind": listing_kind.infer_kinds(
+            _join_lines((service.name, *service.also_called, summarise(service.description)))
+        )
     }
 
 

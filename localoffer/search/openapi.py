@@ -7,7 +7,7 @@ from search import registry
 from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.parser import BUILT_IN_NAMES, NEGATION_PREFIX
 from search.pipeline.filters import MAX_AGE, WORDS
-from search.pipeline.parameters import MAX_CHOICES, MAX_MILES, HELP_NOW, MAX_PAGE, MAX_QUERY_LENGTH
+from search.pipeline.parameters import HELP_NOW, MAX_CHOICES, MAX_MILES, MAX_PAGE, MAX_QUERY_LENGTH
 from search.query import PAGE_SIZE, SORTS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
@@ -76,7 +76,10 @@ def _parameters() -> dict[str, Values]:
             name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {label}' for code, label in names.items())}.")
             for name, names in BUILT_IN_NAMES.items()
         },
-        WORDS: (TEXT | {"pattern": f"^{NEGATION_PREFIX}.+"}, f"Exclude results that mention a word: {NEGATION_PREFIX}swimming."),
+        WORDS: (
+            TEXT | {"pattern": f"^{NEGATION_PREFIX}.+"},
+            f"Exclude results that mention a word: {NEGATION_PREFIX}swimming.",
+        ),
         "without": (TEXT, "Disable a filter that was parsed from q: `filter:value`, such as day:saturday."),
     }
     lists = {

@@ -17,13 +17,13 @@ from search import registry
 from search.crisis.detection import Urgent
 from search.lib import dates
 from search.parser import Part
-from search.pipeline.explanations import unmatched_filters, lacks_words, reasons
+from search.pipeline.explanations import lacks_words, reasons, unmatched_filters
 from search.pipeline.more_like_this import find_related
 from search.pipeline.parameters import HELP_NOW, MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.relaxations import Relaxation, relaxations
 from search.pipeline.run import SearchResponse
 from search.query import Hit
-from search.unmet_needs.summary import summarize_search, sign_summary
+from search.unmet_needs.summary import sign_summary, summarize_search
 
 # Facet headings, in the order of the filters column: the most important to families first.
 FACET_NAMES = {

@@ -24,7 +24,7 @@ from search.pipeline.parameters import drop_stale_parameters, read_parameters
 from search.pipeline.run import answer
 from search.pipeline.serializers import as_json, suggestions_as_json
 from search.unmet_needs import summary as unmet_need_summary
-from search.unmet_needs.actions import RATE_LIMITED, count_unmet_need, claim_token
+from search.unmet_needs.actions import RATE_LIMITED, claim_token, count_unmet_need
 
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000

@@ -11,7 +11,7 @@ from django.urls import reverse
 from localoffer.listings.sessions import DAYS_IN_WEEK, SessionFilters, get_weekend_dates
 from localoffer.search.query_string import QueryString, without_postcodes
 from search.parser.dates.school_holidays import named_break
-from search.pipeline.parameters import SearchParameters, Problem, read_parameters
+from search.pipeline.parameters import Problem, SearchParameters, read_parameters
 from search.registry import SchoolBreak
 
 # Filters other than dates. They work as they do in search.

@@ -21,7 +21,7 @@ from search.query import SearchRequest, SearchResult
 RETRY_AFTER_SECONDS = 10.0
 
 logger = logging.getLogger(__name__)
-Result = TypeVar("Answer")
+Result = TypeVar("Result")
 
 
 class FailoverEngine:

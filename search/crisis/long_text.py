@@ -8,7 +8,7 @@ elsewhere.
 import math
 
 from search.semantic import shared_layers
-from search.semantic.encoder import run_final_layers, classification_head
+from search.semantic.encoder import classification_head, run_final_layers
 
 # The decision threshold, tuned on held-out messages.
 THRESHOLD = -2.5

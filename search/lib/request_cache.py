@@ -10,8 +10,8 @@ from contextvars import ContextVar
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
-Params = ParamSpec("Asked")
-Result = TypeVar("Answer")
+Params = ParamSpec("Params")
+Result = TypeVar("Result")
 
 # Results by function and arguments.
 _cache: ContextVar[dict[Hashable, Any] | None] = ContextVar("found_out", default=None)

@@ -15,17 +15,17 @@ from search.parser.recognisers.cost import find_costs
 from search.parser.recognisers.topic import HAPPENING, MEANING
 from search.parser.state import BUILT_IN_NAMES, ParserState
 from search.parser.tokens import TokenStream
-from search.parser.types import NEGATION_PREFIX, ParserContext, Note, Part, PlaceMention
+from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part, PlaceMention
 from search.query import Near, Preference
 
 __all__ = [
+    "BUILT_IN_NAMES",
     "HAPPENING",
     "MEANING",
-    "BUILT_IN_NAMES",
     "NEGATION_PREFIX",
-    "ParserContext",
     "Note",
     "ParsedQuery",
+    "ParserContext",
     "Part",
     "PlaceMention",
     "parse_query",

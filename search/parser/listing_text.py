@@ -11,7 +11,7 @@ from search.lib.analysis import common_stems, stem
 from search.parser import vocabulary
 from search.parser.dates.days import days_in_listing
 from search.parser.recognisers.cost import price
-from search.parser.tokens import TokenStream, Span
+from search.parser.tokens import Span, TokenStream
 from search.registry import Term
 
 MAX_SENTENCES = 12
@@ -33,7 +33,9 @@ def infer_codes(text: str, terms: Mapping[str, tuple[Term, ...]]) -> Mapping[str
     return {facet: frozenset(codes) for facet, codes in inferred.items()}
 
 
-def _sentence_codes(reading: TokenStream, terms: Mapping[str, tuple[Term, ...]]) -> Iterator[tuple[str, tuple[str, ...]]]:
+def _sentence_codes(
+    reading: TokenStream, terms: Mapping[str, tuple[Term, ...]]
+) -> Iterator[tuple[str, tuple[str, ...]]]:
     if codes := price(reading):
         yield "cost", codes
     if codes := days_in_listing(reading):

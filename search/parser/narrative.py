@@ -5,7 +5,7 @@
 
 import re
 
-from search.parser.tokens import TokenStream, Span
+from search.parser.tokens import Span, TokenStream
 
 # A clause with fewer other words is a request: "he is 7, mornings are best".
 MIN_NARRATIVE_WORDS = 3

@@ -76,7 +76,9 @@ def _support_names(text: str) -> tuple[str, ...]:
     if found:
         return found.names
     return (
-        crisis_detection.SERVICES_BY_THEME["suicide"] if crisis_detection.find_place_and_method_stems(text) else GENERAL_SUPPORT
+        crisis_detection.SERVICES_BY_THEME["suicide"]
+        if crisis_detection.find_place_and_method_stems(text)
+        else GENERAL_SUPPORT
     )
 
 

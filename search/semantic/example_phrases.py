@@ -40,7 +40,7 @@ class _PhraseIndex:
     things: tuple[tuple[str, ...], ...]  # The tokens of each topic's name, without stop words.
     starts: NDArray[np.intp]  # The index of each topic's first phrase.
     directions: NDArray[np.float32]
-    write_lock: dict[str, NDArray[np.intp]]  # Token -> the phrases that contain it.
+    postings: dict[str, NDArray[np.intp]]  # Token -> the phrases that contain it.
     telling: dict[str, NDArray[np.float64]]  # Token -> its evidence for each topic.
     rarity: dict[str, float]
     lengths: NDArray[np.float64]
@@ -48,9 +48,9 @@ class _PhraseIndex:
     def nearest(self, text: str) -> list[tuple[int, float]]:
         """Return the most likely topics, each with its score above chance."""
         similarity = np.zeros(len(self.lengths))
-        known = [token for token in dict.fromkeys(analysis.query_tokens(text)) if token in self.write_lock]
+        known = [token for token in dict.fromkeys(analysis.query_tokens(text)) if token in self.postings]
         for token in known:
-            similarity[self.write_lock[token]] += self.rarity[token] ** 2
+            similarity[self.postings[token]] += self.rarity[token] ** 2
         if known:
             similarity /= self.lengths * math.sqrt(sum(self.rarity[token] ** 2 for token in known))
         if (query_vector := embeddings.word_vector(text)) is not None:

@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 
 import pytest
 from django.contrib.auth import get_user_model
+from django.core.cache import cache
 from django.test import Client
 from playwright.sync_api import (
     Browser,
@@ -65,6 +66,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture
 def live_demonstration(demonstration: None) -> Iterator[str]:
     """The URL of the demo site, served as `make run` serves it."""
+    cache.clear()  # Wagtail caches image renditions, whose files an earlier test's copy of the site took with it.
     with live_server() as url:
         yield url
 

@@ -31,8 +31,8 @@ REBUILT = ("search_note", "wagtailsearch_", "sqlite_")
 RENUMBERED = ("wagtailcore_groupcollectionpermission", "wagtailcore_grouppagepermission")
 # Migrations convert these on purpose. tests/cms/test_block_migration.py checks the result.
 CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in_menus")}
-CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty")}  # checked below
-CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage")
+CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty"), ("localoffer_guidepage", "body")}  # checked below
+CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
 
 
 def restore(folder):

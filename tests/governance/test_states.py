@@ -47,13 +47,13 @@ def test_every_state_can_be_reached(kind, transitions, owners):
 
 @pytest.mark.parametrize(("heading", "drawing"), state_diagrams.render_diagrams().items())
 def test_documentation_diagrams_match_tables(heading, drawing):
-    text = (ROOT / "docs" / "governance.md").read_text()
+    text = (ROOT / "docs" / "reference" / "states.md").read_text()
 
-    assert f"### {heading}\n\n```mermaid\n{drawing}\n```\n" in text
+    assert f"## {heading}\n\n```mermaid\n{drawing}\n```\n" in text
 
 
 def test_the_documentation_lists_every_transition():
-    assert f"\n\n{state_diagrams.render_table()}\n" in (ROOT / "docs" / "governance.md").read_text()
+    assert f"\n\n{state_diagrams.render_table()}\n" in (ROOT / "docs" / "reference" / "states.md").read_text()
 
 
 def import_function(name):

@@ -11,7 +11,14 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance import permissions
-from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
+from governance.admin.base import (
+    Crumb,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
 from governance.admin.coproduction import forms
 from governance.admin.form_pages import post_data, process_form
 from governance.audit import timeline
@@ -47,7 +54,9 @@ def record(request: HttpRequest, pk: int) -> HttpResponse:
         edition=edition,
         record=selectors.get_record(edition),
         not_engaged=selectors.groups_not_engaged(edition),
-        can_edit=not get_blocking_errors(actions.validate_lead_officer, edition=edition, by=get_current_person(request)),
+        can_edit=not get_blocking_errors(
+            actions.validate_lead_officer, edition=edition, by=get_current_person(request)
+        ),
         is_public=selectors.has_public_record(edition),
         history=timeline.of_coproduction(edition),
     )

@@ -41,7 +41,7 @@ def _stage_blockers(submission: Submission) -> Iterator[str]:
             if item and item.meeting.starts_at <= timezone.now():
                 yield f"The decision of the {submission.body} has not been recorded."
         case SubmissionState.DECIDED:
-            recorded = Decision.objects.standing().filter(submission=submission).order_by("pk").last()
+            recorded = Decision.objects.current().filter(submission=submission).order_by("pk").last()
             if recorded and not recorded.is_settled:
                 yield f"The decision of the {submission.body} is awaiting sign-off."
 

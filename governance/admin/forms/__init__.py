@@ -3,14 +3,13 @@
 from governance.admin.forms.agenda_items import ItemForms
 from governance.admin.forms.attendance import AttendanceForm, attendance_forms
 from governance.admin.forms.bodies import AppointmentForm, EndForm, MembershipForm, TermsForm
-from governance.admin.forms.editions import SelectMeetingForm, DocumentForm, EditionForm, RouteForm
-from governance.admin.forms.fields import ClockInput, DayInput, textarea, set_queryset, set_choices
+from governance.admin.forms.editions import DocumentForm, EditionForm, RouteForm, SelectMeetingForm
+from governance.admin.forms.fields import ClockInput, DayInput, set_choices, set_queryset, textarea
 from governance.admin.forms.ledger import LedgerFilter
 from governance.admin.forms.meetings import AgendaItemForm, MeetingForm
 
 __all__ = [
     "AgendaItemForm",
-    "SelectMeetingForm",
     "AppointmentForm",
     "AttendanceForm",
     "ClockInput",
@@ -23,9 +22,10 @@ __all__ = [
     "MeetingForm",
     "MembershipForm",
     "RouteForm",
+    "SelectMeetingForm",
     "TermsForm",
     "attendance_forms",
-    "textarea",
-    "set_queryset",
     "set_choices",
+    "set_queryset",
+    "textarea",
 ]

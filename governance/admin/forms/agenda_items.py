@@ -170,7 +170,7 @@ class DecisionForm(forms.Form):
 
 def _earlier_decisions(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
     """Return the decisions that the body can rescind, correct, or reconsider after a call-in."""
-    eligible = Q(pk__in=Decision.objects.write_lock().values("pk")) | Q(
+    eligible = Q(pk__in=Decision.objects.still_valid().values("pk")) | Q(
         pk__in=effective_dates.awaiting_reconsideration(body, replaces=replaces).values("pk")
     )
     voided = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)
@@ -294,7 +294,7 @@ class ItemForms:
         self.asks_for_more = False
         presence_data = None if presence_is_saved else data
         self.taken = ItemTimeForm(presence_data, prefix=self.prefix, initial={"taken_at": item.taken_at})
-        declared = item.interests.standing().select_related("membership").order_by("membership")
+        declared = item.interests.current().select_related("membership").order_by("membership")
         self.interests = [
             InterestForm(
                 presence_data,

@@ -7,7 +7,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
+from governance.admin.base import (
+    Crumb,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
 from governance.admin.form_pages import process_form
 from governance.admin.scrutiny import forms
 from governance.admin.views import agenda_item_panel

@@ -72,7 +72,7 @@ def _get_boards() -> list[Body]:
     """Return the boards on any route, ordered by the latest position that each has on one."""
     positions: dict[Body, int] = {}
     stages_so_far: dict[int, int] = {}
-    for stage in RouteStage.objects.standing().exclude(purpose=RouteStage.Purpose.WORKSHOP):
+    for stage in RouteStage.objects.current().exclude(purpose=RouteStage.Purpose.WORKSHOP):
         position = stages_so_far[stage.route_id] = stages_so_far.get(stage.route_id, 0) + 1
         positions[stage.body] = max(position, positions.get(stage.body, 0))
     return sorted(positions, key=lambda body: (positions[body], body.pk))

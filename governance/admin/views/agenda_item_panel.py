@@ -166,7 +166,7 @@ def build_forms(item: AgendaItem, by: Person | None, data: Any = None, *, presen
 
 def _get_replaceable_decision(item: AgendaItem, by: Person | None) -> Decision | None:
     """Return the item's current decision if `by` recorded it and may still re-record it."""
-    last = Decision.objects.standing().filter(agenda_item=item).first()
+    last = Decision.objects.current().filter(agenda_item=item).first()
     if by is None or last is None or record_actions.validate_decision(agenda_item=item, by=by, replaces=last):
         return None
     return last
@@ -221,7 +221,7 @@ def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
 
 def get_current_decisions(meeting: Meeting) -> dict[int, Decision]:
     """Return the latest decision on each of the meeting's items, keyed by item ID."""
-    decisions = Decision.objects.standing().with_fate().filter(agenda_item__meeting=meeting)
+    decisions = Decision.objects.current().with_fate().filter(agenda_item__meeting=meeting)
     related = decisions.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
     return {decision.agenda_item_id: decision for decision in related if decision.agenda_item_id}
 

@@ -73,7 +73,7 @@ def _draft_actions(edition: Edition, by: Person | None) -> list[AvailableAction]
 def _submit(edition: Edition, by: Person | None) -> AvailableAction:
     """Return the submit form, offering every approval route that can be used."""
     label = "Submit for approval"
-    routes = Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.standing())).order_by("name")
+    routes = Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.current())).order_by("name")
     if not routes:
         return AvailableAction(label, ["No approval route has been set up. Ask a clerk to add one."])
     if errors := get_blocking_errors(submit.validate_submission, edition=edition, by=by):
@@ -162,7 +162,7 @@ def _record(submission: Submission, by: Person | None) -> Iterator[AvailableActi
 
 
 def _confirm(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
-    decision = Decision.objects.standing().filter(submission=submission).order_by("pk").last()
+    decision = Decision.objects.current().filter(submission=submission).order_by("pk").last()
     if decision and decision.is_settled:
         yield from _meet_conditions(decision, by)
     elif decision and decision.agenda_item:

@@ -163,7 +163,7 @@ def _difference(edition: Edition) -> Difference | None:
 
 def _conditions(edition: Edition) -> QuerySet[Condition]:
     """Return the conditions of the edition's current decisions, by due date."""
-    current = Decision.objects.standing().filter(submission__passage__edition=edition)
+    current = Decision.objects.current().filter(submission__passage__edition=edition)
     return (
         Condition.objects.filter(decision__in=current)
         .select_related("decision__body", "owner")

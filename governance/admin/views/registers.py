@@ -67,7 +67,7 @@ REGISTERS = (
             "taken_back": "Later status",
         },
         ("body", "outcome", "basis", "kind"),
-        lambda: Decision.objects.standing().with_fate().select_related("body"),
+        lambda: Decision.objects.current().with_fate().select_related("body"),
     ),
     Register(
         "conditions",

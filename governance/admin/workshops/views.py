@@ -6,7 +6,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, form_view, read_only_view, render_admin, get_blocking_errors
+from governance.admin.base import Crumb, form_view, get_blocking_errors, read_only_view, render_admin
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.workshops.forms import (
     CancelWorkshopForm,

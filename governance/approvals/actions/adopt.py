@@ -240,7 +240,9 @@ def validate_bring_into_force(*, edition: Edition) -> list[str]:
 
 def find_blockers(edition: Edition) -> list[str]:
     """Return the reasons why an adopted edition has no effective date yet."""
-    return [sentence for decision in _approving_decisions(edition) for sentence in effective_dates.blocking_errors(decision)]
+    return [
+        sentence for decision in _approving_decisions(edition) for sentence in effective_dates.blocking_errors(decision)
+    ]
 
 
 def bring_due_into_force(*, by: Actor) -> list[Edition]:

@@ -81,7 +81,9 @@ def validate_submission(
     privacy: Privacy = OPEN,
     public_title: str = "",
 ) -> list[str]:
-    errors = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    errors = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     if edition.state != EditionState.DRAFTING:
         errors.append(
             ErrorDetail(
@@ -110,9 +112,7 @@ def _validate_privacy(route: Route, privacy: Privacy, public_title: str) -> list
     first = next(iter(approval_routes.board_stages(route)), None)
     if first is None:
         return []
-    return exempt_information.validate_privacy(
-        first.body, privacy, public_title=public_title, on=timezone.localdate()
-    )
+    return exempt_information.validate_privacy(first.body, privacy, public_title=public_title, on=timezone.localdate())
 
 
 def continue_passage(*, passage: Passage, change: Passage.Change, reason: str, by: Actor) -> Passage:
@@ -175,7 +175,9 @@ def return_to_draft(*, edition: Edition, reason: str, by: Person) -> Edition:
 
 
 def validate_return_to_draft(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
-    errors = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    errors = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     if edition.state != EditionState.IN_GOVERNANCE:
         errors.append(
             ErrorDetail(
@@ -206,7 +208,9 @@ def _remove_from_route(edition: Edition, state: EditionState, action: str, *, re
 
 def validate_withdrawal(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
     """Return errors that prevent withdrawal. Once an edition is on an agenda, only the body can end it."""
-    errors = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    errors = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     if EditionState.WITHDRAWN not in EDITION_TRANSITIONS[EditionState(edition.state)]:
         errors.append(
             ErrorDetail(

@@ -150,7 +150,9 @@ def find_field_errors(
 
 
 def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
-    return permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    return permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
 
 
 def _get_or_build(edition: Edition, route: Route | None) -> Workshop:

@@ -135,7 +135,7 @@ def related_bodies(row: Row) -> list[Body]:
             return list(Body.objects.filter(is_related).distinct())
         case Route():
             # If every stage has been removed, use the removed stages.
-            stages = row.stages.standing() if row.stages.standing().exists() else row.stages.all()
+            stages = row.stages.current() if row.stages.current().exists() else row.stages.all()
             return list(Body.objects.filter(pk__in=stages.values_list("body", flat=True)))
         case RouteStage():
             return related_bodies(row.route) if row.route_id else []
@@ -195,5 +195,5 @@ def _validate_stage_position(stage: RouteStage) -> list[str]:
     """Check that saving the stage would not create a loop or misplace a workshop."""
     if stage.number is None:
         return []
-    stages = [*stage.route.stages.standing().exclude(pk=stage.pk), stage]
+    stages = [*stage.route.stages.current().exclude(pk=stage.pk), stage]
     return approval_routes.validate_no_loops(stages) + approval_routes.validate_workshop_position(stages)

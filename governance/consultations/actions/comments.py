@@ -148,4 +148,6 @@ def _lock(comment: ConsultationComment) -> ConsultationComment:
 
 def _save(comment: ConsultationComment, verb: str, by: Actor) -> None:
     comment.save()
-    chain.save_with_entry(comment.consultation, action=f"consultation.comment_{verb}", by=by, why=f"Comment {comment.pk}")
+    chain.save_with_entry(
+        comment.consultation, action=f"consultation.comment_{verb}", by=by, why=f"Comment {comment.pk}"
+    )

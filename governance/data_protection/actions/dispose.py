@@ -106,7 +106,8 @@ def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
 
     If any fail, raise ActionError listing them. The others are still erased.
     """
-    receipts, errors = [], []
+    receipts = []
+    errors: list[str] = []
     for request in requests:
         try:
             receipts += erase.approve_erasure(request=request, by=by)

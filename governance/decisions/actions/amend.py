@@ -117,7 +117,7 @@ def _validate_amendable(decision: Decision) -> list[str]:
     if decision.submission is None:
         return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
     errors: list[str] = []
-    if not Decision.objects.write_lock().filter(pk=decision.pk).exists():
+    if not Decision.objects.still_valid().filter(pk=decision.pk).exists():
         errors.append(
             ErrorDetail(
                 "That decision has not been confirmed or is no longer in effect.", code="decision_not_in_effect"
@@ -281,7 +281,7 @@ def find_referral(edition: Edition) -> Decision | None:
     passage = edition.latest_passage
     if passage is None or passage.ended_at is None or edition.state != EditionState.DRAFTING:
         return None
-    referred = Decision.objects.write_lock().filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
+    referred = Decision.objects.still_valid().filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
     return referred.filter(pin__isnull=False).order_by("-pk").first()
 
 
@@ -344,4 +344,6 @@ def validate_change_assessment(*, passage: Passage, by: Person, reason: str | No
 
 
 def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
-    return permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    return permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )

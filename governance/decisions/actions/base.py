@@ -30,7 +30,9 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
     decision.recorded_at, decision.recorded_by = timezone.now(), by
     chain.save_with_entry(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)
     for number, new in enumerate(resolution.conditions, start=1):
-        chain.save_with_entry(Condition(decision=decision, number=number, **model_fields(new)), action="condition.recorded", by=by)
+        chain.save_with_entry(
+            Condition(decision=decision, number=number, **model_fields(new)), action="condition.recorded", by=by
+        )
     if decision.replaces:
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED

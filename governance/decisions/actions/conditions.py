@@ -133,7 +133,7 @@ def validate_discharge(
                 code="condition_closed",
             )
         )
-    if not Decision.objects.write_lock().filter(pk=original.pk).exists():
+    if not Decision.objects.still_valid().filter(pk=original.pk).exists():
         errors.append(
             ErrorDetail(
                 "The decision that set this condition has not been confirmed or is no longer in effect.",

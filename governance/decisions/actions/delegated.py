@@ -343,7 +343,7 @@ def _title(title: str, submission: Submission | None, resolution: Resolution) ->
 
 def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
     """Reject a repeated submission. The snapshot is compared because two corrections can share their wording."""
-    same = Decision.objects.standing().filter(
+    same = Decision.objects.current().filter(
         body=body,
         basis__in=OUTSIDE_A_MEETING,
         kind=resolution.kind,
@@ -370,7 +370,9 @@ def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mand
 
 def _safe_title(decision: Decision) -> str:
     """Return a title that is safe to show on a public agenda."""
-    return exempt_information.safe_title(decision) if exempt_information.is_private_decision(decision) else decision.title
+    return (
+        exempt_information.safe_title(decision) if exempt_information.is_private_decision(decision) else decision.title
+    )
 
 
 def _list_for_noting(decision: Decision, *, by: Person) -> None:
@@ -573,10 +575,12 @@ def _validate_authority(body: Body, mandate: Mandate, day: date, *, is_left_to_t
 
 def _was_in_effect(resolution: Decision, day: date) -> bool:
     """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
-    if Decision.objects.write_lock().filter(pk=resolution.pk).exists():
+    if Decision.objects.still_valid().filter(pk=resolution.pk).exists():
         return True
     rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
-    return resolution.fate == LaterStatus.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)
+    return resolution.fate == LaterStatus.RESCINDED and bool(
+        rescinded and rescinded.decided_on and day < rescinded.decided_on
+    )
 
 
 def _validate_delegation_scope(resolution: Decision, basis: Basis, day: date) -> list[str]:
@@ -639,8 +643,10 @@ def _validate_submission_open(
             )
         )
     elif submission.state not in waiting:
-        last = submission.decisions.standing().order_by("-pk").first()
-        outcome_then = f": {last.get_outcome_display().lower()}, recorded {format_moment(last.recorded_at)}" if last else ""
+        last = submission.decisions.current().order_by("-pk").first()
+        outcome_then = (
+            f": {last.get_outcome_display().lower()}, recorded {format_moment(last.recorded_at)}" if last else ""
+        )
         errors.append(
             ErrorDetail(
                 f"This submission is no longer open. Its status is “{submission.get_state_display()}”{outcome_then}.",

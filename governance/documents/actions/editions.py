@@ -242,7 +242,9 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
 
 def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:
     """Check the user's post. The title is locked once submitted, so that it matches the boards' decisions."""
-    reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    reasons = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     if title is not None and title != edition.title and edition.passages.exists():
         reasons.append(
             ErrorDetail(

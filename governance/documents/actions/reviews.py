@@ -72,7 +72,9 @@ def begin_due_reviews(*, by: Actor) -> list[Edition]:
 
 def validate_set_review(*, edition: Edition, by: Person, review_by: date | None = None) -> list[str]:
     """Check that `by` is the lead officer, the edition is adopted or in force, and the date is not in the past."""
-    errors = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    errors = permissions.validate_post(
+        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+    )
     if edition.state not in (EditionState.ADOPTED, EditionState.IN_FORCE):
         errors.append(
             ErrorDetail(

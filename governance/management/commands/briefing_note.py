@@ -28,7 +28,9 @@ class Command(BaseCommand):
         as_at = as_at or note.as_at
         try:
             outline = briefing_note.build(note, as_at)
-            output.write_bytes(formats.render(outline, letterhead.get_letterhead(None), output.suffix.lower().removeprefix(".")))
+            output.write_bytes(
+                formats.render(outline, letterhead.get_letterhead(None), output.suffix.lower().removeprefix("."))
+            )
         except formats.FormatError as error:
             raise CommandError(str(error), returncode=2) from error
         except OSError as error:

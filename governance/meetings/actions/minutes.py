@@ -282,7 +282,7 @@ def _validate_no_disclosure(meeting: Meeting, text: str) -> list[str]:
         # A title that is part of the public title discloses nothing.
         private = [] if _normalise(item.title) in _normalise(item.public_title) else [f"{item.number}{item.title}"]
         private += [
-            decision.wording for decision in item.decisions.standing() if not is_boilerplate(decision.wording.casefold())
+            decision.wording for decision in item.decisions.current() if not is_boilerplate(decision.wording.casefold())
         ]
         if any(
             phrase and phrase in normalised and not _is_already_public(meeting, phrase)
@@ -306,7 +306,7 @@ def _is_already_public(meeting: Meeting, phrase: str) -> bool:
 def _public_texts(item: AgendaItem) -> Iterator[str]:
     if exempt_information.is_private(item):
         yield from (item.exclusion_resolution, item.public_summary)
-    for decision in item.decisions.standing():
+    for decision in item.decisions.current():
         yield decision.public_wording if exempt_information.is_private_decision(decision) else decision.wording
 
 
@@ -322,7 +322,7 @@ def describe_missing_resolutions(minutes: Minutes) -> str:
 
 def _decided_since(minutes: Minutes) -> DecisionQuerySet:
     """Return the meeting's decisions that were recorded after the minutes were written."""
-    since = Decision.objects.standing().filter(recorded_at__gt=minutes.written_at)
+    since = Decision.objects.current().filter(recorded_at__gt=minutes.written_at)
     return since.filter(agenda_item__meeting=minutes.meeting_id).select_related("agenda_item")
 
 

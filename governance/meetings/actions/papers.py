@@ -167,7 +167,9 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
     """Copy an item's papers, unpublished, to the item that carries it forward."""
     with chain.write_transaction():
         existing_pins = {paper.pin_id for paper in onto.papers.all() if paper.pin_id}
-        carried = [candidate for candidate in papers.current_papers(item.meeting) if candidate.agenda_item_id == item.pk]
+        carried = [
+            candidate for candidate in papers.current_papers(item.meeting) if candidate.agenda_item_id == item.pk
+        ]
         copies = []
         for paper in carried:
             if paper.pin_id is None or paper.pin_id not in existing_pins:
@@ -239,7 +241,7 @@ def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: s
 
 def _validate_not_already_decided(meeting: Meeting) -> list[str]:
     """Reject items that were carried forward from an adjourned meeting but turn out to have been decided there."""
-    earlier_decisions = Decision.objects.standing().filter(agenda_item__meeting__continued_as=meeting)
+    earlier_decisions = Decision.objects.current().filter(agenda_item__meeting__continued_as=meeting)
     decided = earlier_decisions.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM).values("agenda_item__title")
     repeated = meeting.agenda.filter(title__in=decided, decisions=None).order_by("number")
     return [

@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from django.db import connection
 
-Result = TypeVar("Answer")
+Result = TypeVar("Result")
 
 # The number of results cached per function in each process.
 MAX_SIZE = 64

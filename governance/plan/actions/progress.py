@@ -42,7 +42,9 @@ def add_update(
                 is_complete = milestone in completed_milestones
                 if is_complete != (milestone.completed_on is not None):
                     milestone.completed_on = update.dated if is_complete else None
-                    chain.save_with_entry(milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by)
+                    chain.save_with_entry(
+                        milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by
+                    )
         return chain.save_with_entry(update, action="progressupdate.created", by=by)
 
 

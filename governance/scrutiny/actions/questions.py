@@ -37,7 +37,9 @@ def record_question(
             question.state, question.closed_at_meeting = MeetingAction.State.DONE, meeting
         raise_if_errors(double_submit.validate_not_duplicate(question))
         chain.save_with_entry(question, action="action.asked", by=by)
-        chain.save_with_entry(ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by)
+        chain.save_with_entry(
+            ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by
+        )
         return question
 
 

@@ -167,7 +167,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         notice=service.alert,
         freshness=load_rules().freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
-        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan) or "No age limits given",
+        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        or "No age limits given",
         is_for=paragraphs(service.eligibility_description),
         tier=TIERS[Tier(service.tier)] if service.tier else "",
         diagnosis="" if service.diagnosis == Diagnosis.NOT_ASKED else Diagnosis(service.diagnosis).label,

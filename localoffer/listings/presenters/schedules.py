@@ -7,7 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import is_upcoming, one_off_day, describe_pattern, describe_season
+from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
 
 

@@ -11,7 +11,7 @@ from localoffer.models import Frequency, Schedule, Season, Service
 from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
-from localoffer.schedules.descriptions import DAY_NAMES, join_with_and, describe_pattern
+from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_with_and
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
 from signpost.dates import format_weekday_date

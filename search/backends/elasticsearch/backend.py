@@ -46,8 +46,8 @@ from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
 from search.lib import dates
 from search.query import (
-    MAX_RELATED_DECISIONS,
     BACKFILL_THRESHOLD,
+    MAX_RELATED_DECISIONS,
     PAGE_SIZE,
     FacetCount,
     Hit,

@@ -29,7 +29,7 @@ from elasticsearch_dsl import (
 
 from search.backends.embedded import hits, storage
 from search.backends.embedded.boosts import SCHEDULE_FACETS
-from search.documents import HIDDEN_FACETS, FACETS, SearchDocument
+from search.documents import FACETS, HIDDEN_FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.ranking import weights
 from search.semantic import embeddings

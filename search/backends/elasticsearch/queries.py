@@ -28,7 +28,7 @@ from search.backends.embedded.boosts import (
 )
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.next_occurrence import windows
-from search.documents import FACETS, CONJUNCTIVE_FACETS, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, FACETS, half_hours, slots
 from search.lib import analysis, dates
 from search.query import BACKFILL_THRESHOLD, Concept, Near, Preference, SearchRequest, Variant, literal_concepts
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights

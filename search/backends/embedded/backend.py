@@ -33,11 +33,11 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
 from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.backends.next_occurrence import occurrence_filter
-from search.documents import FACETS, CONJUNCTIVE_FACETS, SearchDocument
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.query import (
-    MAX_RELATED_DECISIONS,
     BACKFILL_THRESHOLD,
+    MAX_RELATED_DECISIONS,
     PAGE_SIZE,
     FacetCount,
     Hit,
@@ -72,8 +72,8 @@ WHERE name MATCH ? AND NOT closed AND kind <> 'decision' ORDER BY length(documen
 """
 
 logger = logging.getLogger(__name__)
-Params = ParamSpec("Given")
-Result = TypeVar("Read")
+Params = ParamSpec("Params")
+Result = TypeVar("Result")
 
 
 @dataclass(frozen=True, slots=True)
@@ -319,7 +319,13 @@ class _Evaluation:
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or literal_concepts(request.words)
         self.sought = ConceptMatcher(
-            link, columns, concepts, analysis.query_terms(request.hints), request.asides, request.themes, request.verbatim
+            link,
+            columns,
+            concepts,
+            analysis.query_terms(request.hints),
+            request.asides,
+            request.themes,
+            request.verbatim,
         )
         # A document that contains the query verbatim matches, however the query was parsed.
         self.fits = [fit.also(self.sought.saying_it) for fit in fits_to(request.preferences)]

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from search.documents import DAYS
 from search.parser import weekdays
 from search.parser.dates.school_holidays import NAMED_DAYS, bank_holidays, named_day, nth_weekday
-from search.parser.tokens import MONTHS, TokenStream, Span
+from search.parser.tokens import MONTHS, Span, TokenStream
 from search.parser.weekdays import ONE, UNTIL
 from search.query import Dates, days_of
 

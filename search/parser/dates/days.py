@@ -14,7 +14,7 @@ from search.parser.dates.calendar_dates import find_dates, part_of, weekdays_of
 from search.parser.dates.school_holidays import named_break
 from search.parser.dates.times import parts_of_day
 from search.parser.negation import with_need_not, with_no_good, with_not
-from search.parser.tokens import MONTHS, CONSUMED, TokenStream, Span
+from search.parser.tokens import CONSUMED, MONTHS, Span, TokenStream
 from search.parser.weekdays import WEEKDAYS, WEEKEND
 from search.query import Dates, days_of
 from search.registry import SchoolBreak

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import time
 
 from search.parser import weekdays
-from search.parser.tokens import TokenStream, Span
+from search.parser.tokens import Span, TokenStream
 
 # These clock times are neither ages nor filters: "its half 3 in the morning and shes up again".
 _MINUTES = r"(?:\.[0-5]\d)"

@@ -146,7 +146,7 @@ def test_text_typed_just_before_saving_is_saved(live_demonstration, admin):
     admin.locator(".public-DraftEditor-content").first.click()
 
     admin.keyboard.type("The last words.")
-    assert "The last words." not in admin.locator("input[data-draftail-input]").first.input_value()
+    assert "The last words." not in admin.locator("input[name='body-0-value']").input_value()
     admin.get_by_role("button", name="Save draft").press("Enter")
 
     expect(admin.locator(".messages")).to_contain_text("has been")

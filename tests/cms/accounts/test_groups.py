@@ -228,7 +228,8 @@ def test_auditor_cannot_change_anything(demonstration):
                 getattr(client, method)(url)
 
     after = site_digests()
-    assert [table for table in before if before[table] != after[table]] == []
+    # Viewing an image creates its thumbnail, which is only a cache.
+    assert {table for table in before if before[table] != after[table]} <= {"wagtailimages_rendition"}
 
 
 def forms_on(response) -> Iterator[dict[str, str]]:

@@ -253,7 +253,10 @@ def test_deferred_amendment_is_not_preselected_at_next_meeting(send_board, editi
 
 @pytest.mark.slow
 def test_earlier_decisions_are_labelled_with_date_and_item(send_board):
-    decided = [making.settle(send_board, making.record(send_board, making.item(send_board, days_ago=days))) for days in (400, 30)]
+    decided = [
+        making.settle(send_board, making.record(send_board, making.item(send_board, days_ago=days)))
+        for days in (400, 30)
+    ]
 
     shown = _get_item_form(making.item(send_board), send_board.clerk)
 
@@ -398,7 +401,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     assert "That the rent stays as it is." in offered
     submit_action(clerk, "decision", first, "anew", **data | {"planned": planned.pk})
 
-    decision = Decision.objects.standing().get()
+    decision = Decision.objects.current().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)
     assert decision.conditions.get().owner_title == "Head of Property"
     named_first.refresh_from_db()

@@ -12,7 +12,7 @@ from governance.meetings.actions import agenda, schedule
 from governance.models import Decision, Edition, Meeting, Post, Submission, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
-from tests.factories.governance import recent_start_time, council_officer
+from tests.factories.governance import council_officer, recent_start_time
 from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db

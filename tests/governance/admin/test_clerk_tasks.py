@@ -31,11 +31,11 @@ from tests.factories.governance import (
     decide,
     draft,
     item,
+    pending_submission,
     record,
     route,
     settle,
     submit,
-    pending_submission,
 )
 
 
@@ -47,7 +47,9 @@ def module_data(one_board):
 @pytest.fixture
 def upcoming_meeting(send_board):
     """A meeting in two weeks with one item on its agenda."""
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=14), by=send_board.clerk
+    )
     agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send_board.clerk)
     return meeting
 
@@ -80,9 +82,13 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
 
 def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
     schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
-    assert task_summaries(send_board.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
+    assert task_summaries(send_board.clerk) == [
+        ("Move items", "Move the items of this cancelled meeting to another agenda")
+    ]
 
-    onto = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk)
+    onto = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk
+    )
     schedule.carry_forward(meeting=upcoming_meeting, onto=onto, by=send_board.clerk)
 
     assert task_summaries(send_board.clerk) == []
@@ -95,7 +101,9 @@ def test_past_meeting_not_marked_held_is_a_task(send_board):
 
 
 def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send_board):
-    minutes = minutes_actions.write_minutes(meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk)
+    minutes = minutes_actions.write_minutes(
+        meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk
+    )
     assert task_summaries(send_board.clerk) == [("Publish", "Publish the draft")]
     minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
     assert task_summaries(send_board.clerk) == []
@@ -110,7 +118,9 @@ def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send_boa
 @pytest.mark.slow
 def test_draft_minutes_task_remains_after_later_meeting(send_board):
     """Otherwise a board that meets weekly would never be prompted to publish its draft minutes."""
-    minutes = minutes_actions.write_minutes(meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk)
+    minutes = minutes_actions.write_minutes(
+        meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk
+    )
     item(send_board)
     to_confirm = ("Confirm", "Record approval")
     assert task_summaries(send_board.clerk) == [("Publish", "Publish the draft"), to_confirm]
@@ -168,7 +178,9 @@ def test_correct_minutes_task_for_missing_resolution(send_board):
 def test_update_minutes_task_after_attendance_changes(send_board):
     member = making.member(send_board.body, Seat.NHS, "Asha Nurse")
     listed = item(send_board)
-    minutes = minutes_actions.write_minutes(meeting=listed.meeting, text="Nobody came from the NHS.", by=send_board.clerk)
+    minutes = minutes_actions.write_minutes(
+        meeting=listed.meeting, text="Nobody came from the NHS.", by=send_board.clerk
+    )
     assert task_summaries(send_board.clerk) == []
 
     making.attend(listed, send_board.clerk, member)
@@ -212,7 +224,7 @@ def test_resubmission_removes_condition_task(send_board, wellbeing, route, editi
 
     making.submit(edition, route, send_board)
 
-    assert [each.sentence.partition(" ")[0] for each in todo.get_tasks(send_board.clerk)] == ["Put"]
+    assert [each.sentence.partition(" ")[0] for each in todo.get_tasks(send_board.clerk)] == ["Add"]
 
 
 def test_an_overdue_action_is_named_with_its_owner(send_board):
@@ -232,7 +244,9 @@ def test_an_overdue_action_is_named_with_its_owner(send_board):
 @pytest.mark.slow
 def test_condition_task_ends_when_recorded_as_met(send_board, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
-    approved = settle(send_board, record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
+    approved = settle(
+        send_board, record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+    ).conditions.get()
     asked = ("View", f"A condition falls due, owned by {approved.owner_title}")
     assert asked in task_summaries(send_board.clerk)
 
@@ -261,7 +275,9 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wel
 @pytest.mark.slow
 def test_unconfirmed_decision_creates_follow_up_task(send_board):
     record(send_board, item(send_board))
-    in_time, late = (todo.get_tasks(send_board.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
+    in_time, late = (
+        todo.get_tasks(send_board.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15)
+    )
 
     assert "Follow up" not in [each.action for each in in_time]
     assert "Follow up" in [each.action for each in late]
@@ -284,7 +300,7 @@ def test_publish_task_for_decision_subject_to_call_in(db):
 
     edition.refresh_from_db()
     assert task_summaries(executive.clerk) == []
-    assert "It waits for" in blockers.get_blockers(edition)[0]
+    assert "Comes into force on" in blockers.get_blockers(edition)[0]
     assert "not yet in effect" not in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
 
@@ -350,9 +366,15 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
 @pytest.mark.slow
 def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, protection):
     duty_overrides.propose_override(
-        agenda_item=item, person=send_board.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send_board.clerk
+        agenda_item=item,
+        person=send_board.chair,
+        duty=Override.Duty.RECORD,
+        reason="The clerk is ill.",
+        by=send_board.clerk,
     )
-    action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send_board.body, by=send_board.clerk)
+    action = action_items.assign_action(
+        text="Ring Sam Jones.", owner_title="Head", body=send_board.body, by=send_board.clerk
+    )
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
     erase.request_erasure(subject=action, basis="person", reason="He asked.", by=protection)
     overridden = ("Review", "Review a separation-of-duties override request")

@@ -103,7 +103,9 @@ def test_approver_is_warned_that_edition_would_lose_title(send_board, protection
 def test_officer_selects_records_when_name_is_shared(send_board, protection, monitoring):
     gone, chair = making.person("David Smith"), making.person("David Smith")
     means_gone, means_chair = (
-        minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk)
+        minutes_actions.write_minutes(
+            meeting=making.item(send_board).meeting, text="David Smith spoke.", by=send_board.clerk
+        )
         for _ in range(2)
     )
     form = officers.text(client_for(protection).get(action_url("person", gone.pk, "erase")))
@@ -123,7 +125,9 @@ def test_officer_selects_records_when_name_is_shared(send_board, protection, mon
 def test_approver_sees_other_affected_records(send_board, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send_board.clerk)
-    request = erase.request_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
+    request = erase.request_erasure(
+        subject=decision, part="wording", basis="person", reason="They asked.", by=protection
+    )
 
     shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
 

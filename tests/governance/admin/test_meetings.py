@@ -462,7 +462,7 @@ def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
     clerk.post(url, decision_data(item, outcome="noted") | {"replaces": str(first.pk)})
 
     assert f'name="replaces" value="{first.pk}"' in shown
-    assert Decision.objects.standing().get().outcome == "noted"
+    assert Decision.objects.current().get().outcome == "noted"
     assert Decision.objects.count() == 2
 
 

@@ -116,7 +116,9 @@ def test_attendance_change_shows_the_headcount_and_seat(send_board):
 
 def test_meeting_timeline_includes_actions_and_rectification_notes(send_board, protection):
     item = making.item(send_board)
-    action_items.assign_action(agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send_board.clerk)
+    action_items.assign_action(
+        agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send_board.clerk
+    )
     rectify.add_note(about=item.meeting, note="I was there.", asked_on=timezone.localdate(), by=protection)
 
     text = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))

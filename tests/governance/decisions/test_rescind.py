@@ -151,7 +151,7 @@ def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
             without_quorum = recorded | {"outcome": outcome, **concerning(first, kind)}
             assert_rejected("inquorate", record_decision, **without_quorum)
-    assert Decision.objects.write_lock().get(pk=first.pk)
+    assert Decision.objects.still_valid().get(pk=first.pk)
 
 
 def test_rescission_cannot_be_noted(send_board):
@@ -182,7 +182,7 @@ def test_inquorate_form_omits_rescind_and_correct(three, quorate):
     settle(three, record(three, quorate(three, 2)))
 
     assert "kind" in agenda_item_panel.build_forms(quorate(three, 2), three.clerk).decision.fields
-    assert "kind" not in agenda_item_panel.build_forms(quorate(three, 0), three.clerk).decision.fields
+    assert "kind" not in agenda_item_panel.build_forms(quorate(three, 1), three.clerk).decision.fields
 
 
 class TestRescission:
@@ -191,7 +191,7 @@ class TestRescission:
 
         second = revisit(send_board, first, RESCISSION)
 
-        assert list(Decision.objects.standing().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
+        assert list(Decision.objects.current().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
         status = follow_up.for_decision(first)
         assert (status.rescinded_by, status.is_struck_through) == (second, True)
         assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(status))

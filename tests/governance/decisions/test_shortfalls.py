@@ -100,7 +100,11 @@ def test_a_late_item_or_missing_paper_affects_only_its_own_item(send_board, subm
 def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(send_board, edition, item):
     implications.add_implication_type(body=send_board.body, name="Equality", by=send_board.clerk)
     implications.add_implication_type(body=send_board.body, name="Climate", required=False, by=send_board.clerk)
-    set_out(send_board, edition, implications.add_implication_type(body=send_board.body, name="Finance", by=send_board.clerk))
+    set_out(
+        send_board,
+        edition,
+        implications.add_implication_type(body=send_board.body, name="Finance", by=send_board.clerk),
+    )
 
     assert shortfalls.find_for_item(item) == [
         NO_PAPERS,

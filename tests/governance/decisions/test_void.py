@@ -323,7 +323,7 @@ class TestVoidingPrivateDecision:
         for kind, about in (("edition", edition), ("decision", decision)):
             page = officers.text(clerk.get(reverse("governance_admin:act", args=[kind, about.pk, "open"])))
             assert f"“{decision.title}”" in page
-            assert "say of that first that it was entered by mistake" in page
+            assert "mark it as entered in error first" in page
 
 
 @pytest.mark.slow
@@ -368,11 +368,11 @@ def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
     work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send_board.clerk)
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
     agendas = [f"/meetings/{meeting.pk}/", f"/meetings/{meeting.pk}/agenda/"]
-    assert not any("Withdrawn" in officers.text(client.get(each)) for each in agendas)
+    assert not any("withdrawn" in officers.text(client.get(each)).lower() for each in agendas)
 
     mistake = void(send_board, decision)
 
-    assert all("Withdrawn" in officers.text(client.get(each)) for each in agendas)
+    assert all("withdrawn" in officers.text(client.get(each)).lower() for each in agendas)
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
     assert schedule.outstanding_items(meeting) == []
 

@@ -93,7 +93,7 @@ def test_bulk_actions_do_not_affect_page(governed, root):
 def test_bulk_actions_on_parent_do_not_affect_page(governed, root):
     before = governed.page.live
 
-    for bulk in ("publish", "unpublish"):
+    for bulk in ("unpublish", "publish"):
         url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", bulk])
         root.post(f"{url}?id={StrategiesPage.objects.get().pk}", {"include_descendants": "on"})
         assert governed.page.live == before, bulk

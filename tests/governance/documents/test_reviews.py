@@ -84,7 +84,11 @@ def test_lead_officer_can_start_review_early(in_force, send_board):
 
 
 def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send_board):
-    ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send_board.lead}
+    ending = {
+        "reason": "It serves as it is.",
+        "review_by": timezone.localdate() + timedelta(days=365),
+        "by": send_board.lead,
+    }
     assert_rejected("not_under_review", reviews.end_review, edition=in_force, **ending)
     begun = reviews.begin_review(edition=in_force, by=send_board.lead)
     assert_rejected("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})

@@ -143,7 +143,7 @@ def test_withdrawn_interest_has_no_effect(send_board, agenda_item):
     attendance.withdraw_interest(interest=entered, reason="Entered for the wrong member.", by=send_board.clerk)
 
     assert send_board.members[0] in attendance_rules.entitled_members(agenda_item)
-    assert not agenda_item.interests.standing().exists()
+    assert not agenda_item.interests.current().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
     with raises_code(ActionError, "interest_already_withdrawn"):

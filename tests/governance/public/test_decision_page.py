@@ -88,7 +88,9 @@ def test_decision_lists_the_paper_version_the_body_saw(client, send_board, publi
         body=send_board.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send_board.clerk
     )
     listed = agenda.list_item(meeting=meeting, title="Costs", by=send_board.clerk)
-    first, second = (file_actions.store_file(name="costs.txt", data=data, by=send_board.clerk) for data in (b"10", b"20"))
+    first, second = (
+        file_actions.store_file(name="costs.txt", data=data, by=send_board.clerk) for data in (b"10", b"20")
+    )
     paper = papers.attach_paper(agenda_item=listed, file=first, by=send_board.clerk)
     if published_first:
         papers.publish_papers(meeting=meeting, by=send_board.clerk)

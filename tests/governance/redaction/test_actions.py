@@ -179,7 +179,7 @@ def test_redaction_follows_item_to_later_agendas(client, officer, send_board):
     assert not integrity.verify().problems
 
     on_the_first = Withholding.objects.get(subject=f"agendaitem:{put_off.pk}")
-    assert "on all 3 at once" in LiftForm(about=on_the_first).intro
+    assert "on all 3 agendas" in LiftForm(about=on_the_first).intro
     redaction_actions.lift(withholding=on_the_first, why="Nobody is named.", by=officer)
 
     for meeting in (put_off.meeting, last):
@@ -211,7 +211,7 @@ def test_redaction_applies_to_earlier_agendas(client, officer, send_board):
 
     shown = [client.get(page).content.decode() for page in pages]
     assert [words for words in (last.title, SECRET) for text in shown if words in text] == []
-    assert "on all 3 at once" in LiftForm(about=Withholding.objects.filter(part="title").first()).intro
+    assert "on all 3 agendas" in LiftForm(about=Withholding.objects.filter(part="title").first()).intro
 
 
 def test_withheld_file_and_its_name_are_hidden(client, officer, send_board):

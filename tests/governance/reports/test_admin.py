@@ -20,7 +20,9 @@ def url(name, *args):
 
 @pytest.fixture
 def upcoming_item(send_board):
-    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=30), by=send_board.clerk)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=timezone.now() + timedelta(days=30), by=send_board.clerk
+    )
     return agenda.list_item(meeting=meeting, title="Strategy refresh", by=send_board.clerk)
 
 
@@ -74,7 +76,9 @@ def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send_board):
 def test_the_clerk_attaches_a_report_in_one_step(send_board, upcoming_item, kind):
     page = url("detail", save(send_board, kind).pk) if kind else url("detail")
 
-    response = officers.signed_in(send_board.clerk, role="Governance officer").post(page, {"agenda_item": upcoming_item.pk})
+    response = officers.signed_in(send_board.clerk, role="Governance officer").post(
+        page, {"agenda_item": upcoming_item.pk}
+    )
 
     assert response.url == reverse("governance_admin:meeting", args=[upcoming_item.meeting_id])
     paper = upcoming_item.papers.get()

@@ -95,7 +95,9 @@ def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send_board, tmp_pat
         closed_reason="It is about one child.",
         by=send_board.clerk,
     )
-    making.settle(send_board, making.record(send_board, item, wording="That Sam Jones be placed.", reasons="Sam Jones is nine."))
+    making.settle(
+        send_board, making.record(send_board, item, wording="That Sam Jones be placed.", reasons="Sam Jones is nine.")
+    )
     save(send_board, purpose="An unpublished note about Sam Jones.")
 
     files = unpack(tmp_path)

@@ -126,7 +126,7 @@ def test_removed_stage_is_read_only_and_frees_its_number(send_board, wellbeing, 
         registers.save_record(row=off, by=send_board.clerk)
     add_stage(route, wellbeing, stage.number)
 
-    assert [each.body for each in route.stages.standing()] == [send_board.body, wellbeing.body]
+    assert [each.body for each in route.stages.current()] == [send_board.body, wellbeing.body]
 
 
 def test_other_clerk_cannot_remove_stage(send_board, wellbeing):

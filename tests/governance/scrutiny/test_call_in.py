@@ -529,7 +529,7 @@ class TestHearing:
             record_hearing(council, call_in, CallInState.UPHELD, may(12, 14))
         heard_at = CallInOutcomeForm(about=call_in).fields["heard_at"]
         assert not heard_at.queryset.exists()
-        assert heard_at.help_text.startswith("No meeting of scrutiny is recorded as held since the request came.")
+        assert heard_at.help_text.startswith("No meeting of scrutiny has been held since the request was received.")
 
         record_hearing(scrutiny, call_in, CallInState.TO_COUNCIL, may(18, 14))
         assert edition_of(published).effective_on is None

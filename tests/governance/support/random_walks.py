@@ -262,7 +262,7 @@ class RandomWalk(RuleBasedStateMachine):
     )
     def decide(self, which, lately, who, outcome, suspensive, wording, days, replaces) -> None:
         item = self._pick(AgendaItem, which, lately)
-        standing = Decision.objects.standing().filter(agenda_item=item).first()
+        standing = Decision.objects.current().filter(agenda_item=item).first()
         decided_on = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
         self._try(
             lambda: making.record(
@@ -278,11 +278,11 @@ class RandomWalk(RuleBasedStateMachine):
             )
         )
 
-    @precondition(lambda self: Decision.objects.write_lock().exists())
+    @precondition(lambda self: Decision.objects.still_valid().exists())
     @rule(which=which, who=who, outcome=outcomes, suspensive=st.booleans(), days=st.sampled_from([None, None, 3]))
     def correct(self, which: int, who: str, outcome: Outcome, suspensive: bool, days: int | None) -> None:
         """Correct an earlier decision at a later meeting, and confirm the correction."""
-        holding = list(Decision.objects.write_lock().order_by("-pk"))
+        holding = list(Decision.objects.still_valid().order_by("-pk"))
         first = holding[which % len(holding)]
         board, listed = self._board(first), AgendaItem.objects.count()
         self.now += timedelta(minutes=1)
@@ -373,7 +373,7 @@ class RandomWalk(RuleBasedStateMachine):
                 return self._discharge(owed, by=board.clerk)
             return lambda: confirm_actions.confirm_decision(decision=owed.discharge, by=board.chair)
         if submission.state == SubmissionState.DECIDED:
-            decision = Decision.objects.standing().get(agenda_item=item)
+            decision = Decision.objects.current().get(agenda_item=item)
             return lambda: confirm_actions.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state in schedule_actions.TO_COME:
             self.now = max(self.now, item.meeting.starts_at)
@@ -550,7 +550,7 @@ def _conditions(outcome: Outcome, *, suspensive: bool) -> dict[str, Any]:
 
 def _blocking_conditions(submission: Submission) -> QuerySet[Condition]:
     """Return the open suspensive conditions on a submission."""
-    decided = Decision.objects.write_lock().filter(submission=submission)
+    decided = Decision.objects.still_valid().filter(submission=submission)
     return Condition.objects.filter(decision__in=decided, suspensive=True, state=ConditionState.OPEN)
 
 

@@ -212,7 +212,9 @@ def test_oruk_omits_an_assurer_email_that_is_not_public() -> None:
     club = Organization(email="office@example.org")
 
     def get_assurer_email(by: str) -> object:
-        return serialize_assurance(Service(organization=club, assured_date=TODAY, assurer_email=by)).get("assurer_email")
+        return serialize_assurance(Service(organization=club, assured_date=TODAY, assurer_email=by)).get(
+            "assurer_email"
+        )
 
     assert get_assurer_email("office@example.org") == "office@example.org"
     assert get_assurer_email("jane@example.org") is None
