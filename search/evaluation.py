@@ -11,6 +11,7 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 
 from search.backends import engine
+from search.exceptions import SearchError
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import answer
 
@@ -75,7 +76,7 @@ def read_judgements(path: Path) -> tuple[list[JudgedQuery], list[str]]:
     with path.open(newline="", encoding="utf-8-sig", errors="replace") as file:
         rows = csv.DictReader(file)
         if missing := COLUMNS - {name.strip().lower() for name in rows.fieldnames or ()}:
-            raise ValueError(f"{path.name} has no column {', '.join(sorted(missing))}")
+            raise SearchError(f"{path.name} has no column {', '.join(sorted(missing))}", code="missing_column")
         for number, row in enumerate(rows, start=2):
             values = {
                 name.strip().lower(): (value or "").strip() for name, value in row.items() if isinstance(name, str)

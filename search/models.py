@@ -155,7 +155,9 @@ class CrisisContact(models.Model):
         """Reject placeholder numbers and URLs."""
         for name in ("phone", "text", "url"):
             if fake := find_placeholder(getattr(self, name)):
-                raise ValidationError({name: f"{fake} is a placeholder, not a real number."})
+                raise ValidationError(
+                    {name: ValidationError(f"{fake} is a placeholder, not a real number.", code="placeholder")}
+                )
 
     @property
     def confirmed(self) -> str:
@@ -204,18 +206,35 @@ class SynonymGroup(models.Model):
     def clean(self) -> None:
         """Require a unique term and at least one line, with one searchable term per line."""
         if not plain(self.term):
-            raise ValidationError({"term": "Enter a word or phrase."})
+            raise ValidationError({"term": ValidationError("Enter a word or phrase.", code="no_word")})
         if SynonymGroup.objects.filter(term__iexact=self.term).exclude(pk=self.pk).exclude(term=self.term).exists():
-            raise ValidationError({"term": "This term already has a synonym group. Edit that group instead."})
+            raise ValidationError(
+                {
+                    "term": ValidationError(
+                        "This term already has a synonym group. Edit that group instead.", code="duplicate_term"
+                    )
+                }
+            )
         entries = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
         if not entries:
-            raise ValidationError({"same": "Enter at least one synonym, narrower term or related term."})
+            raise ValidationError(
+                {
+                    "same": ValidationError(
+                        "Enter at least one synonym, narrower term or related term.", code="no_entries"
+                    )
+                }
+            )
         for name, line in entries:
             if not plain(line):
-                raise ValidationError({name: f"“{line}” does not contain a word."})
+                raise ValidationError({name: ValidationError(f"“{line}” does not contain a word.", code="no_word")})
             if "," in line:
                 raise ValidationError(
-                    {name: f"Put each term in “{line}” on its own line. If it is a single name, remove the comma."}
+                    {
+                        name: ValidationError(
+                            f"Put each term in “{line}” on its own line. If it is a single name, remove the comma.",
+                            code="comma",
+                        )
+                    }
                 )
 
 

@@ -6,6 +6,7 @@ import csv
 from dataclasses import dataclass, fields
 from functools import cache
 
+from search.exceptions import SearchError
 from search.lib.analysis import DATA
 
 SOON_DAYS = 14
@@ -41,9 +42,9 @@ class Weights:
 
 @cache
 def weights() -> Weights:
-    """Load the weights. Raises ValueError if one is missing, unknown or not a number."""
+    """Load the weights. Raises SearchError if one is missing or unknown."""
     with (DATA / "ranking.csv").open(newline="", encoding="utf-8") as file:
         table = {row["name"]: float(row["weight"]) for row in csv.DictReader(file)}
     if set(table) != {field.name for field in fields(Weights)}:
-        raise ValueError("data/ranking.csv does not hold the weights that search.ranking knows")
+        raise SearchError("The names in data/ranking.csv do not match the fields of Weights.", code="invalid_weights")
     return Weights(**table)

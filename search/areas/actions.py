@@ -13,6 +13,7 @@ from search.areas import current, directory
 from search.areas.boundaries import build_area
 from search.areas.directory import PACKAGE, postcode_letters
 from search.areas.place_names import PlaceName
+from search.exceptions import SearchError
 from search.models import CouncilArea, KnownPlace, LoadedTable, Postcode
 
 
@@ -45,13 +46,13 @@ def replace_area(area: CouncilArea) -> None:
 def load_postcodes(path: Path | None = None) -> int:
     """Load the area's postcodes from an ONS Postcode Directory CSV, or else from the package. Return how many there are.
 
-    A version that is already loaded is skipped, and the package never replaces a file. Raises ValueError if the file
+    A version that is already loaded is skipped, and the package never replaces a file. Raises SearchError if the file
     is unusable or the site has no area to load it for.
     """
     area = CouncilArea.objects.first()
     if area is None:
         if path:
-            raise ValueError("the site has no area yet. Run: manage.py set_up --area CODE")
+            raise SearchError("the site has no area yet. Run: manage.py set_up --area CODE", code="no_area")
         return 0
     version = _version(path)
     loaded = LoadedTable.objects.filter(name="postcodes").values_list("version", flat=True).first()
@@ -63,7 +64,7 @@ def load_postcodes(path: Path | None = None) -> int:
     )
     postcodes = {postcode.code: postcode for postcode in _select(rows, area)}
     if not postcodes:
-        raise ValueError(f"no postcode in {' or '.join(area.codes)} was found")
+        raise SearchError(f"no postcode in {' or '.join(area.codes)} was found", code="no_postcodes")
     parts = [
         _build_place(start.lower(), start, KnownPlace.Kind.SECTOR if " " in start else KnownPlace.Kind.OUTCODE, units)
         for start, units in _group(postcodes.values()).items()

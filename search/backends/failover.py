@@ -91,7 +91,7 @@ class FailoverEngine:
 
     def _without_fallback(self, operation: Callable[[], Result]) -> Result:
         if not self._can_try_cluster():
-            raise ClusterUnavailableError("it did not answer a moment ago")
+            raise ClusterUnavailableError("skipped after a recent failure")
         try:
             result = operation()
         except ClusterUnavailableError as error:
@@ -112,4 +112,4 @@ class FailoverEngine:
     def _record_failure(self, error: ClusterUnavailableError) -> None:
         if not error.is_about_the_question:
             self._retry_at = time.monotonic() + RETRY_AFTER_SECONDS
-        logger.error("The search cluster is of no help: %s. The index of this machine answers.", error)
+        logger.error("Search cluster request failed (%s). Using the local index.", error)

@@ -77,7 +77,7 @@ class ConfirmView(WagtailAdminTemplateMixin, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")
         return super().get_context_data(
-            contacts=contacts, refusals=list(crisis_checks.validate_contacts(contacts, on=dates.today())), **kwargs
+            contacts=contacts, errors=list(crisis_checks.validate_contacts(contacts, on=dates.today())), **kwargs
         )
 
     def post(self, request: HttpRequest) -> HttpResponse:

@@ -5,21 +5,27 @@ from datetime import date, timedelta
 
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
+from signpost.errors import ErrorDetail
 
 CONFIRMATION_PERIOD = timedelta(days=183)
 # How long before expiry editors are warned.
 WARNING_PERIOD = timedelta(days=31)
 
 
-def validate_contacts(contacts: Iterable[CrisisContact], *, on: date) -> Iterator[str]:
+def validate_contacts(contacts: Iterable[CrisisContact], *, on: date) -> Iterator[ErrorDetail]:
     """Yield an error for each contact that cannot be relied on at that date, or if there are no contacts."""
     contacts = list(contacts)
     if not contacts:
-        yield "There are no crisis contacts. `manage.py set_up` loads the national numbers."
+        yield ErrorDetail(
+            "There are no crisis contacts. `manage.py set_up` loads the national numbers.", code="no_contacts"
+        )
     for contact in contacts:
         if fake := find_placeholder(f"{contact.phone}\n{contact.text}\n{contact.url}"):
-            yield f"{contact.name}: {fake} is a placeholder."
+            yield ErrorDetail(f"{contact.name}: {fake} is a placeholder.", code="placeholder")
         elif contact.confirmed_on is None:
-            yield f"{contact.name}: nobody has confirmed this number yet."
+            yield ErrorDetail(f"{contact.name}: nobody has confirmed this number yet.", code="unconfirmed")
         elif on - contact.confirmed_on > CONFIRMATION_PERIOD:
-            yield f"{contact.name}: nobody has confirmed this number since {contact.confirmed_on:%-d %B %Y}."
+            yield ErrorDetail(
+                f"{contact.name}: nobody has confirmed this number since {contact.confirmed_on:%-d %B %Y}.",
+                code="expired",
+            )

@@ -126,7 +126,7 @@ def urgent(text: str) -> Urgent | None:
     try:
         return help_now() if detect_themes(text) else None
     except Exception:
-        logger.exception("Crisis words could not be looked for; the contacts are shown to be safe.")
+        logger.exception("Crisis detection failed; showing the default contacts.")
         return Urgent(TITLE, _default_contacts())
 
 
@@ -154,7 +154,7 @@ def is_named(text: str) -> bool:
     try:
         return bool(match_phrases(text))
     except Exception:
-        logger.exception("Crisis words could not be looked for; the text is taken to hold some, to be safe.")
+        logger.exception("Crisis phrase matching failed; the text is treated as a match.")
         return True
 
 
@@ -168,7 +168,7 @@ def find_crisis_services(text: str) -> Help | None:
     try:
         matches = {theme: stems for theme, stems in match_phrases(text).items() if theme in SERVICES_BY_THEME}
     except Exception:
-        logger.exception("Crisis words could not be looked for; the question is answered as any other.")
+        logger.exception("Crisis phrase matching failed; running an ordinary search.")
         return None
     if not matches:
         return None
@@ -204,7 +204,7 @@ def _classify(text: str) -> bool:
             return linear_score > 0
         return _has_hint(typed) or linear_score + ENCODER_WEIGHT * long_text.score(" ".join(typed)) > 0
     except Exception:
-        logger.exception("A message could not be read for danger; it is treated as urgent.")
+        logger.exception("The crisis classifier failed; the message is treated as urgent.")
         return True
 
 

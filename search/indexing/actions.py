@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
+from search.exceptions import SearchError
 from search.indexing.outbox import CLUSTER_WRITE_FAILED, describe_error, drain, index, validate_document
 from search.indexing.replicas import Replica, get_replicas
 from search.lib import dates
@@ -101,7 +102,7 @@ def _differences(replica: Replica, progress: Progress) -> Iterator[Difference]:
         errors = replica.engine.faults()
         yield from () if errors else _compare(replica, progress)
     except ClusterUnavailableError as error:
-        yield Difference(replica.name, "", f"is of no help: {error}", is_out_of_reach=True)
+        yield Difference(replica.name, "", f"is unavailable: {error}", is_out_of_reach=True)
         return
     yield from (Difference(replica.name, "", message) for message in errors)
 
@@ -114,21 +115,22 @@ def _compare(replica: Replica, progress: Progress) -> Iterator[Difference]:
         indexed = remaining.pop(document.id, None)
         try:
             expected = fingerprint(document)
-        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+        except Exception as error:  # noqa: BLE001 reported, without stopping the rest
             yield Difference(key, document.id, f"cannot be indexed: {describe_error(error)}")
             continue
         if indexed is None:
             yield Difference(key, document.id, f"is not in {replica.name}")
         elif indexed.source != key:
-            yield Difference(key, document.id, f"is in {replica.name} as one of {indexed.source}")
+            yield Difference(key, document.id, f"is in {replica.name} under the source {indexed.source}")
         elif indexed.fingerprint != expected:
-            yield Difference(key, document.id, f"is older in {replica.name}")
+            yield Difference(key, document.id, f"is out of date in {replica.name}")
     yield from (
-        Difference(entry.source, entry.id, f"is in {replica.name} and nowhere else") for entry in remaining.values()
+        Difference(entry.source, entry.id, f"is in {replica.name} but not in the database")
+        for entry in remaining.values()
     )
 
 
-class _LockTimeoutError(Exception):
+class _LockTimeoutError(SearchError):
     """Another process held the replica's write lock for too long."""
 
 
@@ -146,7 +148,7 @@ def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
             yield from _valid_documents(failures, progress)
             # Lock out writers for the swap, because further writes to the old index would be lost.
             if not stack.enter_context(replica.write_lock(LOCK_TIMEOUT_SECONDS)):
-                raise _LockTimeoutError
+                raise _LockTimeoutError("Timed out waiting for the write lock.", code="lock_timeout")
             replica.requeue_all_except(entry_ids)
 
         try:
@@ -227,7 +229,7 @@ def _valid_documents(failures: list[tuple[str, str, str]], progress: Progress) -
         progress(1)
         try:
             validate_document(document)
-        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+        except Exception as error:  # noqa: BLE001 reported, without stopping the rest
             failures.append((key, document.id, describe_error(error)))
         else:
             yield key, document

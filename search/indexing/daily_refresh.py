@@ -41,7 +41,7 @@ def refresh_if_due() -> None:
         if actions.replicas_due_for_refresh():
             actions.sync()
     except Exception:
-        logger.exception("The search index could not be renewed.")
+        logger.exception("The search index could not be refreshed.")
 
 
 def is_filling_the_index() -> bool:

@@ -34,7 +34,7 @@ RETENTION_DAYS = 3
 # Each search checks this many of the newest entries. The total is counted periodically.
 NEWEST_CHECKED = 20
 SECONDS_BETWEEN_COUNTS = 60
-CLUSTER_WRITE_FAILED = "the search cluster did not take it"
+CLUSTER_WRITE_FAILED = "the write to the search cluster failed"
 
 logger = logging.getLogger(__name__)
 _is_deferred: ContextVar[bool] = ContextVar("is_gathering", default=False)
@@ -217,7 +217,7 @@ def index(copy: Replica, named: Collection[tuple[str, str]]) -> dict[tuple[str, 
     for key, ids in by_source.items():
         document_source = source(key)
         if document_source is None:
-            failed.update({(key, doc_id): f'nobody registered a source called "{key}"' for doc_id in ids})
+            failed.update({(key, doc_id): f'unknown source "{key}"' for doc_id in ids})
             continue
         documents, reasons = _build_documents(document_source, ids)
         failed.update({(key, doc_id): error for doc_id, error in reasons.items()})
@@ -237,14 +237,16 @@ def _build_documents(
     if document_source.documents_of and len(ids) > 1:
         try:
             return {validate_document(document).id: document for document in document_source.documents_of(ids)}, {}
-        except Exception:  # noqa: BLE001 found out below, one by one
-            logger.warning("Search makes the documents of %s one by one, since one of them fails.", document_source.key)
+        except Exception:  # noqa: BLE001 retried individually below
+            logger.warning(
+                "Bulk fetch from source %s failed. Fetching its documents individually.", document_source.key
+            )
     documents, reasons = {}, {}
     for document_id in ids:
         try:
             if document := document_source.document(document_id):
                 documents[document_id] = validate_document(document)
-        except Exception as error:  # noqa: BLE001 named in the report, and the others go on
+        except Exception as error:  # noqa: BLE001 reported, without stopping the rest
             reasons[document_id] = describe_error(error)
     return documents, reasons
 

@@ -193,7 +193,7 @@ def groups_of(rows: Iterable[Mapping[str, object]]) -> list[Group]:
     return [Group(**{name: value if name == "term" else tuple(value) for name, value in row.items()}) for row in rows]  # type: ignore[arg-type]  # as_json wrote them
 
 
-_override: ContextVar[Thesaurus | None] = ContextVar("synonyms being tried", default=None)
+_override: ContextVar[Thesaurus | None] = ContextVar("synonym_override", default=None)
 _EMPTY = Thesaurus(())
 
 

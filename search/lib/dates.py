@@ -8,6 +8,8 @@ from zoneinfo import ZoneInfo
 
 from django.conf import settings
 
+from search.exceptions import SearchError
+
 FIRST_MONTH = 9
 _SLUG = re.compile(r"(20\d\d)-(\d\d)")
 
@@ -25,9 +27,9 @@ class AcademicYear:
 
     @classmethod
     def from_slug(cls, slug: str) -> "AcademicYear":
-        """Parse a slug such as “2025-26”. Raises ValueError for any other format, or non-consecutive years."""
+        """Parse a slug such as “2025-26”. Raises SearchError for any other format, or non-consecutive years."""
         if not (match := _SLUG.fullmatch(slug)) or cls(int(match[1])).slug != slug:
-            raise ValueError(f"“{slug}” is no academic year. Write it as 2025-26.")
+            raise SearchError(f"“{slug}” is not an academic year. Use the format 2025-26.", code="invalid_year")
         return cls(int(match[1]))
 
     @property

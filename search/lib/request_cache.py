@@ -14,7 +14,7 @@ Params = ParamSpec("Params")
 Result = TypeVar("Result")
 
 # Results by function and arguments.
-_cache: ContextVar[dict[Hashable, Any] | None] = ContextVar("found_out", default=None)
+_cache: ContextVar[dict[Hashable, Any] | None] = ContextVar("request_cache", default=None)
 
 
 @contextmanager

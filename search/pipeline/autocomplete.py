@@ -97,7 +97,7 @@ def _completions(prefix: str) -> list[str]:
 
 def _split_last_word(typed: str) -> tuple[str, str]:
     """Return the text before the last word, and that word normalised."""
-    at = _LAST_WORD.search(typed).start()  # type: ignore[union-attr]  # it may be empty, and is always found
+    at = _LAST_WORD.search(typed).start()  # type: ignore[union-attr]  # the pattern always matches
     return typed[:at], "".join(analysis.plain(typed[at:]))
 
 

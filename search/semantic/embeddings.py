@@ -60,7 +60,7 @@ def _topic_distribution(text: str, words: Sequence[str], vector: Vector) -> Vect
         try:
             return long_query_topics.probabilities(text)
         except Exception:
-            logger.exception("A long question could not be read; its words alone say what it is about.")
+            logger.exception("The long-query topic classifier failed; falling back to word vectors.")
     return topics.probabilities(vector)
 
 

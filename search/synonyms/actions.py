@@ -5,14 +5,20 @@ from collections.abc import Sequence
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 
+from search.exceptions import SearchError
 from search.lexicon.thesaurus import Group
 from search.models import SynonymGroup, SynonymVersion
 from search.synonyms.preview import changes, draft_groups, fingerprint, published_groups
+from signpost.errors import ErrorDetail
 
 
-def validate_publish(drafts: Sequence[Group]) -> list[str]:
+def validate_publish(drafts: Sequence[Group]) -> list[ErrorDetail]:
     """Return the errors that block publishing these groups."""
-    return [] if changes(published_groups(), drafts) else ["Nothing has changed since the last version."]
+    return (
+        []
+        if changes(published_groups(), drafts)
+        else [ErrorDetail("Nothing has changed since the last version.", code="no_changes")]
+    )
 
 
 def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "") -> SynonymVersion:
@@ -25,10 +31,11 @@ def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "
         newest = SynonymVersion.objects.select_for_update().first()
         drafts = draft_groups()
         if errors := validate_publish(drafts):
-            raise ValueError(" ".join(errors))
+            raise SearchError(" ".join(errors), code=errors[0].code)
         if previewed and previewed != fingerprint(drafts):
-            raise ValueError(
-                "Someone else changed the draft after you opened the preview. Check this new preview, then publish."
+            raise SearchError(
+                "Someone else changed the draft after you opened the preview. Check this new preview, then publish.",
+                code="draft_changed",
             )
         return SynonymVersion.objects.create(
             number=newest.number + 1 if newest else 1,

@@ -18,6 +18,7 @@ from wagtail.admin.viewsets.base import ViewSet, ViewSetGroup
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
+from search.exceptions import SearchError
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.synonyms.actions import publish, restore_version, validate_publish
 from search.synonyms.forms import PublishForm
@@ -112,14 +113,14 @@ class PublishingView(_SynonymAdminMixin, FormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         errors = validate_publish(draft_groups())
         return super().get_context_data(
-            refusals=errors, preview=None if errors else preview(), newest=SynonymVersion.objects.first(), **kwargs
+            errors=errors, preview=None if errors else preview(), newest=SynonymVersion.objects.first(), **kwargs
         )
 
     def form_valid(self, form: PublishForm) -> HttpResponse:
         assert self.request.user.is_authenticated  # Checked in dispatch().
         try:
             version = publish(by=self.request.user, **form.cleaned_data)
-        except ValueError as error:
+        except SearchError as error:
             messages.error(self.request, str(error))
         else:
             messages.success(self.request, f"{version} has been published and is now used in searches.")

@@ -8,6 +8,7 @@ from django.db.models import F
 from search.lib import dates
 from search.models import CountedForm, UnmetNeed
 from search.unmet_needs.summary import SECONDS_VALID, SearchSummary
+from signpost.errors import ErrorDetail
 
 # A rate limit that real use does not reach, but a bot does.
 MAX_PER_HOUR = 100
@@ -16,11 +17,11 @@ RETENTION_MONTHS = 36
 # A form's validity, plus the hour in which it was counted.
 TOKEN_RETENTION = timedelta(seconds=SECONDS_VALID, hours=1)
 
-ALREADY_COUNTED = "This was counted already."
-RATE_LIMITED = "More was counted this hour than families ask."
+ALREADY_COUNTED = ErrorDetail("This form has already been counted.", code="already_counted")
+RATE_LIMITED = ErrorDetail("The hourly limit has been reached.", code="rate_limited")
 
 
-def claim_token(mark: str) -> list[str]:
+def claim_token(mark: str) -> list[ErrorDetail]:
     """Record a form's token as used. Return an error if it was already used or the hourly limit is reached."""
     this_hour = datetime.now(dates.LONDON).replace(minute=0, second=0, microsecond=0)
     CountedForm.objects.filter(hour__lt=this_hour - TOKEN_RETENTION).delete()

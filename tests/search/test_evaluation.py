@@ -92,4 +92,4 @@ def test_unindexed_ids_are_reported(tmp_path, shelf, capsys):
 
     call_command("search", "evaluate", str(path))
 
-    assert "1 of the right answers are not in the index, such as elsewhere." in capsys.readouterr().out
+    assert "1 of the relevant results are not in the index, such as elsewhere." in capsys.readouterr().out

@@ -4,8 +4,10 @@ from cms.demo import area as demo_area
 from search import geography
 from search.areas.actions import load_postcodes
 from search.areas.place_names import read_place_names
+from search.exceptions import SearchError
 from search.geography import find_place
 from search.models import KnownPlace, LoadedTable, Postcode
+from tests.errors import raises_code
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("places")]
 
@@ -109,12 +111,18 @@ def test_csv_file_replaces_package_data(tmp_path):
     assert KnownPlace.objects.filter(name="Foleshill"), "place names are kept"
 
 
-@pytest.mark.parametrize("text", ["a,b\n1,2\n", "pcds,east1m,north1m,lad25cd\nM1 1AE,384700,398100,E08000003\n"])
-def test_file_without_local_postcodes_is_rejected(tmp_path, text):
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("a,b\n1,2\n", "missing_column"),
+        ("pcds,east1m,north1m,lad25cd\nM1 1AE,384700,398100,E08000003\n", "no_postcodes"),
+    ],
+)
+def test_file_without_local_postcodes_is_rejected(tmp_path, text, code):
     wrong = tmp_path / "wrong.csv"
     wrong.write_text(text)
 
-    with pytest.raises(ValueError, match=r"no column|no postcode"):
+    with raises_code(SearchError, code):
         load_postcodes(wrong)
 
     assert Postcode.objects.count() > 2_000

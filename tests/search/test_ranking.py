@@ -8,11 +8,13 @@ from django.http import QueryDict
 
 from search import query, ranking
 from search.documents import DocumentPlace, Point, SearchDocument
+from search.exceptions import SearchError
 from search.lexicon import thesaurus
 from search.lib import dates
 from search.parser import ParserContext, parse_query
 from search.pipeline.parameters import read_parameters
 from search.query import Near, Preference, SearchRequest
+from tests.errors import raises_code
 
 HOME = Near(Point(52.40, -1.50), "CV1")
 CLUB = SearchDocument(id="club", kind="activity", url="/", title="Swimming club")
@@ -35,7 +37,7 @@ def test_missing_weight_is_an_error(monkeypatch, tmp_path):
     (tmp_path / "ranking.csv").write_text("name,weight,why\ntitle,8,Because.\n")
     monkeypatch.setattr(ranking, "DATA", tmp_path)
 
-    with pytest.raises(ValueError, match=r"ranking\.csv"):
+    with raises_code(SearchError, "invalid_weights"):
         ranking.weights.__wrapped__()
 
 

@@ -44,6 +44,7 @@ from search.backends.embedded import storage
 from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
+from search.exceptions import SearchError
 from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -79,7 +80,7 @@ class _Candidate:
     left: float = 1.0  # The product of the document's boosts and penalties.
     nearness: float = 0.0  # Cosine similarity to the query.
 
-    def scored(self, score: float) -> "_Light":
+    def scored(self, score: float) -> "_Candidate":
         if self.score_at is None:
             return self
         order = (*self.order[: self.score_at], -score, *self.order[self.score_at + 1 :])
@@ -150,7 +151,7 @@ class ClusterEngine:
         numbers = {query_key(query): buckets[str(at)]["doc_count"] for at, query in enumerate(queries)}
         return Counts(response["hits"]["total"]["value"], numbers)
 
-    def _find(self, queries: RequestQueries, counted: Counts) -> "_Found":
+    def _find(self, queries: RequestQueries, counted: Counts) -> "_Matches":
         """Fetch the results, partial matches, decisions and facets in one round trip."""
         request, results, fill = queries.request, queries.results(counted), queries.fill(counted)
         has_tiers = bool(queries.concepts) and (request.puts_mentions_last or queries.base(counted) is not queries.full)
@@ -290,7 +291,7 @@ class ClusterEngine:
             return sum(1 for _ in take(documents))
 
     @contextmanager
-    def rebuilding(self) -> Iterator["_Taking"]:
+    def rebuilding(self) -> Iterator["_BulkLoader"]:
         """Build a new index and swap it in on exit. Searches use the old index meanwhile, and keep it on failure."""
         new = f"{self.alias}-{time.time_ns()}"
         with translate_errors():
@@ -331,7 +332,7 @@ class ClusterEngine:
         with translate_errors():
             response = self._search().extra(size=0).execute().to_dict()
         failed = response["_shards"]["failed"]
-        return [f"{failed} parts of the index do not answer"] if failed else []
+        return [f"{failed} shards failed"] if failed else []
 
     def version(self) -> tuple[Any, ...]:
         with translate_errors():
@@ -372,8 +373,8 @@ class ClusterEngine:
             if not done:
                 [(_, details)] = response.items()
                 if details.get("status") == 404:
-                    raise _MissingIndexError
-                raise ClusterUnavailableError(f"it refused a document, status {details.get('status')}")
+                    raise _MissingIndexError("The index does not exist.", code="missing_index")
+                raise ClusterUnavailableError(f"document rejected, status {details.get('status')}")
 
     def _create_index(self) -> None:
         definition = mapping() | {"aliases": {self.alias: {"is_write_index": True}}}
@@ -386,7 +387,7 @@ class ClusterEngine:
         return sorted(self._write_client.indices.get(index=f"{self.alias}-*", ignore_unavailable=True).body)
 
 
-class _MissingIndexError(Exception):
+class _MissingIndexError(SearchError):
     """The index has not been created yet."""
 
 

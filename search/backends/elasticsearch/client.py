@@ -10,6 +10,8 @@ from elastic_transport import HttpHeaders, Transport, TransportApiResponse, Tran
 from elastic_transport.client_utils import url_to_node_config
 from elasticsearch import ApiError, Elasticsearch
 
+from search.exceptions import SearchError
+
 READ_TIMEOUT_SECONDS = 2
 WRITE_TIMEOUT_SECONDS = 60
 PRODUCT = "x-elastic-product"
@@ -22,14 +24,14 @@ _MEDIA_TYPES = {
 logger = logging.getLogger(__name__)
 
 
-class ClusterUnavailableError(Exception):
+class ClusterUnavailableError(SearchError):
     """A cluster request failed. The message gives the error type and status, and never the query.
 
     `is_about_the_question` is true when the cluster is healthy but rejected this particular query.
     """
 
-    def __init__(self, what: str, *, is_about_the_question: bool = False) -> None:
-        super().__init__(what)
+    def __init__(self, message: str, *, is_about_the_question: bool = False) -> None:
+        super().__init__(message, code="query_rejected" if is_about_the_question else "cluster_unavailable")
         self.is_about_the_question = is_about_the_question
 
 
@@ -43,7 +45,7 @@ def translate_errors() -> Iterator[None]:
         # Too many clauses. Inside a multi-search response this has a different status.
         is_rejected = status == 400 or "too_many_" in str(error.body)
         raise ClusterUnavailableError(
-            f"it answered with {type(error).__name__}, status {status}", is_about_the_question=is_rejected
+            f"{type(error).__name__}, status {status}", is_about_the_question=is_rejected
         ) from None
     except TransportError as transport_error:
         raise ClusterUnavailableError(type(transport_error).__name__) from None
@@ -74,7 +76,7 @@ class CompatibleTransport(Transport):
 
     _is_elasticsearch: bool | None = None
 
-    def perform_request(  # type: ignore[override]  # the options are handed on as they come
+    def perform_request(  # type: ignore[override]  # options are passed through
         self, method: str, target: str, *, headers: Mapping[str, str] | None = None, **options: Any
     ) -> TransportApiResponse:
         headers = HttpHeaders(headers or {})

@@ -61,7 +61,7 @@ MENTION_TIER, PARTIAL_TIER = 2, 4
 _CARDS = f"""
 SELECT id, {", ".join(embedded_hits.SINGLE)}, '[' || {" || ',' || ".join(embedded_hits.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
-"""  # noqa: S608 our own names
+"""  # noqa: S608 constant column names
 _FREQUENCIES = """
 SELECT value, (SELECT doc FROM vocabulary WHERE term = value) FROM json_each(?)
 """
@@ -108,7 +108,7 @@ def _recover_from_corruption(
         except sqlite3.DatabaseError as error:
             if not storage.is_corruption(error):
                 raise
-            logger.error("The search index is damaged (%s), and is made anew.", error.sqlite_errorname)
+            logger.error("The search index is corrupt (%s) and will be rebuilt.", error.sqlite_errorname)
             storage.discard(engine.path, file)
             return read(engine, *args, **kwargs)
 
@@ -250,13 +250,13 @@ class EmbeddedEngine:
         errors: list[str] = []
         try:
             db = self._connection()
-            errors += [f"{document_id}: its words are not in the index" for (document_id,) in db.execute(_WORDLESS)]
+            errors += [f"{document_id}: missing from the full-text index" for (document_id,) in db.execute(_WORDLESS)]
             errors += [text for (text,) in db.execute("PRAGMA quick_check") if text != "ok"]
             db.execute("INSERT INTO text (text) VALUES ('integrity-check')")
         except sqlite3.DatabaseError as error:
             if not storage.is_corruption(error):
                 raise
-            errors.append(f"is damaged: {error}")
+            errors.append(f"is corrupt: {error}")
         return errors
 
     @contextmanager

@@ -12,11 +12,11 @@ from search.models import CrisisContact
 
 
 class Command(BaseCommand):
-    help = "Lists whom people in danger are sent to, and what is wrong with it. Exit code 0: nothing; 1: something."
+    help = "List the crisis contacts and any problems with them. Exits with 1 if there are problems."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(
-            "--confirmed-by", metavar="EMAIL", help="the account of whoever has checked all of these numbers today"
+            "--confirmed-by", metavar="EMAIL", help="confirm all contacts as checked today by this user"
         )
 
     def handle(self, *args: Any, confirmed_by: str | None, **options: Any) -> None:
@@ -24,7 +24,7 @@ class Command(BaseCommand):
         if confirmed_by:
             user = get_user_model().objects.filter(email__iexact=confirmed_by).first()
             if user is None:
-                raise CommandError(f"Nobody signs in as {confirmed_by}.", returncode=2)
+                raise CommandError(f"There is no user with the email address {confirmed_by}.", returncode=2)
             CrisisContact.objects.confirm(by=user, on=today)
         contacts = CrisisContact.objects.select_related("confirmed_by")
         for contact in contacts:
@@ -37,4 +37,4 @@ class Command(BaseCommand):
                 "Compare each number with the organisation's own website, then run this again with --confirmed-by EMAIL."
             )
             sys.exit(1)
-        self.stdout.write("All of these can be relied on.")
+        self.stdout.write("All crisis contacts are confirmed.")

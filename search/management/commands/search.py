@@ -14,25 +14,27 @@ from search.indexing.outbox import CLUSTER_WRITE_FAILED
 
 
 class Command(BaseCommand):
-    help = "Keeps the search index. Exit code 0: all done; 1: some could not be; 2: nothing could be done."
+    help = "Manage the search index. Exit codes: 0 success, 1 partial failure or differences found, 2 nothing done."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True)
-        verbs.add_parser("rebuild", help="make the index anew; searches go on meanwhile")
-        verbs.add_parser("sync", help="index the changes that are still waiting")
-        verbs.add_parser("check", help="compare index and records and name the differences")
+        verbs.add_parser("rebuild", help="rebuild the index without interrupting searches")
+        verbs.add_parser("sync", help="index pending changes")
+        verbs.add_parser("check", help="list differences between the index and the database")
         postcodes = verbs.add_parser("postcodes", help="load a newer ONS Postcode Directory")
         postcodes.add_argument("file", type=Path, help="the directory as CSV")
 
-        questions = verbs.add_parser("evaluate", help="ask questions whose answers are known")
+        questions = verbs.add_parser("evaluate", help="score search against relevance judgements")
         questions.add_argument("file", type=Path, help="rows of query, relevance and id, as CSV")
-        questions.add_argument("--missed", action="store_true", help="also name the questions answered badly")
+        questions.add_argument(
+            "--missed", action="store_true", help="also list queries with no relevant result in the top three"
+        )
 
     def handle(self, *args: object, verb: str, **options: object) -> None:
         try:
             with tqdm(unit=" documents", delay=1, leave=False, disable=not sys.stderr.isatty()) as bar:
                 code = getattr(self, f"_{verb}")(bar, **options)
-        except Exception as error:  # noqa: BLE001 whatever it was, the one closing line says it
+        except Exception as error:  # noqa: BLE001 reported in the closing line
             self.stdout.write(f"Nothing was done: {type(error).__name__}: {error}")
             code = 2
         if code:
@@ -49,12 +51,12 @@ class Command(BaseCommand):
         for difference in differences:
             self.stdout.write(" ".join(filter(None, (difference.source, difference.id, difference.what))))
         if count := sum(not difference.is_out_of_reach for difference in differences):
-            self.stdout.write("To mend it, run `search rebuild`.")
-            self.stdout.write(f"Index and records differ in {_documents(count)}.")
+            self.stdout.write("To fix this, run `search rebuild`.")
+            self.stdout.write(f"The index and the database differ in {_documents(count)}.")
         elif differences:
-            self.stdout.write("The cluster could not be checked. The index of this machine and the records agree.")
+            self.stdout.write("The cluster could not be checked. The local index matches the database.")
         else:
-            self.stdout.write("Index and records agree.")
+            self.stdout.write("The index matches the database.")
         return 1 if differences else 0
 
     def _postcodes(self, bar: tqdm, *, file: Path, **options: object) -> int:
@@ -66,11 +68,11 @@ class Command(BaseCommand):
         for line in errors:
             self.stdout.write(line)
         if not judged:
-            self.stdout.write("Nothing was done: the file holds no question with a right answer.")
+            self.stdout.write("Nothing was done: the file has no query with a relevant result.")
             return 2
         if unknown := evaluation.find_unindexed_ids(judged):
-            self.stdout.write(f"{len(unknown)} of the right answers are not in the index, such as {unknown[0]}.")
-        bar.total, bar.unit = len(judged), " questions"
+            self.stdout.write(f"{len(unknown)} of the relevant results are not in the index, such as {unknown[0]}.")
+        bar.total, bar.unit = len(judged), " queries"
         result = evaluation.evaluate(judged, bar.update)
         for score in result.scores if missed else ():
             if not score.is_found:
@@ -90,7 +92,7 @@ class Command(BaseCommand):
         for source, document_id, reason in rejected:
             self.stdout.write(f"refused {source} {document_id}: {reason}")
         if waiting := len(result.failures) - len(rejected):
-            self.stdout.write(f"The cluster does not answer. Kept for when it is back: {_documents(waiting)}.")
+            self.stdout.write(f"The cluster is unavailable. Queued for retry: {_documents(waiting)}.")
         self.stdout.write(f"{prefix} {_documents(result.done)}{f', {len(rejected)} rejected' if rejected else ''}.")
         return 1 if result.failures else 0
 

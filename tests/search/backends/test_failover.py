@@ -93,7 +93,7 @@ def test_check_reports_unreachable_cluster(offline):
 
 def test_rejected_query_does_not_trigger_failover(offline, monkeypatch):
     def refuse(request):
-        raise ClusterUnavailableError("it answered with BadRequestError, status 400", is_about_the_question=True)
+        raise ClusterUnavailableError("BadRequestError, status 400", is_about_the_question=True)
 
     monkeypatch.setattr(offline.cluster, "search", refuse)
 
@@ -166,7 +166,7 @@ def test_commands_report_outage_without_advising_rebuild(offline, shelf, capsys)
             call_command("search", verb)
 
     said = capsys.readouterr().out
-    assert "Kept for when it is back: 2 documents." in said
+    assert "Queued for retry: 2 documents." in said
     assert "The cluster could not be checked." in said
     assert "refused shelf" not in said
     assert "rebuild" not in said

@@ -13,6 +13,7 @@ from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_c
 from search.lib import dates
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
+from signpost.errors import error_codes
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 TODAY = date(2026, 11, 24)
@@ -30,17 +31,17 @@ def contact(**known):
 
 
 @pytest.mark.parametrize(
-    ("known", "says"),
+    ("known", "code"),
     [
-        ({"confirmed_on": None}, "Samaritans: nobody has confirmed this number yet."),
-        ({"confirmed_on": date(2026, 5, 1)}, "Samaritans: nobody has confirmed this number since 1 May 2026."),
-        ({"phone": "01632 960101"}, "Samaritans: 01632 960101 is a placeholder."),
-        ({"text": "Text HELP to 07700 900123"}, "Samaritans: 07700 900123 is a placeholder."),
-        ({"url": "https://www.example.org/help"}, "Samaritans: example.org is a placeholder."),
+        ({"confirmed_on": None}, "unconfirmed"),
+        ({"confirmed_on": date(2026, 5, 1)}, "expired"),
+        ({"phone": "01632 960101"}, "placeholder"),
+        ({"text": "Text HELP to 07700 900123"}, "placeholder"),
+        ({"url": "https://www.example.org/help"}, "placeholder"),
     ],
 )
-def test_invalid_contact_is_reported(known, says):
-    assert list(validate_contacts([contact(**known)], on=TODAY)) == [says]
+def test_invalid_contact_is_reported(known, code):
+    assert error_codes(validate_contacts([contact(**known)], on=TODAY)) == [code]
 
 
 def test_a_number_is_good_for_half_a_year():
@@ -139,4 +140,4 @@ def test_command_confirms_contacts(capsys, django_user_model):
     assert "Childline: nobody has confirmed this number yet." in capsys.readouterr().out
 
     call_command("crisis_contacts", confirmed_by="IT@council.example")
-    assert "All of these can be relied on." in capsys.readouterr().out
+    assert "All crisis contacts are confirmed." in capsys.readouterr().out

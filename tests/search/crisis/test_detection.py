@@ -340,7 +340,7 @@ def test_classifier_failure_is_treated_as_urgent(monkeypatch, caplog):
 
     assert not crisis_detection.match_phrases(told)
     assert crisis_detection.detect_themes(told)
-    assert "could not be read" in caplog.text
+    assert "crisis classifier failed" in caplog.text
     assert "boyfriend" not in caplog.text
 
 

@@ -220,9 +220,9 @@ def test_check_names_each_difference(committed, shelf):
     del shelf["extra"]
 
     assert {(each.id, each.what) for each in indexing_actions.check()} == {
-        ("older", "is older in the index"),
+        ("older", "is out of date in the index"),
         ("missing", "is not in the index"),
-        ("extra", "is in the index and nowhere else"),
+        ("extra", "is in the index but not in the database"),
     }
 
 
@@ -270,7 +270,7 @@ def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, shelf, c
     for _ in range(2):
         assert run(capsys, "rebuild") == (0, ["The index was rebuilt with 1 document."])
         assert run(capsys, "sync") == (0, ["The index was brought up to date: 0 documents."])
-        assert run(capsys, "check") == (0, ["Index and records agree."])
+        assert run(capsys, "check") == (0, ["The index matches the database."])
 
 
 def test_check_exits_with_1_on_differences(committed, shelf, capsys):
@@ -282,8 +282,8 @@ def test_check_exits_with_1_on_differences(committed, shelf, capsys):
         1,
         [
             "shelf sleep is not in the index",
-            "To mend it, run `search rebuild`.",
-            "Index and records differ in 1 document.",
+            "To fix this, run `search rebuild`.",
+            "The index and the database differ in 1 document.",
         ],
     )
 

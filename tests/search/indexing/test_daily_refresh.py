@@ -95,7 +95,7 @@ def test_failure_is_logged_and_retried(stale_index, monkeypatch, caplog):
     with monkeypatch.context() as broken:
         broken.setattr(indexing_actions, "sync", lambda: 1 / 0)
         daily_refresh.refresh_if_due()
-    assert "could not be renewed" in caplog.text
+    assert "could not be refreshed" in caplog.text
 
     daily_refresh.refresh_if_due()
 

@@ -154,7 +154,7 @@ def test_unserialisable_document_does_not_block_others(committed, shelf):
 def test_entry_for_unknown_source_is_marked_failed(committed, shelf):
     outbox.enqueue("nowhere", ["lost"])
 
-    assert "nobody registered" in Note.objects.get().error
+    assert "unknown source" in Note.objects.get().error
 
 
 def test_entry_added_during_drain_is_not_lost(committed, own_index, empty_registry):

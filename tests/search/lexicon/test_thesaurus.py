@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 
 from search import bootstrap
 from search.documents import SearchDocument
+from search.exceptions import SearchError
 from search.lexicon import thesaurus as lexicon_thesaurus
 from search.lexicon.thesaurus import Group, Thesaurus
 from search.lib import analysis, data_files
@@ -15,6 +16,7 @@ from search.pipeline.parameters import read_parameters
 from search.query import SearchRequest
 from search.synonyms import actions as synonym_actions
 from search.synonyms import preview as synonym_preview
+from tests.errors import raises_code
 
 THERAPY = Group("speech and language therapy", same=("SALT", "speech therapy"), related=("Makaton",))
 BREAKS = Group("short breaks", same=("respite",), narrower=("overnight stay",))
@@ -207,7 +209,7 @@ def test_words_taken_literally_have_no_synonyms():
 
 @pytest.mark.usefixtures("published")
 def test_nothing_is_published_twice():
-    with pytest.raises(ValueError, match="Nothing has changed"):
+    with raises_code(SearchError, "no_changes"):
         synonym_actions.publish(by=None)
 
 

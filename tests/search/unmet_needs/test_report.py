@@ -19,6 +19,7 @@ from search.unmet_needs import actions as unmet_need_actions
 from search.unmet_needs.actions import MAX_PER_HOUR, RETENTION_MONTHS, claim_token, count_unmet_need, months_before
 from search.unmet_needs.report import SUPPRESSED, unmet_needs
 from search.unmet_needs.summary import SearchSummary, sign_summary, summarize_search, unsign_summary
+from signpost.errors import error_codes
 
 pytestmark = pytest.mark.django_db
 REPORT = "/admin/reports/unmet-needs/"
@@ -83,10 +84,10 @@ def test_summary_is_signed():
 def test_form_counts_once_and_is_rate_limited(monkeypatch):
     assert claim_token("one-form") == []
     cache.clear()  # As in another process, which has its own cache.
-    assert claim_token("one-form") == ["This was counted already."]
+    assert error_codes(claim_token("one-form")) == ["already_counted"]
     monkeypatch.setattr(unmet_need_actions, "MAX_PER_HOUR", 2)
     marks = [claim_token(f"form-{number}") for number in range(MAX_PER_HOUR)]
-    assert sum(not refusals for refusals in marks) <= 2
+    assert sum(not errors for errors in marks) <= 2
 
 
 def test_family_and_each_code_are_counted():
@@ -145,7 +146,7 @@ def reader(django_user_model):
     return user
 
 
-def test_the_report_can_be_read_and_taken_away(client, django_user_model):
+def test_report_can_be_viewed_and_exported(client, django_user_model):
     add_count(9, AUTISM)
     add_count(2, ("need", "adhd"), area="CV2")
     client.force_login(reader(django_user_model))
@@ -164,14 +165,14 @@ def test_the_report_can_be_read_and_taken_away(client, django_user_model):
 @pytest.mark.parametrize(
     "asked", [{"facet": "nonsense"}, {"by": "x"}, {"area": "CV999", "month": "2026-99"}, {"age_band": "not-said"}]
 )
-def test_what_the_report_does_not_offer_counts_as_not_chosen(client, django_user_model, asked):
+def test_invalid_filters_are_ignored(client, django_user_model, asked):
     add_count(9, AUTISM)
     client.force_login(reader(django_user_model))
 
     assert client.get(REPORT, asked).status_code == 200
 
 
-def test_only_those_who_plan_services_read_it(client, django_user_model):
+def test_report_requires_permission(client, django_user_model):
     user = django_user_model.objects.create_user("other@example.org", password="a long enough one")
     user.user_permissions.set(Permission.objects.filter(codename="access_admin"))
     client.force_login(user)
