@@ -35,6 +35,7 @@ nav:
       - reference/settings.md
       - reference/commands.md
       - reference/roles.md
+      - reference/menus.md
       - reference/limits.md
       - reference/states.md
       - reference/apis.md
