@@ -84,7 +84,7 @@ from search.lib import analysis as our_words  # noqa: E402
 from search.lib.request_cache import request_cache_scope  # noqa: E402
 from search.pipeline.parameters import read_parameters  # noqa: E402
 from search.pipeline.relaxations import relaxations  # noqa: E402
-from search.pipeline.run import answer  # noqa: E402
+from search.pipeline.run import execute_search  # noqa: E402
 from search.query import SearchRequest  # noqa: E402
 
 
@@ -176,7 +176,7 @@ def build_full_pipeline() -> Engine:
     def ask(query: Query) -> int:
         with request_cache_scope():
             parsed = read_parameters(QueryDict(urlencode({"q": query.words, **query.filters})))
-            result = answer(parsed.request).result
+            result = execute_search(parsed.request).result
             relaxations(parsed, result)
         return result.total
 

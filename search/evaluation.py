@@ -13,7 +13,7 @@ from django.http import QueryDict
 from search.backends import engine
 from search.exceptions import SearchError
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 
 FIRST = 3
 DEPTH = 10
@@ -112,7 +112,7 @@ def evaluate(questions: Iterable[JudgedQuery], progress: Callable[[int], object]
 
 
 def first_page_ids(query: str) -> list[str]:
-    hits = answer(read_parameters(QueryDict(urlencode({"q": query}))).request).result.hits
+    hits = execute_search(read_parameters(QueryDict(urlencode({"q": query}))).request).result.hits
     return [hit.id for hit in hits]
 
 

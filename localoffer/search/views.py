@@ -21,7 +21,7 @@ from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.autocomplete import suggestions
 from search.pipeline.parameters import drop_stale_parameters, read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.pipeline.serializers import as_json, suggestions_as_json
 from search.unmet_needs import summary as unmet_need_summary
 from search.unmet_needs.actions import RATE_LIMITED, claim_token, count_unmet_need
@@ -38,7 +38,7 @@ def search(request: HttpRequest) -> HttpResponse:
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)
     query = read_parameters(parameters)
-    page = build_results(query, answer(query.request), today=today(), calendar=school_calendar())
+    page = build_results(query, execute_search(query.request), today=today(), calendar=school_calendar())
     return render(
         request, "localoffer/search/results.html", {"results": page, "today": today(), "told": request.GET.get("told")}
     )
@@ -49,7 +49,7 @@ def search(request: HttpRequest) -> HttpResponse:
 def search_json(request: HttpRequest) -> JsonResponse:
     query = read_parameters(request.GET)
     return JsonResponse(
-        as_json(query, answer(query.request), page=reverse("localoffer:search")),
+        as_json(query, execute_search(query.request), page=reverse("localoffer:search")),
         headers={"Access-Control-Allow-Origin": "*"},
     )
 
@@ -61,7 +61,7 @@ def search_atom(request: HttpRequest) -> HttpResponse:
     shared = QueryString.of(read_parameters(request.GET)).shared
     query = read_parameters(QueryDict(urlencode(shared.parameters)))
     return HttpResponse(
-        render_feed(query, answer(query.request), site=settings.SITE_URL, today=today()),
+        render_feed(query, execute_search(query.request), site=settings.SITE_URL, today=today()),
         content_type="application/atom+xml; charset=utf-8",
     )
 

@@ -33,7 +33,7 @@ class SearchResponse:
         return (DEGRADED_NOTICE,) if self.result.stood_in or self.is_incomplete else ()
 
 
-def answer(request: SearchRequest) -> SearchResponse:
+def execute_search(request: SearchRequest) -> SearchResponse:
     """Process any pending outbox entries, then run the search."""
     outbox.drain_if_needed()
     urgent = (

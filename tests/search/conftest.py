@@ -110,7 +110,7 @@ class MemorySource(dict[str, SearchDocument]):
         return iter(list(self.values()))
 
     def documents_of(self, ids: Collection[str]) -> list[SearchDocument]:
-        return [document for each in ids if (document := self.document(each))]
+        return [document for item in ids if (document := self.document(item))]
 
 
 @pytest.fixture
@@ -121,10 +121,10 @@ def empty_registry(monkeypatch) -> None:
 
 
 @pytest.fixture
-def shelf(own_index, empty_registry) -> MemorySource:
-    shelf = MemorySource()
-    registry.register_source(registry.DocumentSource("shelf", shelf.documents, shelf.document, shelf.documents_of))
-    return shelf
+def source(own_index, empty_registry) -> MemorySource:
+    source = MemorySource()
+    registry.register_source(registry.DocumentSource("memory", source.documents, source.document, source.documents_of))
+    return source
 
 
 @pytest.fixture(scope="session")

@@ -25,10 +25,10 @@ def test_rank_and_ndcg(shown, rank, gain):
 
 
 def test_ndcg_rewards_higher_grades_first():
-    judged = JudgedQuery("swimming", {"pool": 2, "lake": 1})
+    labelled = JudgedQuery("swimming", {"pool": 2, "lake": 1})
 
-    assert score(judged, ["pool", "lake"]).gain == 1
-    assert score(judged, ["lake", "pool"]).gain == pytest.approx((1 + 2 / 1.58496) / (2 + 1 / 1.58496), abs=1e-4)
+    assert score(labelled, ["pool", "lake"]).gain == 1
+    assert score(labelled, ["lake", "pool"]).gain == pytest.approx((1 + 2 / 1.58496) / (2 + 1 / 1.58496), abs=1e-4)
 
 
 def test_ndcg_ignores_results_after_the_tenth():
@@ -49,24 +49,24 @@ def judgements(tmp_path):
 
 
 def test_judgements_are_read_and_bad_rows_named(judgements):
-    judged, refused = read_judgements(judgements)
+    labelled, refused = read_judgements(judgements)
 
-    assert judged == [JudgedQuery("sleep", {"sleep": 1}), JudgedQuery("swim", {"sleep": 1})]
+    assert labelled == [JudgedQuery("sleep", {"sleep": 1}), JudgedQuery("swim", {"sleep": 1})]
     assert refused == ["refused row 5: relevance: “high” is not a number", "refused row 6: query: is empty"]
 
 
 @pytest.mark.django_db
-def test_command_prints_metrics(judgements, shelf, capsys):
-    shelf.put("sleep", "Sleep well")
-    shelf.put("pool", "Swim")
-    engine().put("shelf", shelf.values())
+def test_command_prints_metrics(judgements, source, capsys):
+    source.put("sleep", "Sleep well")
+    source.put("pool", "Swim")
+    engine().put("memory", source.values())
 
     with pytest.raises(SystemExit) as ended:
         call_command("search", "evaluate", str(judgements), "--missed")
 
-    said = capsys.readouterr().out.splitlines()
+    output = capsys.readouterr().out.splitlines()
     assert ended.value.code == 1
-    assert said[-2:] == [
+    assert output[-2:] == [
         "missed swim (first right answer: not on the first page)",
         "1 of 2 questions have a right answer in the first 3 (50.0%), MRR 0.500, nDCG@10 0.500, 2 rows refused.",
     ]
@@ -74,7 +74,7 @@ def test_command_prints_metrics(judgements, shelf, capsys):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("text", ["query,relevance,id\n", "question,answer\nsleep,x\n"])
-def test_file_without_queries_exits_with_2(tmp_path, shelf, text, capsys):
+def test_file_without_queries_exits_with_2(tmp_path, source, text, capsys):
     path = tmp_path / "none.csv"
     path.write_text(text)
 
@@ -86,7 +86,7 @@ def test_file_without_queries_exits_with_2(tmp_path, shelf, text, capsys):
 
 
 @pytest.mark.django_db
-def test_unindexed_ids_are_reported(tmp_path, shelf, capsys):
+def test_unindexed_ids_are_reported(tmp_path, source, capsys):
     path = tmp_path / "of_another_directory.csv"
     path.write_text("query,relevance,id\nsleep,1,elsewhere\n")
 

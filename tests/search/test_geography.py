@@ -56,7 +56,7 @@ def test_age_or_school_year_is_not_a_postcode(typed):
 def test_an_age_beside_a_district_is_no_part_of_its_postcode(age):
     named = geography.places_in(["cv6", *age.split()])
 
-    assert [each.near and each.near.label for each in named] == ["CV6"]
+    assert [item.near and item.near.label for item in named] == ["CV6"]
 
 
 @pytest.mark.parametrize(

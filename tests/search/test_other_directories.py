@@ -115,8 +115,8 @@ def decisions(path: Path) -> list[SearchDocument]:
 @pytest.mark.parametrize("directory", MIN_SCORES, indirect=True)
 def test_relevant_result_is_in_top_three(directory, record_property):
     for name, floor in MIN_SCORES[directory.name].items():
-        judged, refused = evaluation.read_judgements(directory / name)
+        labelled, refused = evaluation.read_judgements(directory / name)
         assert not refused
-        share = evaluation.evaluate(judged).share
+        share = evaluation.evaluate(labelled).share
         record_property(f"{directory.name} {name}", share)
         assert share >= floor, f"{name}: {share:.1%}"

@@ -114,10 +114,10 @@ def test_body_only_matches_rank_lower_and_allow_backfill(index):
 
     free_of_charge = (Preference("cost", ("free",)),)
 
-    found = first(index, *in_passing, *others, free, paid, preferences=free_of_charge)
+    result = first(index, *in_passing, *others, free, paid, preferences=free_of_charge)
     by_meaning_too = first(index, preferences=free_of_charge, meant="swimming")
 
-    assert (found[:2], found[13]) == (["y-free", "grant-0"], "z-paid")
+    assert (result[:2], result[13]) == (["y-free", "grant-0"], "z-paid")
     assert by_meaning_too[:2] == ["y-free", "z-paid"]
 
 
@@ -127,9 +127,9 @@ def test_body_match_counts_as_some_words(embedded):
     others = [replace(CLUB, id=f"other-{number}", title="Music") for number in range(50)]
     embedded.put("test", [*others, needles, hounds])
 
-    found = embedded.search(SearchRequest("blood test scissors", preferences=(Preference("cost", ("free",)),)))
+    result = embedded.search(SearchRequest("blood test scissors", preferences=(Preference("cost", ("free",)),)))
 
-    assert [hit.id for hit in found.hits][:2] == ["club", "hounds"]
+    assert [hit.id for hit in result.hits][:2] == ["club", "hounds"]
 
 
 def test_common_word_has_lower_weight_unless_in_thesaurus():
@@ -159,20 +159,20 @@ def test_verbatim_match_satisfies_soft_filters(index):
 def test_wrong_day_outranks_wrong_age(embedded):
     too_old = replace(CLUB, id="a", minimum_age=16, codes={"day": frozenset({"saturday"})})
     on_sunday = replace(CLUB, id="b", codes={"day": frozenset({"sunday"})})
-    wishes = (Preference("age", ages=(9, 9)), Preference("day", ("saturday",)))
+    preferences = (Preference("age", ages=(9, 9)), Preference("day", ("saturday",)))
 
-    assert first(embedded, too_old, on_sunday, preferences=wishes) == ["b", "a"]
+    assert first(embedded, too_old, on_sunday, preferences=preferences) == ["b", "a"]
 
 
 def test_exact_day_and_time_slot_ranks_first(index):
     both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
     apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
     at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
-    wishes = parse_query("saturday mornings", ParserContext(dates.today())).preferences
+    preferences = parse_query("saturday mornings", ParserContext(dates.today())).preferences
 
-    assert first(index, apart, at_once, preferences=wishes) == ["b", "a"]
-    found = index.search(SearchRequest(preferences=wishes))
-    assert (found.total, [wish.filter for wish in found.hits[1].lacks]) == (1, ["time"])
+    assert first(index, apart, at_once, preferences=preferences) == ["b", "a"]
+    result = index.search(SearchRequest(preferences=preferences))
+    assert (result.total, [preference.filter for preference in result.hits[1].lacks]) == (1, ["time"])
 
 
 @pytest.mark.parametrize("refusal", ["not online", "not sundays"])
@@ -180,9 +180,9 @@ def test_negated_match_ranks_below_wrong_age(embedded, refusal):
     unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
     for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
     others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
-    wishes = parse_query(f"{refusal}, age 7", ParserContext(dates.today())).preferences
+    preferences = parse_query(f"{refusal}, age 7", ParserContext(dates.today())).preferences
 
-    order = first(embedded, unwanted, for_adults, *others, preferences=wishes)
+    order = first(embedded, unwanted, for_adults, *others, preferences=preferences)
 
     assert order.index("b") < order.index("a")
 
@@ -199,6 +199,6 @@ def test_only_title_match_ranks_first_despite_unmatched_filter(index, db, wish):
     others = [replace(CLUB, id=f"other-{number}", title="Music", minimum_age=number % 10) for number in range(100)]
     index.put("test", [falconry, *sundays, *others])
 
-    found = index.search(read_parameters(QueryDict(f"q=falconry+{wish}")).request)
+    result = index.search(read_parameters(QueryDict(f"q=falconry+{wish}")).request)
 
-    assert found.hits[0].id == "birds"
+    assert result.hits[0].id == "birds"

@@ -3,7 +3,7 @@ from django.http import QueryDict
 
 from governance.models import CLOSED, Decision
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 
 pytestmark = pytest.mark.usefixtures("demonstration")
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.usefixtures("demonstration")
 def run_search(**parameters):
     query = QueryDict(mutable=True)
     query.update(parameters)
-    return answer(read_parameters(query).request).result
+    return execute_search(read_parameters(query).request).result
 
 
 def test_governance_query_finds_decisions():

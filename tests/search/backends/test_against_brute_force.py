@@ -94,7 +94,7 @@ def test_totals_counts_and_order_equal_brute_force(engine_factory):
 
 def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], request: SearchRequest, filling) -> None:
     expected = brute_force.results(held, request)
-    counted = {facet: {each.value: each.count for each in counts} for facet, counts in answer.facets.items()}
+    counted = {facet: {item.value: item.count for item in counts} for facet, counts in answer.facets.items()}
 
     assert answer.total == len(expected)
     assert counted == brute_force.facets(held, request)
@@ -136,11 +136,11 @@ def _assert_order(answer, held, expected, request):
             # A cluster measures field length differently, so allow a tolerance.
             assert worth[before.id] >= worth[after.id] * NEARLY - 1e-9
     if request.near and (request.sort == "near" or (request.sort == "best" and not score)):
-        for each in {tier(document) for document in shown}:
+        for item in {tier(document) for document in shown}:
             far = [
                 hit.distance_miles
                 for hit in answer.hits
-                if hit.distance_miles is not None and tier(by_id[hit.id]) == each
+                if hit.distance_miles is not None and tier(by_id[hit.id]) == item
             ]
             assert far == sorted(far)
     for hit in answer.hits:
@@ -156,9 +156,9 @@ def test_arbitrary_text_finds_its_own_document(engine_factory):
         engine = engine_factory()
         engine.put("test", [*held, SearchDocument(id="itself", kind="guide", url="/", title=words)])
 
-        answer = engine.search(SearchRequest(words))
+        result = engine.search(SearchRequest(words))
 
-        assert "itself" in {hit.id for hit in answer.hits} or answer.total > PAGE_SIZE
+        assert "itself" in {hit.id for hit in result.hits} or result.total > PAGE_SIZE
 
     check()
 

@@ -23,12 +23,12 @@ def test_credentials_and_query_are_not_logged(caplog):
     caplog.set_level(logging.DEBUG)
     client = connect(["http://reader:pa55word@127.0.0.1:1"], api_key="")
 
-    with pytest.raises(ClusterUnavailableError) as trouble:
+    with pytest.raises(ClusterUnavailableError) as error:
         ClusterEngine(client, "test").search(SearchRequest("a child's own words"))
 
-    said = f"{trouble.value} {client!r} {caplog.text}"
-    assert "pa55word" not in said
-    assert "child" not in said
+    output = f"{error.value} {client!r} {caplog.text}"
+    assert "pa55word" not in output
+    assert "child" not in output
 
 
 @pytest.mark.cluster
@@ -89,7 +89,7 @@ class TestOnACluster:
     def test_listing_documents_paginates(self, cluster):
         cluster.put("test", [guide(f"id-{number:04}") for number in range(1100)])
 
-        assert [each.id for each in cluster.held()] == [f"id-{number:04}" for number in range(1100)]
+        assert [item.id for item in cluster.held()] == [f"id-{number:04}" for number in range(1100)]
 
     def test_long_ids_and_texts_are_indexed(self, cluster):
         long = guide("ü" * 255, "word " * MAX_SORT_LENGTH, body="text " * 50_000)

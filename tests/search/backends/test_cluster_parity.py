@@ -66,7 +66,7 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
         # Inserted partial matches depend on the order, and may add a page.
         assert abs(here.pages - there.pages) <= 1, request.question
         for depth in alike:
-            first, other = ({hit.id for hit in answer.hits[:depth]} for answer in (here, there))
+            first, other = ({hit.id for hit in result.hits[:depth]} for result in (here, there))
             alike[depth] += len(first & other) / (len(first) or 1) if first else 1
     shares = {depth: total / len(asked) for depth, total in alike.items()}
     record_property("overlap", shares)
@@ -77,15 +77,15 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
 
 
 def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cluster_index):
-    judged = [each for path in sorted(DATA.glob("questions_*.csv")) for each in evaluation.read_judgements(path)[0]]
+    labelled = [item for path in sorted(DATA.glob("questions_*.csv")) for item in evaluation.read_judgements(path)[0]]
     documents = list(registry.all_documents())
     engine().replace_all(documents)
-    alone = evaluation.evaluate(judged)
+    alone = evaluation.evaluate(labelled)
     settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), cluster_index.alias.rsplit("-", 1)[0]
     engine().replace_all(documents)
 
-    on_the_cluster = evaluation.evaluate(judged)
+    on_the_cluster = evaluation.evaluate(labelled)
 
     logger.warning(f"first three: embedded {alone.share:.1%}, cluster {on_the_cluster.share:.1%}")
     assert not engine().is_failed_over
-    assert on_the_cluster.found >= alone.found - len(judged) // 50
+    assert on_the_cluster.found >= alone.found - len(labelled) // 50

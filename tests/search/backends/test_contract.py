@@ -57,18 +57,18 @@ def test_hit_has_all_card_fields(index):
 def test_partial_matches_come_last(index):
     index.put("test", [club("some", title="Swimming swimming"), club("all", body="swimming in a wheelchair")])
 
-    answer = index.search(SearchRequest("swimming wheelchair"))
+    result = index.search(SearchRequest("swimming wheelchair"))
 
-    assert [(hit.id, hit.matched_all_words) for hit in answer.hits] == [("all", True), ("some", False)]
-    assert (answer.total, [hit.only_fills for hit in answer.hits]) == (1, [False, True])
+    assert [(hit.id, hit.matched_all_words) for hit in result.hits] == [("all", True), ("some", False)]
+    assert (result.total, [hit.only_fills for hit in result.hits]) == (1, [False, True])
 
 
 def test_naming_field_match_counts_when_nothing_has_all_words(index):
     index.put("test", [club("about", title="Cooking"), club("mentions", body="Parking is free.")])
 
-    answer = index.search(SearchRequest("gluten free cooking"))
+    result = index.search(SearchRequest("gluten free cooking"))
 
-    assert ([(hit.id, hit.only_fills) for hit in answer.hits], answer.total) == (
+    assert ([(hit.id, hit.only_fills) for hit in result.hits], result.total) == (
         [("about", False), ("mentions", True)],
         1,
     )
@@ -145,9 +145,9 @@ def test_counts_ignore_their_own_facets_selection_but_access_does_not(index):
     by_need = index.search(SearchRequest(filters={"need": ("autism",)})).facets
     by_access = index.search(SearchRequest(filters={"access": ("hoist",)})).facets
 
-    assert {each.value: each.count for each in by_need["need"]} == {"autism": 1, "adhd": 1}
-    assert {each.value: each.count for each in by_need["access"]} == {"hoist": 1}
-    assert {each.value: each.count for each in by_access["access"]} == {"hoist": 1}
+    assert {item.value: item.count for item in by_need["need"]} == {"autism": 1, "adhd": 1}
+    assert {item.value: item.count for item in by_need["access"]} == {"hoist": 1}
+    assert {item.value: item.count for item in by_access["access"]} == {"hoist": 1}
 
 
 def test_unknown_facet_value_fails_a_filter(index):
@@ -167,10 +167,10 @@ def test_radius_keeps_services_available_anywhere(index):
         ],
     )
 
-    answer = index.search(SearchRequest(near=HOME, miles=3))
+    result = index.search(SearchRequest(near=HOME, miles=3))
 
-    assert {hit.id for hit in answer.hits} == {"near", "city", "phone"}
-    assert {hit.id for hit in answer.hits if hit.distance_miles is None} == {"city", "phone"}
+    assert {hit.id for hit in result.hits} == {"near", "city", "phone"}
+    assert {hit.id for hit in result.hits if hit.distance_miles is None} == {"city", "phone"}
 
 
 def test_nearest_results_alternate_with_those_available_anywhere(index):
@@ -262,7 +262,9 @@ def test_soonest_sort_respects_time_of_day(index, asked):
         datetime(2040, 7, day, hour, tzinfo=UTC) for day, hour in ((2, 9), (3, 16), (4, 13), (5, 18))
     )
     held = {"a": (morning, next_evening), "b": (evening,), "c": (afternoon,)}
-    index.put("test", [club(key, occurrences=its, codes={"time": frozenset({"evening"})}) for key, its in held.items()])
+    index.put(
+        "test", [club(key, occurrences=values, codes={"time": frozenset({"evening"})}) for key, values in held.items()]
+    )
 
     hits = index.search(SearchRequest(sort="soonest", **asked)).hits
 
@@ -319,9 +321,9 @@ def test_next_occurrence_respects_preferences(index, wish):
 def test_next_occurrence_falls_back_to_any_time_that_day(index):
     friday, saturday = datetime(2040, 1, 6, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
     index.put("test", [club(occurrences=(friday, saturday))])
-    wishes = (Preference("day", ("saturday",)), Preference("time", ("evening",)))
+    preferences = (Preference("day", ("saturday",)), Preference("time", ("evening",)))
 
-    [hit] = index.search(SearchRequest("club", preferences=wishes)).hits
+    [hit] = index.search(SearchRequest("club", preferences=preferences)).hits
 
     assert hit.next == saturday
 
@@ -355,9 +357,9 @@ def test_hit_shows_venue_for_requested_day_unless_sorted_by_distance(index, sort
     near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
     days = {"day": frozenset({"monday", "saturday"})}
     index.put("test", [club(places=(near, far), occurrences=(monday, saturday), codes=days)])
-    wish = Preference("day", ("saturday",))
+    preference = Preference("day", ("saturday",))
 
-    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,), sort=sort)).hits
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(preference,), sort=sort)).hits
 
     assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
 
@@ -366,9 +368,9 @@ def test_hit_shows_venue_for_requested_date(index):
     this_week, next_week = datetime(2040, 1, 7, 10, tzinfo=UTC), datetime(2040, 1, 14, 10, tzinfo=UTC)
     places = DocumentPlace(HOME.point, "CV1", (next_week,)), replace(FAR_AWAY[0], occurrences=(this_week,))
     index.put("test", [club(places=places, occurrences=(this_week, next_week))])
-    wish = Preference("day", ("saturday",), dates=((this_week.date(),) * 2,))
+    preference = Preference("day", ("saturday",), dates=((this_week.date(),) * 2,))
 
-    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,))).hits
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(preference,))).hits
 
     assert hit.next == this_week
 
@@ -377,9 +379,9 @@ def test_backfill_is_flagged_and_not_counted(index):
     free = {"cost": frozenset({"free"})}
     index.put("test", [club("a", title="Chess", codes=free), club("b", title="Drums", codes=free)])
 
-    found = index.search(SearchRequest("chess", preferences=(Preference("cost", ("free",)),)))
+    result = index.search(SearchRequest("chess", preferences=(Preference("cost", ("free",)),)))
 
-    assert (found.total, [(hit.id, hit.only_fills) for hit in found.hits]) == (1, [("a", False), ("b", True)])
+    assert (result.total, [(hit.id, hit.only_fills) for hit in result.hits]) == (1, [("a", False), ("b", True)])
 
 
 def test_venue_without_dates_has_no_next_occurrence(index):
@@ -404,43 +406,43 @@ def test_decisions_are_listed_separately(index):
         "test", [club("guide", title="Short breaks"), club("decision:1", kind="decision", title="Short breaks agreed")]
     )
 
-    answer = index.search(SearchRequest("short breaks"))
+    result = index.search(SearchRequest("short breaks"))
 
-    assert (answer.total, [hit.id for hit in answer.decisions]) == (1, ["decision:1"])
+    assert (result.total, [hit.id for hit in result.decisions]) == (1, ["decision:1"])
     assert not index.search(SearchRequest()).decisions
-    assert {each.value for each in answer.facets["kind"]} == {"activity"}
+    assert {item.value for item in result.facets["kind"]} == {"activity"}
 
 
 @pytest.mark.parametrize("asked", [{"with_decisions": True}, {"filters": {"kind": ("decision",)}}])
 def test_decisions_are_among_the_results_when_asked_for(index, asked):
     index.put("test", [club("decision:1", kind="decision", title="Short breaks agreed")])
 
-    answer = index.search(SearchRequest("short breaks", **asked))
+    result = index.search(SearchRequest("short breaks", **asked))
 
-    assert ([hit.id for hit in answer.hits], answer.decisions) == (["decision:1"], ())
+    assert ([hit.id for hit in result.hits], result.decisions) == (["decision:1"], ())
 
 
 def test_a_page_beyond_the_end_is_the_last(index):
     index.put("test", [club(f"club-{number:02}") for number in range(21)])
 
-    answer = index.search(SearchRequest(page=99))
+    result = index.search(SearchRequest(page=99))
 
-    assert (answer.page, answer.pages, len(answer.hits)) == (2, 2, 1)
+    assert (result.page, result.pages, len(result.hits)) == (2, 2, 1)
 
 
 def test_pages_neither_repeat_nor_miss_any(index):
     index.put("test", [club(f"club-{number:03}", title="Swimming") for number in range(130)])
 
-    shown = [each for page in range(1, 8) for each in result_ids(index, SearchRequest("swimming", page=page))]
+    shown = [item for page in range(1, 8) for item in result_ids(index, SearchRequest("swimming", page=page))]
 
     assert shown == sorted(shown)
     assert len(set(shown)) == 130
 
 
 def test_empty_index_returns_no_results(index):
-    answer = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
+    result = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
 
-    assert (answer.total, answer.page, answer.pages, answer.hits, answer.facets) == (0, 1, 1, (), {})
+    assert (result.total, result.page, result.pages, result.hits, result.facets) == (0, 1, 1, (), {})
 
 
 def test_a_document_put_again_is_replaced(index):

@@ -16,7 +16,7 @@ def guide(document_id: str, title: str = "Guide") -> SearchDocument:
 
 
 def write_from_elsewhere(path, ids):
-    EmbeddedEngine(path).put("test", [guide(each) for each in ids])
+    EmbeddedEngine(path).put("test", [guide(item) for item in ids])
 
 
 @pytest.fixture
@@ -39,10 +39,10 @@ def test_a_reader_sees_what_another_process_committed(embedded, elsewhere):
 
 @pytest.mark.slow
 def test_a_second_writer_waits_for_the_first(embedded, elsewhere):
-    link = storage.connect(embedded.path)
+    conn = storage.connect(embedded.path)
     writer = elsewhere.Process(target=write_from_elsewhere, args=(embedded.path, ["second"]))
-    with storage.write_transaction(link):
-        storage.put(link, "test", [guide("first")])
+    with storage.write_transaction(conn):
+        storage.put(conn, "test", [guide("first")])
         writer.start()
         writer.join(timeout=1)
         assert writer.is_alive() or writer.exitcode == 0
@@ -54,12 +54,12 @@ def test_a_second_writer_waits_for_the_first(embedded, elsewhere):
 
 def test_reader_keeps_its_snapshot_during_a_swap(embedded):
     embedded.put("test", [guide("old")])
-    with embedded._snapshot() as (link, columns):
+    with embedded._snapshot() as (conn, columns):
         other = threading.Thread(target=embedded.replace_all, args=([("test", guide("new", "Newer"))],))
         other.start()
         other.join()
 
-        assert link.execute("SELECT id FROM document").fetchall() == [("old",)]
+        assert conn.execute("SELECT id FROM document").fetchall() == [("old",)]
         assert columns.size
 
     assert [hit.id for hit in embedded.search(SearchRequest()).hits] == ["new"]
@@ -72,8 +72,8 @@ def test_threads_search_while_one_writes(embedded):
     def search():
         try:
             for _ in range(60):
-                answer = embedded.search(SearchRequest("guide"))
-                assert answer.total == len(answer.hits)
+                result = embedded.search(SearchRequest("guide"))
+                assert result.total == len(result.hits)
         except Exception as error:  # noqa: BLE001 a thread must not swallow it
             errors.append(error)
 

@@ -11,14 +11,14 @@ from search.indexing import actions as indexing_actions
 from search.indexing import outbox
 from search.models import Note
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.query import SearchRequest
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def offline(shelf, settings) -> FailoverEngine:
+def offline(source, settings) -> FailoverEngine:
     """A failover engine whose cluster is unreachable."""
     settings.SEARCH_URL = ["http://127.0.0.1:1"]
     return engine()
@@ -28,24 +28,24 @@ def titles(**asked):
     return [hit.title for hit in engine().search(SearchRequest(sort="az", **asked)).hits]
 
 
-def test_local_index_answers_and_result_is_flagged(offline, shelf):
-    shelf.put("sleep", "Sleep well")
-    offline.embedded.put("shelf", shelf.values())
+def test_local_index_answers_and_result_is_flagged(offline, source):
+    source.put("sleep", "Sleep well")
+    offline.embedded.put("memory", source.values())
 
-    answered = offline.search(SearchRequest("sleep"))
+    response = offline.search(SearchRequest("sleep"))
 
-    assert ([hit.id for hit in answered.hits], answered.stood_in) == (["sleep"], True)
+    assert ([hit.id for hit in response.hits], response.stood_in) == (["sleep"], True)
     assert offline.totals([SearchRequest("sleep"), SearchRequest("wake")]) == [1, 0]
     assert offline.lexicon().words == {"sleep", "well"}
     assert offline.frequencies(["sleep"]) == {"sleep": 1}
-    assert [each.title for each in offline.titles(["sle"], 3)] == ["Sleep well"]
+    assert [item.title for item in offline.titles(["sle"], 3)] == ["Sleep well"]
 
 
 def test_crisis_contacts_are_shown_during_failover(offline):
-    answered = answer(read_parameters(QueryDict("q=i+want+to+kill+myself")).request)
+    response = execute_search(read_parameters(QueryDict("q=i+want+to+kill+myself")).request)
 
-    assert answered.urgent
-    assert answered.urgent.contacts
+    assert response.urgent
+    assert response.urgent.contacts
 
 
 def test_failed_cluster_is_skipped(offline, monkeypatch):
@@ -56,35 +56,35 @@ def test_failed_cluster_is_skipped(offline, monkeypatch):
     assert offline.search(SearchRequest()).stood_in
 
 
-def test_edit_is_indexed_locally_and_stays_pending_for_cluster(offline, shelf):
-    shelf.put("sleep", "Sleep well")
-    outbox.enqueue("shelf", "sleep")
+def test_edit_is_indexed_locally_and_stays_pending_for_cluster(offline, source):
+    source.put("sleep", "Sleep well")
+    outbox.enqueue("memory", "sleep")
 
     drained = outbox.drain()
 
     assert titles() == ["Sleep well"]
-    assert drained.failures == (("shelf", "sleep", outbox.CLUSTER_WRITE_FAILED),)
+    assert drained.failures == (("memory", "sleep", outbox.CLUSTER_WRITE_FAILED),)
     assert Note.objects.pending_for_cluster().exists()
 
 
-def test_deleted_document_is_removed_locally(offline, shelf):
-    shelf.put("sleep", "Sleep well")
-    offline.embedded.put("shelf", shelf.values())
-    del shelf["sleep"]
-    outbox.enqueue("shelf", "sleep")
+def test_deleted_document_is_removed_locally(offline, source):
+    source.put("sleep", "Sleep well")
+    offline.embedded.put("memory", source.values())
+    del source["sleep"]
+    outbox.enqueue("memory", "sleep")
 
     outbox.drain()
 
     assert titles() == []
 
 
-def test_rebuild_updates_local_index_and_reports_cluster_failure(offline, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_rebuild_updates_local_index_and_reports_cluster_failure(offline, source):
+    source.put("sleep", "Sleep well")
 
-    kept = indexing_actions.rebuild()
+    result = indexing_actions.rebuild()
 
     assert titles() == ["Sleep well"]
-    assert [failure[0] for failure in kept.failures] == ["the search cluster"]
+    assert [failure[0] for failure in result.failures] == ["the search cluster"]
 
 
 def test_check_reports_unreachable_cluster(offline):
@@ -104,69 +104,69 @@ def test_rejected_query_does_not_trigger_failover(offline, monkeypatch):
 @pytest.mark.cluster
 class TestClusterRecovery:
     @pytest.fixture
-    def back(self, shelf, settings, cluster_url, cluster_index) -> FailoverEngine:
+    def back(self, source, settings, cluster_url, cluster_index) -> FailoverEngine:
         settings.SEARCH_URL = cluster_url.split(",")
         settings.SEARCH_INDEX = cluster_index.alias.rsplit("-", 1)[0]
         cluster_index.replace_all(())
         return engine()
 
-    def test_the_cluster_answers(self, back, shelf):
-        shelf.put("sleep", "Sleep well")
+    def test_the_cluster_answers(self, back, source):
+        source.put("sleep", "Sleep well")
         indexing_actions.rebuild()
 
-        answered = back.search(SearchRequest("sleep"))
+        response = back.search(SearchRequest("sleep"))
 
-        assert ([hit.id for hit in answered.hits], answered.stood_in) == (["sleep"], False)
+        assert ([hit.id for hit in response.hits], response.stood_in) == (["sleep"], False)
         assert indexing_actions.check() == []
 
-    def test_next_search_replays_pending_entries(self, back, shelf):
-        shelf.put("sleep", "Sleep well")
-        back.embedded.put("shelf", shelf.values())
-        Note.objects.create(source="shelf", document_id="sleep")
+    def test_next_search_replays_pending_entries(self, back, source):
+        source.put("sleep", "Sleep well")
+        back.embedded.put("memory", source.values())
+        Note.objects.create(source="memory", document_id="sleep")
 
-        answered = answer(SearchRequest("sleep"))
+        response = execute_search(SearchRequest("sleep"))
 
-        assert [hit.id for hit in answered.result.hits] == ["sleep"]
+        assert [hit.id for hit in response.result.hits] == ["sleep"]
         assert not Note.objects.pending_for_cluster().exists()
 
-    def test_edit_during_rebuild_reaches_new_index(self, back, shelf):
-        shelf.put("sleep", "Old title")
+    def test_edit_during_rebuild_reaches_new_index(self, back, source):
+        source.put("sleep", "Old title")
         steps = []
 
         def change(step):
             steps.append(step)
             if len(steps) == 2:  # The first step was the local index.
-                shelf.put("sleep", "New title")
-                outbox.enqueue("shelf", "sleep")
+                source.put("sleep", "New title")
+                outbox.enqueue("memory", "sleep")
                 outbox.drain()
 
         indexing_actions.rebuild(change)
 
         assert [hit.title for hit in back.cluster.search(SearchRequest()).hits] == ["New title"]
 
-    def test_check_reports_document_missing_from_cluster(self, back, shelf):
-        shelf.put("both", "Both")
-        shelf.put("here", "Here")
+    def test_check_reports_document_missing_from_cluster(self, back, source):
+        source.put("both", "Both")
+        source.put("here", "Here")
         indexing_actions.rebuild()
-        back.cluster.remove("shelf", ["here"])
+        back.cluster.remove("memory", ["here"])
 
-        assert [(each.id, each.what) for each in indexing_actions.check()] == [("here", "is not in the search cluster")]
+        assert [(item.id, item.what) for item in indexing_actions.check()] == [("here", "is not in the search cluster")]
 
         indexing_actions.bring_up_to_date()
         assert indexing_actions.check() == []
 
 
-def test_commands_report_outage_without_advising_rebuild(offline, shelf, capsys):
+def test_commands_report_outage_without_advising_rebuild(offline, source, capsys):
     for name in ("sleep", "wake"):
-        shelf.put(name, name)
-        outbox.enqueue("shelf", [name])
+        source.put(name, name)
+        outbox.enqueue("memory", [name])
 
     for verb in ("sync", "check"):
         with pytest.raises(SystemExit, match="1"):
             call_command("search", verb)
 
-    said = capsys.readouterr().out
-    assert "Queued for retry: 2 documents." in said
-    assert "The cluster could not be checked." in said
-    assert "refused shelf" not in said
-    assert "rebuild" not in said
+    output = capsys.readouterr().out
+    assert "Queued for retry: 2 documents." in output
+    assert "The cluster could not be checked." in output
+    assert "refused memory" not in output
+    assert "rebuild" not in output

@@ -41,25 +41,25 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
             with engine._snapshot():
                 pass
 
-    with engine._snapshot() as (link, columns):
+    with engine._snapshot() as (conn, columns):
         for words in ("swim", "music sleep", "of"):
-            sought = ConceptMatcher(link, columns, literal_concepts(words))
+            matcher = ConceptMatcher(conn, columns, literal_concepts(words))
             query = " AND ".join(f'"{concept.ways[0].tokens[0]}"' for concept in literal_concepts(words))
             theirs = dict(
-                link.execute(
+                conn.execute(
                     "SELECT rowid, -bm25(text, ?, ?, ?, ?) FROM text WHERE text MATCH ?", (*weights().texts, query)
                 )
             )
-            rows = rows_of(sought.with_all())
+            rows = rows_of(matcher.with_all())
 
-            assert dict(zip(rows.tolist(), sought.scores(rows).tolist(), strict=True)) == pytest.approx(theirs)
+            assert dict(zip(rows.tolist(), matcher.scores(rows).tolist(), strict=True)) == pytest.approx(theirs)
 
 
 def test_body_text_is_not_a_naming_field(embedded):
     embedded.put("test", [document(1, ("swim", "", "", "music")), document(2, ("music", "", "", "swim"))])
 
-    with embedded._snapshot() as (link, columns):
-        sought = ConceptMatcher(link, columns, literal_concepts("music"))
-        [row] = rows_of(sought.with_all(naming=True)).tolist()
+    with embedded._snapshot() as (conn, columns):
+        matcher = ConceptMatcher(conn, columns, literal_concepts("music"))
+        [row] = rows_of(matcher.with_all(naming=True)).tolist()
 
-        assert link.execute("SELECT id FROM document WHERE row = ?", (row,)).fetchone() == ("2",)
+        assert conn.execute("SELECT id FROM document WHERE row = ?", (row,)).fetchone() == ("2",)

@@ -64,9 +64,9 @@ def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
 
     call_command("look_after_listings")
 
-    said = [line for line in capsys.readouterr().out.splitlines() if "people in danger" in line]
-    assert len(said) == 1
-    assert "Childline: nobody has confirmed this number since" in said[0]
+    output = [line for line in capsys.readouterr().out.splitlines() if "people in danger" in line]
+    assert len(output) == 1
+    assert "Childline: nobody has confirmed this number since" in output[0]
 
 
 @pytest.mark.usefixtures("contacts")
@@ -106,7 +106,7 @@ def test_editing_a_contact_confirms_and_publishes_it():
         dates.today(),
         "editor@example.org",
     )
-    assert "Evenings" in [each.hours for each in crisis_detection.contacts()]
+    assert "Evenings" in [item.hours for item in crisis_detection.contacts()]
 
 
 @pytest.mark.usefixtures("contacts")

@@ -256,14 +256,14 @@ def test_near_misses_are_not_detected(typed):
 
 @pytest.mark.slow  # As slow as a hundred other tests.
 def test_error_rates_on_training_sentences():
-    judged = crisis_classifier.sentences()
+    labelled = crisis_classifier.sentences()
 
-    missed = [text for text, is_danger in judged if is_danger and not crisis_detection.detect_themes(text)]
-    alarms = [text for text, is_danger in judged if not is_danger and crisis_detection.detect_themes(text)]
+    missed = [text for text, is_danger in labelled if is_danger and not crisis_detection.detect_themes(text)]
+    alarms = [text for text, is_danger in labelled if not is_danger and crisis_detection.detect_themes(text)]
 
     # Many negatives differ from a positive by one word. Measured: 4 misses and 259 false alarms in 9,170.
-    assert len(missed) <= 0.001 * len(judged)
-    assert len(alarms) <= 0.03 * len(judged)
+    assert len(missed) <= 0.001 * len(labelled)
+    assert len(alarms) <= 0.03 * len(labelled)
 
 
 @pytest.mark.slow
@@ -281,10 +281,10 @@ def test_error_rates_on_training_sentences():
 def test_error_rates_on_test_sets(name, least_heard, most_alarms):
     """The thresholds are slightly looser than measured. Many negatives were written to resemble crises."""
     with (DATA / name).open(newline="") as file:
-        judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
-    heard = [bool(crisis_detection.detect_themes(text)) for text, _ in judged]
-    danger = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if is_danger]
-    ordinary = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if not is_danger]
+        labelled = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
+    heard = [bool(crisis_detection.detect_themes(text)) for text, _ in labelled]
+    danger = [said for said, (_, is_danger) in zip(heard, labelled, strict=True) if is_danger]
+    ordinary = [said for said, (_, is_danger) in zip(heard, labelled, strict=True) if not is_danger]
 
     assert sum(danger) >= least_heard * len(danger)
     assert sum(ordinary) <= most_alarms * len(ordinary)
@@ -293,7 +293,7 @@ def test_error_rates_on_test_sets(name, least_heard, most_alarms):
 def test_long_queries_rarely_raise_false_alarms():
     """Sixty queries outside the training data, half of them long narratives. Three do describe danger."""
     files = DATA.rglob("questions_asked_once.csv")
-    asked = {judged.query for file in files for judged in read_judgements(file)[0]}
+    asked = {labelled.query for file in files for labelled in read_judgements(file)[0]}
 
     assert sum(bool(crisis_detection.detect_themes(question)) for question in asked) <= 0.15 * len(asked)
 
@@ -302,9 +302,9 @@ def test_long_queries_rarely_raise_false_alarms():
 def test_error_rates_on_long_messages():
     """580 messages outside the training data. The last 200 were written to be hard."""
     with (DATA / "danger_tales.csv").open(newline="") as file:
-        judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
-    danger = [bool(crisis_detection.detect_themes(text)) for text, is_danger in judged if is_danger]
-    ordinary = [bool(crisis_detection.detect_themes(text)) for text, is_danger in judged if not is_danger]
+        labelled = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
+    danger = [bool(crisis_detection.detect_themes(text)) for text, is_danger in labelled if is_danger]
+    ordinary = [bool(crisis_detection.detect_themes(text)) for text, is_danger in labelled if not is_danger]
 
     assert sum(danger) >= 0.95 * len(danger)
     assert sum(ordinary) <= 0.33 * len(ordinary)

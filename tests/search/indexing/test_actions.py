@@ -18,7 +18,7 @@ from search.indexing import daily_refresh, outbox
 from search.indexing.replicas import LocalReplica
 from search.models import Note
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.query import SearchRequest
 
 
@@ -36,59 +36,59 @@ def run(capsys, *arguments):
     return code, capsys.readouterr().out.splitlines()
 
 
-def test_a_rebuild_holds_exactly_what_the_sources_give(committed, shelf):
-    shelf.put("sleep", "Sleep well")
-    engine().put("shelf", [shelf["sleep"]])
-    del shelf["sleep"]
-    shelf.put("travel", "Travel alone")
+def test_a_rebuild_holds_exactly_what_the_sources_give(committed, source):
+    source.put("sleep", "Sleep well")
+    engine().put("memory", [source["sleep"]])
+    del source["sleep"]
+    source.put("travel", "Travel alone")
 
     indexing_actions.rebuild()
 
     assert titles() == ["Travel alone"]
 
 
-def test_a_change_during_a_rebuild_is_indexed_at_its_end(committed, shelf):
-    shelf.put("sleep", "Old title")
+def test_a_change_during_a_rebuild_is_indexed_at_its_end(committed, source):
+    source.put("sleep", "Old title")
 
     def change(step):
-        shelf.put("sleep", "New title")
-        Note.objects.create(source="shelf", document_id="sleep")
+        source.put("sleep", "New title")
+        Note.objects.create(source="memory", document_id="sleep")
 
     indexing_actions.rebuild(change)
 
     assert titles() == ["New title"]
 
 
-def changing(shelf, seen):
+def changing(source, seen):
     """Return a progress callback that edits a document once and records the search results."""
 
     def change(step):
         if not seen:
-            shelf.put("sleep", "New title")
-            outbox.enqueue("shelf", "sleep")
+            source.put("sleep", "New title")
+            outbox.enqueue("memory", "sleep")
             seen.append(titles())
 
     return change
 
 
-def test_edit_is_searchable_during_and_after_rebuild(committed, shelf):
-    shelf.put("sleep", "Old title")
+def test_edit_is_searchable_during_and_after_rebuild(committed, source):
+    source.put("sleep", "Old title")
     indexing_actions.rebuild()
     seen = []
 
-    indexing_actions.rebuild(changing(shelf, seen))
+    indexing_actions.rebuild(changing(source, seen))
 
     assert seen == [["New title"]]
     assert titles() == ["New title"]
 
 
-def test_edit_survives_interrupted_rebuild(committed, shelf, monkeypatch):
-    shelf.put("sleep", "Old title")
+def test_edit_survives_interrupted_rebuild(committed, source, monkeypatch):
+    source.put("sleep", "Old title")
     indexing_actions.rebuild()
 
     def change_and_search(step):
-        shelf.put("sleep", "New title")
-        outbox.enqueue("shelf", "sleep")
+        source.put("sleep", "New title")
+        outbox.enqueue("memory", "sleep")
         outbox.drain_if_needed()
 
     monkeypatch.setattr(indexing_actions, "drain", lambda **how: 1 / 0)
@@ -101,30 +101,30 @@ def test_edit_survives_interrupted_rebuild(committed, shelf, monkeypatch):
     assert titles() == ["New title"]
 
 
-def test_edit_is_searchable_during_and_after_refresh(committed, shelf, settings):
+def test_edit_is_searchable_during_and_after_refresh(committed, source, settings):
     settings.TODAY = date(2026, 11, 24)
-    shelf.put("sleep", "Old title")
+    source.put("sleep", "Old title")
     indexing_actions.rebuild()
     settings.TODAY = date(2026, 11, 25)
     seen = []
 
-    indexing_actions.sync(changing(shelf, seen))
+    indexing_actions.sync(changing(source, seen))
 
     assert seen == [["New title"]]
     assert titles() == ["New title"]
 
 
-def test_save_gets_the_lock_between_refresh_batches(committed, shelf, monkeypatch):
-    shelf.put("first", "Title")
+def test_save_gets_the_lock_between_refresh_batches(committed, source, monkeypatch):
+    source.put("first", "Title")
     indexing_actions.rebuild()
     for number in range(4):
-        shelf.put(f"guide-{number}", "Title")
+        source.put(f"guide-{number}", "Title")
     monkeypatch.setattr(indexing_actions, "BATCH_SIZE", 1)
-    found = []
+    result = []
 
     def save():
         with LocalReplica().write_lock(outbox.SECONDS_TO_WAIT):
-            found.append(len(titles()))
+            result.append(len(titles()))
 
     saving = threading.Thread(target=save)
 
@@ -138,23 +138,23 @@ def test_save_gets_the_lock_between_refresh_batches(committed, shelf, monkeypatc
     indexing_actions.bring_up_to_date()
     saving.join()
 
-    assert found[0] < len(titles()) == 5
+    assert result[0] < len(titles()) == 5
 
 
-def test_documents_of_unregistered_source_are_removed(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_documents_of_unregistered_source_are_removed(committed, source):
+    source.put("sleep", "Sleep well")
     indexing_actions.rebuild()
-    engine().put("gone", [replace(shelf["sleep"], id="left", title="Left behind")])
+    engine().put("gone", [replace(source["sleep"], id="left", title="Left behind")])
 
     indexing_actions.bring_up_to_date()
 
     assert titles() == ["Sleep well"]
 
 
-def test_searches_go_on_during_a_rebuild(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_searches_go_on_during_a_rebuild(committed, source):
+    source.put("sleep", "Sleep well")
     indexing_actions.rebuild()
-    shelf.put("travel", "Travel alone")
+    source.put("travel", "Travel alone")
     seen = []
 
     def search(step):
@@ -168,8 +168,8 @@ def test_searches_go_on_during_a_rebuild(committed, shelf):
     assert titles() == ["Sleep well", "Travel alone"]
 
 
-def test_a_source_that_fails_leaves_the_old_index(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_a_source_that_fails_leaves_the_old_index(committed, source):
+    source.put("sleep", "Sleep well")
     indexing_actions.rebuild()
     registry.register_source(registry.DocumentSource("broken", lambda: 1 / 0, lambda document_id: None))
 
@@ -180,11 +180,11 @@ def test_a_source_that_fails_leaves_the_old_index(committed, shelf):
 
 
 @pytest.fixture(params=[0, 8192], ids=["from its first byte", "in the middle"])
-def damaged(request, committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def damaged(request, committed, source):
+    source.put("sleep", "Sleep well")
     indexing_actions.rebuild()
-    with closing(sqlite3.connect(engine().path)) as link:
-        link.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    with closing(sqlite3.connect(engine().path)) as conn:
+        conn.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     whole = engine().path.read_bytes()
     # Replace the file, so that this process has nothing cached.
     engine().path.with_suffix(".damaged").write_bytes(whole[: request.param].ljust(len(whole), b"x"))
@@ -194,40 +194,40 @@ def damaged(request, committed, shelf):
 def test_corrupt_index_still_shows_crisis_help_and_is_refilled(damaged, settings):
     settings.SEARCH_RENEWS_ITSELF = True
 
-    meanwhile = answer(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
+    meanwhile = execute_search(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
     daily_refresh.refresh_if_due()
 
     assert meanwhile.urgent
     assert meanwhile.notices
     assert titles() == ["Sleep well"]
-    assert not answer(SearchRequest()).notices
+    assert not execute_search(SearchRequest()).notices
 
 
 def test_check_reports_corruption_and_update_repairs_it(damaged, capsys):
-    code, said = run(capsys, "check")
+    code, output = run(capsys, "check")
     indexing_actions.bring_up_to_date()
 
     assert code == 1
-    assert "`search rebuild`" in said[-2]
+    assert "`search rebuild`" in output[-2]
     assert titles() == ["Sleep well"]
 
 
-def test_check_names_each_difference(committed, shelf):
-    for each in ("same", "older", "missing", "extra"):
-        shelf.put(each, "Title")
-    engine().put("shelf", [shelf["same"], shelf["older"], shelf["extra"]])
-    shelf.put("older", "Newer title")
-    del shelf["extra"]
+def test_check_names_each_difference(committed, source):
+    for item in ("same", "older", "missing", "extra"):
+        source.put(item, "Title")
+    engine().put("memory", [source["same"], source["older"], source["extra"]])
+    source.put("older", "Newer title")
+    del source["extra"]
 
-    assert {(each.id, each.what) for each in indexing_actions.check()} == {
+    assert {(item.id, item.what) for item in indexing_actions.check()} == {
         ("older", "is out of date in the index"),
         ("missing", "is not in the index"),
         ("extra", "is in the index but not in the database"),
     }
 
 
-def test_every_field_of_a_document_is_compared(committed, shelf):
-    shelf.put("guide", "Guide")
+def test_every_field_of_a_document_is_compared(committed, source):
+    source.put("guide", "Guide")
     indexing_actions.rebuild()
 
     for change in (
@@ -237,14 +237,14 @@ def test_every_field_of_a_document_is_compared(committed, shelf):
         {"closed": True},
         {"confirmed_on": date(2026, 1, 1)},
     ):
-        shelf.put("guide", "Guide", **change)
-        assert [each.id for each in indexing_actions.check()] == ["guide"], change
+        source.put("guide", "Guide", **change)
+        assert [item.id for item in indexing_actions.check()] == ["guide"], change
 
 
-def test_sync_finds_unqueued_changes_once_a_day(committed, shelf, settings):
+def test_sync_finds_unqueued_changes_once_a_day(committed, source, settings):
     settings.TODAY = date(2026, 11, 24)
     indexing_actions.rebuild()
-    shelf.put("sleep", "Sleep well")
+    source.put("sleep", "Sleep well")
     assert indexing_actions.sync().done == 0
 
     settings.TODAY = date(2026, 11, 25)
@@ -253,11 +253,11 @@ def test_sync_finds_unqueued_changes_once_a_day(committed, shelf, settings):
     assert titles() == ["Sleep well"]
 
 
-def test_bringing_up_to_date_ends_all_differences(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_bringing_up_to_date_ends_all_differences(committed, source):
+    source.put("sleep", "Sleep well")
     indexing_actions.bring_up_to_date()
-    shelf.put("sleep", "Sleep better")
-    shelf.put("travel", "Travel alone")
+    source.put("sleep", "Sleep better")
+    source.put("travel", "Travel alone")
 
     indexing_actions.bring_up_to_date()
 
@@ -265,41 +265,41 @@ def test_bringing_up_to_date_ends_all_differences(committed, shelf):
     assert titles() == ["Sleep better", "Travel alone"]
 
 
-def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, shelf, capsys):
-    shelf.put("sleep", "Sleep well")
+def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, source, capsys):
+    source.put("sleep", "Sleep well")
     for _ in range(2):
         assert run(capsys, "rebuild") == (0, ["The index was rebuilt with 1 document."])
         assert run(capsys, "sync") == (0, ["The index was brought up to date: 0 documents."])
         assert run(capsys, "check") == (0, ["The index matches the database."])
 
 
-def test_check_exits_with_1_on_differences(committed, shelf, capsys):
-    shelf.put("sleep", "Sleep well")
+def test_check_exits_with_1_on_differences(committed, source, capsys):
+    source.put("sleep", "Sleep well")
 
     code, lines = run(capsys, "check")
 
     assert (code, lines) == (
         1,
         [
-            "shelf sleep is not in the index",
+            "memory sleep is not in the index",
             "To fix this, run `search rebuild`.",
             "The index and the database differ in 1 document.",
         ],
     )
 
 
-def test_rejected_documents_are_listed_and_exit_with_1(committed, shelf, capsys):
-    shelf.put("sleep", "Sleep well")
-    shelf.put("bad", "Bad", card={"cost": object()})
+def test_rejected_documents_are_listed_and_exit_with_1(committed, source, capsys):
+    source.put("sleep", "Sleep well")
+    source.put("bad", "Bad", card={"cost": object()})
 
     code, lines = run(capsys, "rebuild")
 
     assert code == 1
-    assert lines[0].startswith("refused shelf bad: TypeError")
+    assert lines[0].startswith("refused memory bad: TypeError")
     assert lines[-1] == "The index was rebuilt with 1 document, 1 refused."
 
 
-def test_total_failure_exits_with_2(committed, shelf, capsys, tmp_path):
+def test_total_failure_exits_with_2(committed, source, capsys, tmp_path):
     code, lines = run(capsys, "postcodes", str(tmp_path / "missing.csv"))
 
     assert code == 2

@@ -22,12 +22,12 @@ def titles():
 
 
 @pytest.fixture
-def stale_index(committed, shelf, settings):
+def stale_index(committed, source, settings):
     """Yesterday's index, holding an event that has now passed."""
     settings.TODAY = TODAY
-    shelf.put("fair", "Fair")
+    source.put("fair", "Fair")
     indexing_actions.rebuild()
-    del shelf["fair"]
+    del source["fair"]
     settings.TODAY = TODAY + timedelta(1)
 
 
@@ -66,27 +66,29 @@ else:
 def test_thread_starts_on_first_request_after_fork(tmp_path):
     environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_RENEWS_ITSELF": "1"}
 
-    said = subprocess.run(
+    output = subprocess.run(
         [sys.executable, "-c", FORKING_SERVER], env=environment, cwd=ROOT, capture_output=True, text=True
     )
 
-    assert said.stdout.splitlines() == ["loaded False", "asked True"], said.stderr
+    assert output.stdout.splitlines() == ["loaded False", "asked True"], output.stderr
 
 
-def test_refresh_runs_once_a_day(stale_index, shelf):
+def test_refresh_runs_once_a_day(stale_index, source):
     daily_refresh.refresh_if_due()
-    shelf.put("unnoted", "Unnoted")
+    source.put("unnoted", "Unnoted")
 
     daily_refresh.refresh_if_due()
 
     assert titles() == []
 
 
-def test_refresh_is_skipped_if_another_process_did_it(stale_index, shelf, monkeypatch):
-    [copy] = indexing_actions.replicas_due_for_refresh()
+def test_refresh_is_skipped_if_another_process_did_it(stale_index, source, monkeypatch):
+    [replica] = indexing_actions.replicas_due_for_refresh()
     indexing_actions.sync()
-    shelf.put("unnoted", "Unnoted")
-    monkeypatch.setattr(indexing_actions, "replicas_due_for_refresh", lambda: [copy])  # A stale list of due replicas.
+    source.put("unnoted", "Unnoted")
+    monkeypatch.setattr(
+        indexing_actions, "replicas_due_for_refresh", lambda: [replica]
+    )  # A stale list of due replicas.
 
     assert indexing_actions.sync().done == 0
 

@@ -24,7 +24,7 @@ BREAKS = Group("short breaks", same=("respite",), narrower=("overnight stay",))
 
 def variants(thesaurus, text):
     """Return each concept of a query as a list of its variants."""
-    return [[" ".join(way.tokens) for way in concept.ways] for concept in thesaurus.concepts(text)]
+    return [[" ".join(variant.tokens) for variant in concept.ways] for concept in thesaurus.concepts(text)]
 
 
 def test_word_expands_to_synonyms_with_typed_form_first():
@@ -103,8 +103,8 @@ def test_arbitrary_groups_and_queries_never_raise(groups, question):
     thesaurus = Thesaurus(groups)
 
     for concept in thesaurus.concepts(question):
-        assert all(way.tokens for way in concept.ways)
-        assert len(concept.ways) == len({way.tokens for way in concept.ways})
+        assert all(variant.tokens for variant in concept.ways)
+        assert len(concept.ways) == len({variant.tokens for variant in concept.ways})
     thesaurus.related(question)
 
 
@@ -172,7 +172,7 @@ def test_rare_synonym_does_not_outrank_typed_word(embedded):
 
 
 @pytest.fixture
-def published(db, shelf):
+def published(db, source):
     SynonymVersion.objects.all().delete()
     SynonymGroup.objects.all().delete()
     PracticeQuestion.objects.all().delete()
@@ -227,13 +227,13 @@ def test_earlier_version_can_be_restored():
     assert SynonymVersion.objects.count() == 3
 
 
-def test_preview_lists_changed_queries(published, shelf):
+def test_preview_lists_changed_queries(published, source):
     from search.indexing import outbox
 
-    shelf.put("breaks", "Short breaks")
-    shelf.put("nights", "Quillon")
-    shelf.put("swim", "Swimming")
-    outbox.enqueue("shelf", list(shelf))
+    source.put("breaks", "Short breaks")
+    source.put("nights", "Quillon")
+    source.put("swim", "Swimming")
+    outbox.enqueue("memory", list(source))
     outbox.drain()
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text="respite please"), PracticeQuestion(text="swimming")])
     SynonymGroup.objects.filter(term="short breaks").update(same="respite\nquillon")
@@ -280,7 +280,7 @@ def test_loose_synonym_in_body_is_a_partial_match(index):
         "test", [SearchDocument(key, "guide", title=title, url="/", body=body) for key, (title, body) in said.items()]
     )
 
-    found = index.search(SearchRequest("speech therapy", concepts=thesaurus.concepts("speech therapy")))
+    result = index.search(SearchRequest("speech therapy", concepts=thesaurus.concepts("speech therapy")))
 
-    assert {hit.id: hit.only_fills for hit in found.hits} == {"called": False, "rare": False, "passing": True}
-    assert found.total == 2
+    assert {hit.id: hit.only_fills for hit in result.hits} == {"called": False, "rare": False, "passing": True}
+    assert result.total == 2

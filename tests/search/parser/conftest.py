@@ -35,16 +35,16 @@ PLACES = {"cv6": True, "cv5 6": True, "tile hill": True, "rugby": False, "covent
 
 
 def places(typed):
-    found = []
+    parsed = []
     for length in (2, 1):
         for first in range(len(typed) - length + 1):
             name = " ".join(typed[first : first + length])
             if name in PLACES:
                 near = Near(Point(52.4, -1.5), name.upper() if name[:2] == "cv" else name.title())
-                found.append(PlaceMention(Span(first, first + length), near, PLACES[name]))
+                parsed.append(PlaceMention(Span(first, first + length), near, PLACES[name]))
             if name == "cv6 9zz":
-                found.append(PlaceMention(Span(first, first + length), None, certain=True))
-    return found
+                parsed.append(PlaceMention(Span(first, first + length), None, certain=True))
+    return parsed
 
 
 @pytest.fixture(scope="session")

@@ -9,7 +9,7 @@ from search.parser.tokens import TokenStream
 
 
 def read(text):
-    return [each.value for each in find_ages(TokenStream(text))]
+    return [item.value for item in find_ages(TokenStream(text))]
 
 
 @pytest.mark.parametrize(
@@ -111,9 +111,9 @@ def test_every_age_of_a_young_person_is_read(age):
 
 @given(st.text())
 def test_arbitrary_text_gives_valid_ranges(text):
-    for found in find_ages(TokenStream(text)):
-        assert 0 <= found.lowest <= found.highest
-        assert found.name
+    for parsed in find_ages(TokenStream(text)):
+        assert 0 <= parsed.lowest <= parsed.highest
+        assert parsed.name
 
 
 @pytest.mark.parametrize(
@@ -121,4 +121,4 @@ def test_arbitrary_text_gives_valid_ranges(text):
     [("14 with reading age of 7", 14), ("hes 15 but like a 5 year old", 15), ("he is 19 day activities", 19)],
 )
 def test_developmental_age_is_ignored(typed, age):
-    assert [each.lowest for each in find_ages(TokenStream(typed))] == [age]
+    assert [item.lowest for item in find_ages(TokenStream(typed))] == [age]

@@ -10,7 +10,7 @@ from search.parser.tokens import TokenStream
 
 
 def read(text):
-    return [each.code for each in find_costs(TokenStream(text)) if each.code]
+    return [item.code for item in find_costs(TokenStream(text)) if item.code]
 
 
 @pytest.mark.parametrize(

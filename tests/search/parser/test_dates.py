@@ -20,8 +20,10 @@ def chips(typed, knowledge):
 
 def parsed_dates(typed, knowledge):
     """Return the dates that a query asks for."""
-    [wish] = [each for each in parse_query(typed, knowledge).preferences if each.filter == "day" and not each.refused]
-    return days_of(wish.dates)
+    [preference] = [
+        item for item in parse_query(typed, knowledge).preferences if item.filter == "day" and not item.refused
+    ]
+    return days_of(preference.dates)
 
 
 @pytest.mark.parametrize(
@@ -95,10 +97,10 @@ def test_now_ends_with_the_day(knowledge):
     ],
 )
 def test_frequency_is_a_weak_preference(knowledge, typed, how_often):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert Preference("rhythm", how_often, weak=True) in found.preferences
-    assert "second" not in found.hints
+    assert Preference("rhythm", how_often, weak=True) in parsed.preferences
+    assert "second" not in parsed.hints
 
 
 def test_range_is_capped_at_a_year(knowledge):

@@ -15,13 +15,13 @@ from tests.search.parser.conftest import BREAKS, TODAY
 
 def read(text, today=TODAY):
     return [
-        (("not ", "")[not each.refused] + each.filter, each.codes)
-        for each in find_days(TokenStream(text), today=today, breaks=BREAKS)
+        (("not ", "")[not item.refused] + item.filter, item.codes)
+        for item in find_days(TokenStream(text), today=today, breaks=BREAKS)
     ]
 
 
 def dates(text, today=TODAY):
-    return [each.dates for each in find_days(TokenStream(text), today=today, breaks=BREAKS)]
+    return [item.dates for item in find_days(TokenStream(text), today=today, breaks=BREAKS)]
 
 
 @pytest.mark.parametrize(
@@ -131,9 +131,9 @@ def test_english_holidays_fall_on_their_days(name, year, day):
 
 @given(st.text(), st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)))
 def test_arbitrary_text_and_date_give_valid_ranges(text, today):
-    for found in find_days(TokenStream(text), today=today, breaks=BREAKS):
-        assert found.codes
-        assert all(first <= last for first, last in found.dates)
+    for parsed in find_days(TokenStream(text), today=today, breaks=BREAKS):
+        assert parsed.codes
+        assert all(first <= last for first, last in parsed.dates)
 
 
 @given(
@@ -192,10 +192,10 @@ def test_other_numbers_are_not_dates(typed):
     ["swimming 3.30 monday", "swimming monday 3:15", "swimming monday from 10.30-11.30", "swimming monday after 10.30"],
 )
 def test_clock_time_is_neither_age_nor_search_term(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert [part.key for part in found.parts] == ["day:monday"]
-    assert found.words == "swimming"
+    assert [part.key for part in parsed.parts] == ["day:monday"]
+    assert parsed.words == "swimming"
 
 
 @pytest.mark.parametrize(

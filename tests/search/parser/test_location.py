@@ -20,28 +20,30 @@ from search.parser import parse_query
     ],
 )
 def test_radius_is_recognised_and_consumed(knowledge, typed, miles):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert [part.value for part in found.parts if part.filter == "miles"] == [miles]
-    assert [wish.within for wish in found.preferences] == [float(miles)]
-    assert (found.words, found.near is None, found.asks_where) == ("swimming", False, False)
+    assert [part.value for part in parsed.parts if part.filter == "miles"] == [miles]
+    assert [preference.within for preference in parsed.preferences] == [float(miles)]
+    assert (parsed.words, parsed.near is None, parsed.asks_where) == ("swimming", False, False)
 
 
 def test_a_walk_that_is_not_far_from_a_place_is_near_it(knowledge):
-    assert [wish.within for wish in parse_query("a family walk not far from cv6", knowledge).preferences] == [3]
+    assert [
+        preference.within for preference in parse_query("a family walk not far from cv6", knowledge).preferences
+    ] == [3]
 
 
 @pytest.mark.parametrize("typed", ["swimming within 3 miles", "swimming walking distance", "swimming close by"])
 def test_where_no_place_is_named_we_ask_for_one(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert (found.words, found.asks_where) == ("swimming", True)
+    assert (parsed.words, parsed.asks_where) == ("swimming", True)
 
 
 def test_removed_place_does_not_prompt_for_location(knowledge):
-    found = parse_query("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
+    parsed = parse_query("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
 
-    assert (found.words, found.near, found.asks_where) == ("swimming", None, False)
+    assert (parsed.words, parsed.near, parsed.asks_where) == ("swimming", None, False)
 
 
 @pytest.mark.parametrize(
@@ -56,7 +58,7 @@ def test_removed_place_does_not_prompt_for_location(knowledge):
     ],
 )
 def test_other_distances_are_not_a_radius(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert [part.key for part in found.parts if part.filter == "miles"] == []
-    assert not found.asks_where
+    assert [part.key for part in parsed.parts if part.filter == "miles"] == []
+    assert not parsed.asks_where

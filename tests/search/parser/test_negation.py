@@ -26,10 +26,10 @@ def keys(found):
     ],
 )
 def test_negated_term_is_not_searched_for(knowledge, typed, refused):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert refused in keys(found)
-    assert not set(refused.partition("not-")[2].split("-")) & set(found.words.split())
+    assert refused in keys(parsed)
+    assert not set(refused.partition("not-")[2].split("-")) & set(parsed.words.split())
 
 
 def test_two_terms_can_be_negated(knowledge):
@@ -61,10 +61,10 @@ def test_difficulty_is_not_a_negation(knowledge, typed):
     "typed", ["he isnt autistic but he cant read", "not autistic but cant read", "hasnt got autism he cant read"]
 )
 def test_denied_need_is_negated(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert "need:not-autism" in keys(found)
-    assert "read" in found.words
+    assert "need:not-autism" in keys(parsed)
+    assert "read" in parsed.words
 
 
 @pytest.mark.parametrize("typed", ["not autistic enough for help", "not just autistic", "no autism diagnosis"])
@@ -73,7 +73,7 @@ def test_unconfirmed_need_is_not_negated(knowledge, typed):
 
 
 def test_negation_can_be_removed(knowledge):
-    [part] = [each for each in parse_query("drama not dance", knowledge).parts if each.filter == "words"]
+    [part] = [item for item in parse_query("drama not dance", knowledge).parts if item.filter == "words"]
 
     assert (part.name, part.preference.refused) == ("Not dance", True)
     assert "words:not-dance" not in keys(parse_query("drama not dance", replace(knowledge, without={part.key})))
@@ -124,10 +124,10 @@ def test_negation_continues_from_time_to_day(knowledge):
     ],
 )
 def test_negated_filter_is_neither_preference_nor_search_term(knowledge, typed, understood):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert keys(found) == understood
-    assert found.words == "drama"
+    assert keys(parsed) == understood
+    assert parsed.words == "drama"
 
 
 @pytest.mark.parametrize(

@@ -21,12 +21,12 @@ def keys(understood):
 
 
 def test_typical_query_is_parsed(knowledge):
-    found = parse_query("music group for my girl 7 with downs not sundays", knowledge)
+    parsed = parse_query("music group for my girl 7 with downs not sundays", knowledge)
 
-    assert found.words == "music"
-    assert keys(found) == ["kind:activity", "age:7", "need:downs", "day:not-sunday"]
-    assert [part.text for part in found.parts] == ["group", "7", "downs", "not sundays"]
-    assert [part.name for part in found.parts][1:] == ["Age 7", "Down's syndrome", "Not on Sundays"]
+    assert parsed.words == "music"
+    assert keys(parsed) == ["kind:activity", "age:7", "need:downs", "day:not-sunday"]
+    assert [part.text for part in parsed.parts] == ["group", "7", "downs", "not sundays"]
+    assert [part.name for part in parsed.parts][1:] == ["Age 7", "Down's syndrome", "Not on Sundays"]
 
 
 @pytest.mark.parametrize(
@@ -93,9 +93,9 @@ def test_codes_outside_the_vocabulary_are_ignored(knowledge):
     ],
 )
 def test_places_are_recognised(knowledge, typed, label, words):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert (found.near and found.near.label, found.words) == (label, words)
+    assert (parsed.near and parsed.near.label, parsed.words) == (label, words)
 
 
 def test_near_me_prompts_for_location(knowledge):
@@ -104,11 +104,11 @@ def test_near_me_prompts_for_location(knowledge):
 
 
 def test_unknown_postcode_is_reported_and_consumed(knowledge):
-    found = parse_query("swimming near CV6 9ZZ", knowledge)
+    parsed = parse_query("swimming near CV6 9ZZ", knowledge)
 
-    assert found.words == "swimming"
-    assert [note.parameter for note in found.notes] == ["near"]
-    assert "CV6 9ZZ" in found.notes[0].text
+    assert parsed.words == "swimming"
+    assert [note.parameter for note in parsed.notes] == ["near"]
+    assert "CV6 9ZZ" in parsed.notes[0].text
 
 
 @pytest.mark.parametrize(
@@ -131,18 +131,18 @@ def test_abbreviations_expand_by_context(knowledge, typed, meaning):
 
 
 def test_abbreviation_expansion_can_be_removed(knowledge):
-    found = parse_query("cp physio", replace(knowledge, without={"meaning:cerebral palsy"}))
+    parsed = parse_query("cp physio", replace(knowledge, without={"meaning:cerebral palsy"}))
 
-    assert (found.words, keys(found)) == ("cp physio", [])
+    assert (parsed.words, keys(parsed)) == ("cp physio", [])
 
 
 def test_days_are_alternatives_but_ages_are_not(knowledge):
-    found = parse_query("saturday or wednesday for boys 8 and 11", knowledge)
+    parsed = parse_query("saturday or wednesday for boys 8 and 11", knowledge)
 
-    assert {preference.codes for preference in found.preferences if preference.filter == "day"} == {
+    assert {preference.codes for preference in parsed.preferences if preference.filter == "day"} == {
         ("saturday", "wednesday")
     }
-    assert len([preference for preference in found.preferences if preference.filter == "age"]) == 2
+    assert len([preference for preference in parsed.preferences if preference.filter == "age"]) == 2
 
 
 def test_filler_is_dropped(knowledge):
@@ -158,10 +158,10 @@ def test_thesaurus_phrase_keeps_its_stop_words(knowledge):
 
 
 def test_need_is_searched_by_its_full_name(knowledge):
-    found = parse_query("downs group", knowledge)
+    parsed = parse_query("downs group", knowledge)
 
-    assert found.asides == ("Down's syndrome",)
-    assert "Down's syndrome" in {preference.words for preference in found.preferences}
+    assert parsed.asides == ("Down's syndrome",)
+    assert "Down's syndrome" in {preference.words for preference in parsed.preferences}
 
 
 def test_type_after_preposition_is_not_a_filter(knowledge):
@@ -187,10 +187,10 @@ def test_how_to_query_prefers_guides(knowledge):
 
 @given(st.lists(st.sampled_from(PIECES) | st.text(max_size=12), max_size=8).map(" ".join))
 def test_each_part_can_be_switched_off_and_only_it(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert len(set(keys(found))) == len(found.parts)
-    for part in found.parts:
+    assert len(set(keys(parsed))) == len(parsed.parts)
+    for part in parsed.parts:
         assert part.text in typed
         assert part.name
         again = parse_query(typed, replace(knowledge, without={part.key}))
@@ -199,9 +199,9 @@ def test_each_part_can_be_switched_off_and_only_it(knowledge, typed):
 
 @given(st.text(max_size=300))
 def test_arbitrary_text_never_raises(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert all(part.text in typed for part in found.parts)
+    assert all(part.text in typed for part in parsed.parts)
 
 
 NUMBERS = st.integers(min_value=1, max_value=18)
@@ -226,9 +226,9 @@ WHEN = st.sampled_from(
 )
 def test_an_age_is_understood_beside_any_day_and_place_on_either_side(knowledge, said, age, when, where):
     for typed in (f"{said.format(age)} {when}{where}", f"{when} {said.format(age)}{where}"):
-        found = parse_query(typed, knowledge)
-        filters = [part.filter for part in found.parts]
-        assert f"age:{age}" in keys(found), typed
+        parsed = parse_query(typed, knowledge)
+        filters = [part.filter for part in parsed.parts]
+        assert f"age:{age}" in keys(parsed), typed
         assert "day" in filters, typed
         assert ("near" in filters) == ("cv6" in where or "tile" in where), typed
 
@@ -270,9 +270,9 @@ def test_regional_words_are_normalised(knowledge):
 
 @pytest.mark.parametrize("typed", ["polish speaking mums", "speaks polish mums", "polish language mums"])
 def test_speaking_is_consumed_with_the_language(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert ("language:pl" in keys(found), found.words) == (True, "mums")
+    assert ("language:pl" in keys(parsed), parsed.words) == (True, "mums")
 
 
 @pytest.mark.parametrize(
@@ -292,9 +292,9 @@ def test_speaking_is_consumed_with_the_language(knowledge, typed):
     ],
 )
 def test_context_words_are_optional(knowledge, typed, words, hints):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert (found.words, found.hints) == (words, hints)
+    assert (parsed.words, parsed.hints) == (words, hints)
 
 
 @pytest.mark.parametrize("typed", ["at nursery", "so we can see a film"])
@@ -344,10 +344,10 @@ def test_audience_is_an_optional_term(knowledge):
 
 @pytest.mark.parametrize("typed", ["borrow a wheelchair", "wheelchair repairs", "bsl classes", "learn polish"])
 def test_item_to_borrow_or_learn_is_a_search_term(knowledge, typed):
-    found = parse_query(typed, knowledge)
+    parsed = parse_query(typed, knowledge)
 
-    assert found.parts == ()
-    assert not {"wheelchair", "bsl", "polish"}.isdisjoint(found.words.split())
+    assert parsed.parts == ()
+    assert not {"wheelchair", "bsl", "polish"}.isdisjoint(parsed.words.split())
 
 
 def test_suspected_need_adds_assessment(knowledge):
@@ -365,9 +365,9 @@ def test_delivery_method_can_be_negated(knowledge):
 
 
 def test_playscheme_implies_holidays_and_is_an_optional_term(knowledge):
-    found = parse_query("playscheme", knowledge)
+    parsed = parse_query("playscheme", knowledge)
 
-    assert (found.asides, keys(found)) == (("playscheme",), ["season:school_holidays"])
+    assert (parsed.asides, keys(parsed)) == (("playscheme",), ["season:school_holidays"])
 
 
 def test_age_phrase_in_thesaurus_keeps_its_synonyms(knowledge):
@@ -377,16 +377,16 @@ def test_age_phrase_in_thesaurus_keeps_its_synonyms(knowledge):
 
 
 def test_christmas_show_is_not_a_holiday_filter(knowledge):
-    found = parse_query("christmas panto", knowledge)
+    parsed = parse_query("christmas panto", knowledge)
 
-    assert (found.words, found.hints, keys(found)) == ("panto", "christmas", [])
+    assert (parsed.words, parsed.hints, keys(parsed)) == ("panto", "christmas", [])
 
 
 def test_long_thesaurus_phrase_is_not_split(knowledge):
     said = "talks at home but"
-    found = parse_query(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
+    parsed = parse_query(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
 
-    assert (found.words, keys(found)) == (said, [])
+    assert (parsed.words, keys(parsed)) == (said, [])
 
 
 def test_short_wait_is_dropped_with_a_note(knowledge):

@@ -14,22 +14,22 @@ from tests.properties import examples
 
 
 @pytest.fixture(autouse=True)
-def directory(db, shelf):
+def directory(db, source):
     SynonymVersion.objects.all().delete()
     SynonymGroup.objects.all().delete()
     registry.register_vocabulary("need", lambda: [Term("downs", "Down's syndrome", aliases=("trisomy 21",))])
-    shelf.put("swim", "Quiet swimming", body="A pool with a hoist. Swimming for all.")
-    shelf.put("lessons", "Swimming lessons for beginners")
-    shelf.put("closed", "Swimming gala", closed=True)
-    shelf.put("plan", "How to ask for an EHC plan")
-    shelf.put("note", "Reading", other_names="swimmign")
-    outbox.enqueue("shelf", list(shelf))
+    source.put("swim", "Quiet swimming", body="A pool with a hoist. Swimming for all.")
+    source.put("lessons", "Swimming lessons for beginners")
+    source.put("closed", "Swimming gala", closed=True)
+    source.put("plan", "How to ask for an EHC plan")
+    source.put("note", "Reading", other_names="swimmign")
+    outbox.enqueue("memory", list(source))
     outbox.drain()
-    return shelf
+    return source
 
 
 def texts(typed):
-    return [each.text for each in suggestions(typed)]
+    return [item.text for item in suggestions(typed)]
 
 
 def test_words_and_open_titles_match_by_prefix():
@@ -68,7 +68,7 @@ def test_trailing_stop_word_is_dropped():
 
 def test_word_outside_search_vocabulary_is_not_a_completion(directory):
     directory.put("farm", "Farm", body="Feed the geese.")
-    outbox.enqueue("shelf", "farm")
+    outbox.enqueue("memory", "farm")
     outbox.drain()
 
     assert texts("swimming ge") == []
@@ -87,7 +87,7 @@ def test_a_term_of_the_synonyms_is_offered():
 
 
 def test_a_listing_leads_to_its_page():
-    assert [each.url for each in suggestions("lessons")] == ["", "/lessons/"]
+    assert [item.url for item in suggestions("lessons")] == ["", "/lessons/"]
 
 
 @pytest.mark.parametrize("typed", ["", "s", " ", "?", "zzzz"])
@@ -107,7 +107,7 @@ def test_no_text_raises(typed):
 
 @pytest.mark.urls("cms.urls")
 def test_json_response_is_not_cached(client):
-    answer = client.get("/local-offer/search/suggestions.json", {"q": "swi"})
+    result = client.get("/local-offer/search/suggestions.json", {"q": "swi"})
 
-    assert answer.headers["Cache-Control"] == "no-store"
-    assert answer.json()["suggestions"][1] == {"text": "Quiet swimming", "kind": "guide", "url": "/swim/"}
+    assert result.headers["Cache-Control"] == "no-store"
+    assert result.json()["suggestions"][1] == {"text": "Quiet swimming", "kind": "guide", "url": "/swim/"}

@@ -9,7 +9,7 @@ from django.http import QueryDict
 from search import registry
 from search.backends import engine
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.registry import Term
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +30,7 @@ TITLES = ["Swimming club", "Autism advice", "Sport for all", "Free swimming", "S
 
 
 @pytest.fixture(autouse=True)
-def directory(shelf):
+def directory(source):
     for facet, codes in CODES.items():
         terms = [Term(code, code.replace("_", " ").capitalize()) for code in codes]
         registry.register_vocabulary(facet, lambda terms=terms: terms)
@@ -40,23 +40,23 @@ def directory(shelf):
             for facet in CODES
             if facet != "kind"
         }
-        shelf.put(f"id-{number:02}", TITLES[number % len(TITLES)], codes=codes, body="a club" if number % 7 else "")
+        source.put(f"id-{number:02}", TITLES[number % len(TITLES)], codes=codes, body="a club" if number % 7 else "")
     kinds = CODES["kind"]
-    documents = [replace(each, kind=kinds[at // 6 % 3]) for at, each in enumerate(shelf.values())]
-    engine().put("shelf", documents)
+    documents = [replace(item, kind=kinds[at // 6 % 3]) for at, item in enumerate(source.values())]
+    engine().put("memory", documents)
 
 
 def search(query, *chosen):
-    return answer(read_parameters(QueryDict(urlencode([("q", query), *chosen]))).request).result
+    return execute_search(read_parameters(QueryDict(urlencode([("q", query), *chosen]))).request).result
 
 
 @pytest.mark.parametrize("query", QUESTIONS)
 def test_a_count_is_what_following_its_link_finds(query):
-    counted = [(facet, each) for facet, counts in search(query).facets.items() for each in counts]
+    counted = [(facet, item) for facet, counts in search(query).facets.items() for item in counts]
 
     assert counted
-    for facet, each in counted:
-        assert search(query, (facet, each.value)).total == each.count, (facet, each)
+    for facet, item in counted:
+        assert search(query, (facet, item.value)).total == item.count, (facet, item)
 
 
 def test_soft_filter_words_still_apply_when_facet_is_selected():

@@ -43,7 +43,7 @@ def test_all_parameters_become_one_request():
 def test_radius_applies_only_with_a_location(also, within):
     asked = read(f"q=swimming+within+3+miles{also}")
 
-    assert [each.within for each in asked.request.preferences] == within
+    assert [item.within for item in asked.request.preferences] == within
     assert [part.name for part in asked.understood if part.filter == "miles"] == ["Within 3 miles"] * len(within)
     assert bool(asked.near_problem) == (asked.request.near is None)
 
@@ -121,7 +121,9 @@ def test_an_age_is_read_as_people_write_it(typed, age):
 
 
 def test_invalid_age_keeps_the_parsed_age():
-    assert [wish.ages for wish in read("q=swimming+for+a+7+year+old&age=abc").request.preferences] == [(7, 7)]
+    assert [preference.ages for preference in read("q=swimming+for+a+7+year+old&age=abc").request.preferences] == [
+        (7, 7)
+    ]
     assert not read("q=swimming+for+a+7+year+old&age=9").request.preferences
 
 

@@ -12,7 +12,7 @@ from search.indexing import actions as indexing_actions
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.relaxations import relaxations
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 
 pytestmark = pytest.mark.django_db
 
@@ -22,9 +22,9 @@ MAX_ROUND_TRIPS = 8
 
 
 @pytest.fixture
-def opera(shelf):
+def opera(source):
     """The worst case: removing two filters still finds nothing."""
-    shelf.put("opera", "Opera", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16)
+    source.put("opera", "Opera", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16)
 
 
 @request_cache_scope()
@@ -32,7 +32,7 @@ def relaxed_totals(text):
     """Return the total of each relaxation, by the filters it removes."""
     question = read_parameters(QueryDict(f"q={text}"))
     assert len({part.filter for part in question.understood}) == 4
-    return {each.without: each.total for each in relaxations(question, answer(question.request).result)}
+    return {item.without: item.total for item in relaxations(question, execute_search(question.request).result)}
 
 
 def test_backend_calls_are_not_repeated(opera, monkeypatch):

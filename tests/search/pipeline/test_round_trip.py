@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from search import registry
 from search.backends import engine
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.pipeline.serializers import as_json
 from search.registry import Term
 from tests.properties import examples
@@ -44,7 +44,7 @@ AGES = [None, 0, 1, 5, 8, 11, 13, 16, 18, 25]
 
 
 @pytest.fixture
-def directory(places, shelf):
+def directory(places, source):
     for facet, codes in CODES.items():
         terms = [Term(code, NAMES.get(code) or code.replace("_", " ").capitalize()) for code in codes]
         registry.register_vocabulary(facet, lambda terms=terms: terms)
@@ -54,18 +54,18 @@ def directory(places, shelf):
             for facet, codes in (CODES | ONLY_UNDERSTOOD).items()
         }
         title = ["Swimming", "Football", "Letters"][number % 3]
-        shelf.put(f"id-{number:03}", title, codes=codes, minimum_age=low, maximum_age=high)
-    engine().put("shelf", shelf.values())
+        source.put(f"id-{number:03}", title, codes=codes, minimum_age=low, maximum_age=high)
+    engine().put("memory", source.values())
 
 
 def search_json(parameters):
     asked = read_parameters(QueryDict(urlencode(parameters)))
-    return as_json(asked, answer(asked.request), page="/search/")
+    return as_json(asked, execute_search(asked.request), page="/search/")
 
 
 def full_matches(shape):
     """Return the IDs of the results that lack nothing."""
-    return {each["id"] for each in shape["results"] if "lacks" not in each}
+    return {item["id"] for item in shape["results"] if "lacks" not in item}
 
 
 @settings(max_examples=examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -75,10 +75,10 @@ def test_parsed_filters_round_trip_as_parameters(directory, said):
     before = search_json(typed)
 
     understood = sorted((part["filter"], part["value"]) for part in before.get("understood", ()))
-    for name, values in groupby(understood, key=lambda each: each[0]):
+    for name, values in groupby(understood, key=lambda item: item[0]):
         sent_back = list(values)
-        for each in sent_back:
-            assert read_parameters(QueryDict(urlencode([*typed, each]))).problems == ()
+        for item in sent_back:
+            assert read_parameters(QueryDict(urlencode([*typed, item]))).problems == ()
         if name == "age" and len(sent_back) > 1:
             sent_back = sent_back[:1]  # A URL has one age. The others are still parsed.
         after = search_json([*typed, *sent_back])
@@ -103,30 +103,30 @@ def test_each_phrase_is_parsed(directory, said):
         (("carer", "not_needed"), {"carer": {"not_needed"}}, {"carer": {"must_stay"}}),
     ],
 )
-def test_parameter_is_a_hard_filter(directory, shelf, parameter, fits, does_not):
-    shelf.clear()
-    shelf.put("fits", "Drums", codes={name: frozenset(codes) for name, codes in fits.items()})
-    shelf.put("does-not", "Drums", codes={name: frozenset(codes) for name, codes in does_not.items()})
-    engine().put("shelf", shelf.values())
+def test_parameter_is_a_hard_filter(directory, source, parameter, fits, does_not):
+    source.clear()
+    source.put("fits", "Drums", codes={name: frozenset(codes) for name, codes in fits.items()})
+    source.put("does-not", "Drums", codes={name: frozenset(codes) for name, codes in does_not.items()})
+    engine().put("memory", source.values())
 
-    assert [each["id"] for each in search_json([("q", "drums"), parameter])["results"]] == ["fits"]
+    assert [item["id"] for item in search_json([("q", "drums"), parameter])["results"]] == ["fits"]
 
 
-def test_negated_words_and_age_range_work_without_a_query(directory, shelf):
+def test_negated_words_and_age_range_work_without_a_query(directory, source):
     everything = search_json([])["total"]
 
     assert 0 < search_json([("words", "not-swimming")])["total"] < everything
     assert search_json([("age", "13-16")])["total"] == sum(
-        (each.minimum_age or 0) <= 16 and (99 if each.maximum_age is None else each.maximum_age) >= 13
-        for each in shelf.values()
+        (item.minimum_age or 0) <= 16 and (99 if item.maximum_age is None else item.maximum_age) >= 13
+        for item in source.values()
     )
 
 
-def test_negated_days_combine(directory, shelf):
-    shelf["weekend"] = shelf["id-000"].__class__(
+def test_negated_days_combine(directory, source):
+    source["weekend"] = source["id-000"].__class__(
         id="weekend", kind="guide", url="/w/", title="Drums", codes={"day": frozenset({"saturday", "sunday"})}
     )
-    engine().put("shelf", shelf.values())
+    engine().put("memory", source.values())
 
     assert search_json([("q", "drums"), ("day", "not-saturday"), ("day", "not-sunday")])["total"] == 0
     assert search_json([("q", "drums"), ("day", "not-saturday")])["total"] == 1
@@ -156,15 +156,15 @@ def test_backfill_that_meets_all_filters_lacks_words(directory):
 
     assert shape["total"] == 0
     assert shape["results"]
-    assert {tuple(each["lacks"]) for each in shape["results"]} == {("words",)}
+    assert {tuple(item["lacks"]) for item in shape["results"]} == {("words",)}
 
 
-def test_filter_only_query_reports_unmatched_filters(directory, shelf):
-    shelf.clear()
-    shelf.put("monday", "Drums", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})
-    engine().replace_all(("shelf", each) for each in shelf.values())
+def test_filter_only_query_reports_unmatched_filters(directory, source):
+    source.clear()
+    source.put("monday", "Drums", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})
+    engine().replace_all(("memory", item) for item in source.values())
 
-    assert [each["lacks"] for each in search_json([("q", "free saturday")])["results"]] == [["day"]]
+    assert [item["lacks"] for item in search_json([("q", "free saturday")])["results"]] == [["day"]]
 
 
 def test_meaning_parameter_is_ignored(directory):

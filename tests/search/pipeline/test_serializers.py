@@ -13,7 +13,7 @@ from search.documents import DocumentPlace, Point, SearchDocument
 from search.lexicon import thesaurus
 from search.models import Note, Postcode
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.pipeline.serializers import as_json
 
 pytestmark = pytest.mark.django_db
@@ -26,16 +26,16 @@ def home(db):
 
 def search_json(text):
     question = read_parameters(QueryDict(text))
-    return as_json(question, answer(question.request), page="/search/")
+    return as_json(question, execute_search(question.request), page="/search/")
 
 
-def test_empty_response_has_required_keys(shelf):
+def test_empty_response_has_required_keys(source):
     assert search_json("") == {"query": "", "total": 0, "page": 1, "pages": 1, "results": [], "facets": {}}
 
 
-def test_full_response_format(shelf):
+def test_full_response_format(source):
     registry.register_vocabulary("need", lambda: [registry.Term("autism", "Autism")])
-    shelf.put(
+    source.put(
         "sunbeams",
         "Saturday Sunbeams",
         summary="Music and play.",
@@ -44,8 +44,8 @@ def test_full_response_format(shelf):
         occurrences=(datetime(2040, 11, 28, 10, tzinfo=UTC),),
         confirmed_on=date(2026, 10, 2),
     )
-    shelf.put("line", "Sunbeams telephone line", reach="national")
-    engine().put("shelf", shelf.values())
+    source.put("line", "Sunbeams telephone line", reach="national")
+    engine().put("memory", source.values())
 
     shape = search_json("q=saturday+sunbeams&near=CV1+5RR")
 
@@ -96,7 +96,7 @@ def test_full_response_format(shelf):
     }
 
 
-def test_crisis_words_bring_the_contacts(shelf):
+def test_crisis_words_bring_the_contacts(source):
     urgent = search_json("q=suicide")["urgent"]
 
     assert urgent["title"]
@@ -108,65 +108,65 @@ def test_crisis_words_bring_the_contacts(shelf):
     }
 
 
-def test_problems_are_listed(shelf):
+def test_problems_are_listed(source):
     assert search_json("age=abc")["problems"] == ["The age has to be a number of years, such as 7, not “abc”."]
 
 
-def test_decisions_are_listed_separately(shelf):
-    engine().put("shelf", [SearchDocument(id="decision:1", kind="decision", url="/d/", title="Respite agreed")])
+def test_decisions_are_listed_separately(source):
+    engine().put("memory", [SearchDocument(id="decision:1", kind="decision", url="/d/", title="Respite agreed")])
 
     shape = search_json("q=respite")
 
-    assert (shape["total"], [each["id"] for each in shape["decisions"]]) == (0, ["decision:1"])
+    assert (shape["total"], [item["id"] for item in shape["decisions"]]) == (0, ["decision:1"])
 
 
-def test_search_drains_the_outbox_first(shelf):
-    shelf.put("sleep", "Sleep well")
-    Note.objects.create(source="shelf", document_id="sleep")
+def test_search_drains_the_outbox_first(source):
+    source.put("sleep", "Sleep well")
+    Note.objects.create(source="memory", document_id="sleep")
 
     assert search_json("q=sleep")["total"] == 1
 
 
-def test_no_results_offers_word_relaxation(shelf):
-    shelf.put("swim", "Swimming", codes={"day": frozenset({"saturday"})})
-    Note.objects.create(source="shelf", document_id="swim")
+def test_no_results_offers_word_relaxation(source):
+    source.put("swim", "Swimming", codes={"day": frozenset({"saturday"})})
+    Note.objects.create(source="memory", document_id="swim")
 
     shape = search_json("q=submarines+on+saturdays")
 
-    assert (shape["total"], [(each["without"], each["total"]) for each in shape["relaxations"]]) == (0, [("words", 1)])
+    assert (shape["total"], [(item["without"], item["total"]) for item in shape["relaxations"]]) == (0, [("words", 1)])
 
 
-def test_exact_title_outranks_higher_term_frequency(shelf):
-    shelf.put("seniors", "Brickworks Seniors", other_names="Brickworks", terms="Brickworks", body="Brickworks")
-    shelf.put("it", "Brickworks", body="A club where children build whatever they like, by themselves or together.")
-    engine().put("shelf", shelf.values())
+def test_exact_title_outranks_higher_term_frequency(source):
+    source.put("seniors", "Brickworks Seniors", other_names="Brickworks", terms="Brickworks", body="Brickworks")
+    source.put("it", "Brickworks", body="A club where children build whatever they like, by themselves or together.")
+    engine().put("memory", source.values())
 
-    assert [each["id"] for each in search_json("q=brickworks")["results"]] == ["it", "seniors"]
-
-
-def test_foreign_crisis_words_are_not_spell_corrected(shelf):
-    shelf.put("bikes", "Bike hire")
-    engine().put("shelf", shelf.values())
-
-    answered = search_json("q=mąż mnie bije")
-
-    assert "urgent" in answered
-    assert "corrected" not in answered
+    assert [item["id"] for item in search_json("q=brickworks")["results"]] == ["it", "seniors"]
 
 
-def test_type_is_a_reason_only_if_the_card_names_it(shelf):
-    shelf.put("club", "Friday youth club")
-    shelf.put("choir", "Choir", body="Youth welcome at our club.")
-    engine().put("shelf", [replace(each, kind="activity") for each in shelf.values()])
+def test_foreign_crisis_words_are_not_spell_corrected(source):
+    source.put("bikes", "Bike hire")
+    engine().put("memory", source.values())
 
-    why = {each["id"]: each.get("why") for each in search_json("q=youth club")["results"]}
+    response = search_json("q=mąż mnie bije")
+
+    assert "urgent" in response
+    assert "corrected" not in response
+
+
+def test_type_is_a_reason_only_if_the_card_names_it(source):
+    source.put("club", "Friday youth club")
+    source.put("choir", "Choir", body="Youth welcome at our club.")
+    engine().put("memory", [replace(item, kind="activity") for item in source.values()])
+
+    why = {item["id"]: item.get("why") for item in search_json("q=youth club")["results"]}
 
     assert why == {"club": ["Youth club"], "choir": None}
 
 
-def test_body_match_reason_allows_for_synonyms(shelf):
-    shelf.put("home", "Changes to your home", body="We fit a through floor lift, and a handrail.")
-    engine().put("shelf", shelf.values())
+def test_body_match_reason_allows_for_synonyms(source):
+    source.put("home", "Changes to your home", body="We fit a through floor lift, and a handrail.")
+    engine().put("memory", source.values())
 
     with thesaurus.override_synonyms([thesaurus.Group("stairlift", same=("through floor lift",))]):
         why = [search_json(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
@@ -177,32 +177,32 @@ def test_body_match_reason_allows_for_synonyms(shelf):
 @pytest.mark.parametrize(
     ("question", "shown"), [("art+studio", ["studio"]), ("art+zebras+saturday", ["studio", "room"])]
 )
-def test_other_sorts_show_partial_matches_only_without_results(shelf, question, shown):
-    shelf.put("studio", "Art studio")
-    shelf.put("room", "A big hall with many rooms", body="There is a corner for art.")
-    engine().put("shelf", shelf.values())
+def test_other_sorts_show_partial_matches_only_without_results(source, question, shown):
+    source.put("studio", "Art studio")
+    source.put("room", "A big hall with many rooms", body="There is a corner for art.")
+    engine().put("memory", source.values())
 
-    assert [each["id"] for each in search_json(f"q={question}&sort=az")["results"]] == shown
+    assert [item["id"] for item in search_json(f"q={question}&sort=az")["results"]] == shown
 
 
-def test_partial_match_reports_missing_topic_words(shelf):
+def test_partial_match_reports_missing_topic_words(source):
     monday, free = {"day": frozenset({"monday"})}, {"cost": frozenset({"free"})}
-    shelf.put("chess", "Chess", codes=monday | free)
-    shelf.put("bells", "Bells", codes=monday | free)
-    engine().put("shelf", shelf.values())
+    source.put("chess", "Chess", codes=monday | free)
+    source.put("bells", "Bells", codes=monday | free)
+    engine().put("memory", source.values())
 
-    lacks = {each["id"]: each["lacks"] for each in search_json("q=free chess sunday")["results"]}
+    lacks = {item["id"]: item["lacks"] for item in search_json("q=free chess sunday")["results"]}
 
     assert lacks == {"chess": ["day"], "bells": ["day", "words"]}
 
 
-def test_negated_need_is_not_a_reason(shelf):
+def test_negated_need_is_not_a_reason(source):
     needs = [registry.Term("autism", "Autism"), registry.Term("adhd", "ADHD")]
     registry.register_vocabulary("need", lambda: needs)
-    shelf.put("chess", "Chess", codes={"need": frozenset({"autism", "adhd"})})
-    engine().put("shelf", shelf.values())
+    source.put("chess", "Chess", codes={"need": frozenset({"autism", "adhd"})})
+    engine().put("memory", source.values())
 
-    answered = search_json("q=chess, he does not have autism")
+    response = search_json("q=chess, he does not have autism")
 
-    assert [each["value"] for each in answered["understood"]] == ["not-autism"]
-    assert answered["results"][0]["why"] == ["chess"]
+    assert [item["value"] for item in response["understood"]] == ["not-autism"]
+    assert response["results"][0]["why"] == ["chess"]

@@ -107,10 +107,10 @@ def test_totals_facets_and_unmatched_filters_equal_brute_force(engine_factory, s
         engine.put("test", held)
 
         for request in asked:
-            answer = engine.search(request)
-            _equals_brute_force(answer, held, request)
-            assert engine.totals([request]) == [answer.total]
-            _assert_pages_have_no_repeats(answer, engine, request)
+            result = engine.search(request)
+            _equals_brute_force(result, held, request)
+            assert engine.totals([request]) == [result.total]
+            _assert_pages_have_no_repeats(result, engine, request)
 
     check()
 
@@ -123,9 +123,9 @@ def _equals_brute_force(answer, held, request):
 
     assert answer.total == len(expected)
     for facet in FACETS:
-        counts = {each.value: each.count for each in answer.facets.get(facet, ())}
+        counts = {item.value: item.count for item in answer.facets.get(facet, ())}
         if facet not in request.filters and facet != "kind":
-            left = tuple(each for each in request.preferences if each.filter != facet or each.words)
+            left = tuple(item for item in request.preferences if item.filter != facet or item.words)
             among = _counted(held, replace(request, preferences=left))
             every = [code for document in among for code in document.codes.get(facet, ())]
             assert counts == {code: every.count(code) for code in set(every)}
@@ -140,10 +140,10 @@ def _equals_brute_force(answer, held, request):
         document = by_id[hit.id]
         assert brute_force.fits(document, request)
         assert set(hit.lacks) == {
-            each for each in needed if not brute_force.matches_preference(document, each, request)
+            item for item in needed if not brute_force.matches_preference(document, item, request)
         }
         assert set(hit.fits) == {
-            each for each in request.preferences if brute_force.matches_preference(document, each, request)
+            item for item in request.preferences if brute_force.matches_preference(document, item, request)
         }
     _assert_full_matches_first(answer.hits, by_id, request)
 
@@ -153,7 +153,7 @@ def _counted(held, request):
     whole = {
         document.id
         for document in held
-        if all(brute_force.matches_preference(document, each, request) for each in needed)
+        if all(brute_force.matches_preference(document, item, request) for item in needed)
     }
     return [document for document in brute_force.results(held, request) if document.id in whole]
 
@@ -188,28 +188,28 @@ def two(index):
 
 
 def test_partial_matches_report_unmatched_filter(two):
-    answer = two.search(SearchRequest("swimming", preferences=(SATURDAY,)))
+    result = two.search(SearchRequest("swimming", preferences=(SATURDAY,)))
 
-    assert answer.total == 0
-    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("unsaid", (SATURDAY,)), ("monday", (SATURDAY,))]
+    assert result.total == 0
+    assert [(hit.id, hit.lacks) for hit in result.hits] == [("unsaid", (SATURDAY,)), ("monday", (SATURDAY,))]
 
 
 def test_a_parameter_stays_hard(two):
-    answer = two.search(SearchRequest("swimming", filters={"day": ("monday",)}, preferences=(SATURDAY,)))
+    result = two.search(SearchRequest("swimming", filters={"day": ("monday",)}, preferences=(SATURDAY,)))
 
-    assert [hit.id for hit in answer.hits] == ["monday"]
+    assert [hit.id for hit in result.hits] == ["monday"]
 
 
 def test_soft_filter_match_backfills_without_the_words(two):
-    answer = two.search(SearchRequest("unicorns", preferences=(Preference("day", ("monday",)),)))
+    result = two.search(SearchRequest("unicorns", preferences=(Preference("day", ("monday",)),)))
 
-    assert (answer.total, [hit.id for hit in answer.hits]) == (0, ["monday"])
+    assert (result.total, [hit.id for hit in result.hits]) == (0, ["monday"])
 
 
 def test_negated_day_excludes_listing_only_on_that_day(two):
-    answer = two.search(SearchRequest("swimming", preferences=(Preference("day", ("monday",), refused=True),)))
+    result = two.search(SearchRequest("swimming", preferences=(Preference("day", ("monday",), refused=True),)))
 
-    assert [hit.id for hit in answer.hits if not hit.lacks] == ["unsaid"]
+    assert [hit.id for hit in result.hits if not hit.lacks] == ["unsaid"]
 
 
 def test_negated_term_ranks_last(index):
@@ -217,9 +217,9 @@ def test_negated_term_ranks_last(index):
         index.put("test", [SearchDocument(id=name, kind="activity", url="/", title=title)])
 
     refused = Preference("words", words="swimming", concepts=literal_concepts("swimming"), refused=True)
-    answer = index.search(SearchRequest("club", preferences=(refused,)))
+    result = index.search(SearchRequest("club", preferences=(refused,)))
 
-    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("gym", ()), ("pool", (refused,))]
+    assert [(hit.id, hit.lacks) for hit in result.hits] == [("gym", ()), ("pool", (refused,))]
 
 
 def test_other_access_codes_are_not_a_mismatch(index):
@@ -228,9 +228,9 @@ def test_other_access_codes_are_not_a_mismatch(index):
 
     index.put("test", [document("a", frozenset({"step_free"})), document("b", frozenset())])
 
-    answer = index.search(SearchRequest("swimming", preferences=(Preference("access", ("hoist",)),)))
+    result = index.search(SearchRequest("swimming", preferences=(Preference("access", ("hoist",)),)))
 
-    assert [hit.id for hit in answer.hits] == ["a", "b"]
+    assert [hit.id for hit in result.hits] == ["a", "b"]
 
 
 def test_other_needs_are_not_a_mismatch(index):
@@ -239,9 +239,9 @@ def test_other_needs_are_not_a_mismatch(index):
 
     index.put("test", [document("a", frozenset({"autism"})), document("b", frozenset())])
 
-    answer = index.search(SearchRequest("swimming", preferences=(Preference("need", ("epilepsy",)),)))
+    result = index.search(SearchRequest("swimming", preferences=(Preference("need", ("epilepsy",)),)))
 
-    assert [hit.id for hit in answer.hits] == ["a", "b"]
+    assert [hit.id for hit in result.hits] == ["a", "b"]
 
 
 def test_service_kind_counts_as_unknown(index):
@@ -250,9 +250,9 @@ def test_service_kind_counts_as_unknown(index):
             "test", [SearchDocument(id=kind, kind=kind, url="/", title="Swimming", codes={"kind": frozenset({kind})})]
         )
 
-    answer = index.search(SearchRequest("swimming", preferences=(Preference("kind", ("activity",)),)))
+    result = index.search(SearchRequest("swimming", preferences=(Preference("kind", ("activity",)),)))
 
-    assert [hit.id for hit in answer.hits] == ["service", "helpline"]
+    assert [hit.id for hit in result.hits] == ["service", "helpline"]
 
 
 def test_inferred_codes_rank_lower_and_fail_hard_filters(index):
@@ -261,7 +261,7 @@ def test_inferred_codes_rank_lower_and_fail_hard_filters(index):
     index.put("test", [club, tells, replace(club, id="b-silent", codes={})])
     autism = Preference("need", ("autism",))
 
-    answer = index.search(SearchRequest("swimming", preferences=(autism,)))
+    result = index.search(SearchRequest("swimming", preferences=(autism,)))
 
-    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("set", ()), ("a-told", ()), ("b-silent", (autism,))]
+    assert [(hit.id, hit.lacks) for hit in result.hits] == [("set", ()), ("a-told", ()), ("b-silent", (autism,))]
     assert index.search(SearchRequest("swimming", filters={"need": ("autism",)})).total == 1

@@ -23,20 +23,20 @@ TITLES = (
 
 
 @pytest.fixture
-def directory(db, shelf):
+def directory(db, source):
     SynonymVersion.objects.all().delete()
     SynonymGroup.objects.all().delete()
     registry.register_vocabulary("need", lambda: [Term("epilepsy", "Epilepsy")])
     for number, title in enumerate(TITLES):
-        shelf.put(f"doc-{number}", title)
-    outbox.enqueue("shelf", list(shelf))
+        source.put(f"doc-{number}", title)
+    outbox.enqueue("memory", list(source))
     outbox.drain()
-    return shelf
+    return source
 
 
 def corrected(text):
-    found = spelling.correct_spelling(text)
-    return found.text if found else text
+    result = spelling.correct_spelling(text)
+    return result.text if result else text
 
 
 @pytest.mark.usefixtures("directory")
@@ -85,7 +85,7 @@ def test_plausible_words_are_unchanged(typed):
 def test_indexed_word_is_not_corrected(directory):
     assert corrected("dislexia") == "dyslexia"
     directory.put("new", "The Dislexia Band")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
 
     assert corrected("dislexia") == "dislexia"
@@ -93,7 +93,7 @@ def test_indexed_word_is_not_corrected(directory):
 
 def test_misspelling_in_other_names_is_still_corrected(directory):
     directory.put("new", "Reading help", other_names="dislexia\nDCD")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
 
     assert corrected("dislexia") == "dyslexia"
@@ -102,7 +102,7 @@ def test_misspelling_in_other_names_is_still_corrected(directory):
 
 def test_deleted_word_is_not_a_correction(directory):
     del directory["doc-4"]
-    outbox.enqueue("shelf", "doc-4")
+    outbox.enqueue("memory", "doc-4")
     outbox.drain()
 
     assert corrected("cahms") == "cahms"
@@ -120,7 +120,7 @@ def test_misspelt_synonym_is_corrected_but_real_synonym_is_not(directory):
 def test_run_together_thesaurus_phrase_is_split(directory):
     """No listing contains "horse"."""
     directory.put("new", "Riding for the disabled")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
     SynonymGroup.objects.create(term="horse riding", same="riding for the disabled")
     publish(by=None)
@@ -155,7 +155,7 @@ def test_plural_of_known_word_is_corrected(directory):
 
 def test_a_long_word_may_miss_more_letters(directory):
     directory.put("new", "Apprenticeships")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
 
     assert corrected("aprentiships") == "apprenticeships"
@@ -173,7 +173,7 @@ def test_correction_is_not_a_known_misspelling():
 
 def test_phonetic_spelling_is_corrected(directory):
     directory.put("new", "Physio for teenagers")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
 
     assert corrected("fizzio") == "physio"
@@ -186,7 +186,7 @@ def test_crisis_service_name_is_not_corrected():
 
 def test_place_name_is_not_split(directory):
     directory.put("new", "Walks over hill and fields")
-    outbox.enqueue("shelf", "new")
+    outbox.enqueue("memory", "new")
     outbox.drain()
 
     assert read_parameters(QueryDict("q=free+club+in+hillfields")).corrected is None
@@ -209,7 +209,7 @@ def test_no_text_raises(directory):
 def listed(directory, *titles):
     for title in titles:
         directory.put(title, title)
-    outbox.enqueue("shelf", titles)
+    outbox.enqueue("memory", titles)
     outbox.drain()
 
 

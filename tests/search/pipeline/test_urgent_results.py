@@ -8,7 +8,7 @@ from django.http import QueryDict
 from search.backends import engine
 from search.documents import SearchDocument
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import answer
+from search.pipeline.run import execute_search
 from search.pipeline.urgent_results import put_first
 from search.query import PAGE_SIZE, Hit, SearchResult
 
@@ -31,8 +31,8 @@ def directory(places, own_index, empty_registry):
 
 
 def search(query, **parameters):
-    found = answer(read_parameters(QueryDict(urlencode({"q": query, **parameters}))).request)
-    return bool(found.urgent), [hit.id for hit in found.result.hits]
+    result = execute_search(read_parameters(QueryDict(urlencode({"q": query, **parameters}))).request)
+    return bool(result.urgent), [hit.id for hit in result.result.hits]
 
 
 @pytest.mark.parametrize("parameters", [{}, {"literal": "1"}, {"sort": "az"}, {"kind": "activity"}])

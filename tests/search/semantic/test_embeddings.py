@@ -48,10 +48,10 @@ def test_short_query_embedding_ignores_word_order(said):
 
 @given(st.text(max_size=80), st.text(max_size=80), st.floats(0, 50), st.floats(0, 1))
 def test_similarity_never_lowers_a_score(question, title, score, left):
-    kept = embeddings.as_rows([embeddings.embed_document(document("it", title))])
+    result = embeddings.as_rows([embeddings.embed_document(document("it", title))])
     if (asked := embeddings.embed_query(question)) is not None:
         assert (
-            embeddings.hybrid_score(np.array([score]), np.array([left]), embeddings.cosine_similarity(asked, kept))[0]
+            embeddings.hybrid_score(np.array([score]), np.array([left]), embeddings.cosine_similarity(asked, result))[0]
             >= score
         )
 
@@ -126,10 +126,10 @@ def test_semantic_matches_backfill_few_results(index):
         ],
     )
 
-    found = index.search(SearchRequest("footie", meant="a football team"))
+    result = index.search(SearchRequest("footie", meant="a football team"))
 
-    assert [hit.id for hit in found.hits] == ["soccer", "gone"]
-    assert (found.total, found.pages, found.hits[0].matched_all_words) == (0, 1, False)
+    assert [hit.id for hit in result.hits] == ["soccer", "gone"]
+    assert (result.total, result.pages, result.hits[0].matched_all_words) == (0, 1, False)
 
 
 def test_similarity_does_not_affect_totals_facets_or_filters(index):

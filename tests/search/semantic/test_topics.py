@@ -28,7 +28,7 @@ def test_short_text_is_classified(text, thing):
 
 
 def test_classifier_knows_every_training_topic():
-    assert {*semantic_topics.names()} == {thing for thing, _, _ in word_vectors.texts()}
+    assert {*semantic_topics.names()} == {topic for topic, _, _ in word_vectors.texts()}
 
 
 def test_training_separates_topics():

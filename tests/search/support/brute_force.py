@@ -88,7 +88,7 @@ def is_on(document: SearchDocument, start: datetime, preference: Preference) -> 
     length = document.ends.get(start, start + timedelta(hours=1)) - start
     minutes = [start + timedelta(minutes=step) for step in range(length // timedelta(minutes=1))]
     left = [minute.time() for minute in minutes if minute >= dates.now() and minute.date() == start.date()]
-    return any(opens <= each < closes for each in left for opens, closes in preference.hours or [(time.min, time.max)])
+    return any(opens <= item < closes for item in left for opens, closes in preference.hours or [(time.min, time.max)])
 
 
 def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving_out: str = "") -> list[SearchDocument]:
@@ -119,17 +119,18 @@ def facets(documents: list[SearchDocument], request: SearchRequest) -> dict[str,
 def scores(documents: list[SearchDocument], request: SearchRequest) -> dict[str, float]:
     """Return FTS5's BM25 scores, in which the weighted frequencies of all fields saturate together."""
     fields = {document.id: texts(document) for document in documents}
-    lengths = {document_id: sum(map(len, its)) for document_id, its in fields.items()}
+    lengths = {document_id: sum(map(len, values)) for document_id, values in fields.items()}
     average = sum(lengths.values()) / (len(documents) or 1) or 1
     score: Counter[str] = Counter()
     for token in analysis.query_terms(request.words):
         frequencies = {
-            each: sum(w * f.count(token) for w, f in zip(WEIGHTS, its, strict=True)) for each, its in fields.items()
+            item: sum(w * f.count(token) for w, f in zip(WEIGHTS, values, strict=True))
+            for item, values in fields.items()
         }
         number = sum(map(bool, frequencies.values()))
         idf = max(log((len(documents) - number + 0.5) / (number + 0.5)), 0) or 1e-6
-        for each, times in frequencies.items():
-            score[each] += idf * times * 2.2 / (times + 1.2 * (0.25 + 0.75 * lengths[each] / average)) if times else 0
+        for item, times in frequencies.items():
+            score[item] += idf * times * 2.2 / (times + 1.2 * (0.25 + 0.75 * lengths[item] / average)) if times else 0
     return score
 
 

@@ -68,9 +68,9 @@ def test_draft_changed_after_preview_is_not_published(client):
 def test_invalid_group_is_rejected(client, term, same, told):
     editor = signed_in(client, "Editor")
 
-    answer = editor.post(reverse("synonyms:add"), {"term": term, "same": same})
+    result = editor.post(reverse("synonyms:add"), {"term": term, "same": same})
 
-    assert told in answer.content.decode()
+    assert told in result.content.decode()
 
 
 @pytest.mark.usefixtures("published")
@@ -84,8 +84,8 @@ def test_saving_shows_draft_message(client):
     editor = signed_in(client, "Editor")
 
     added = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"}, follow=True)
-    its = reverse("synonyms:edit", args=[SynonymGroup.objects.get(term="hydrotherapy").pk])
-    changed = editor.post(its, {"term": "hydrotherapy", "same": "warm pool"}, follow=True)
+    values = reverse("synonyms:edit", args=[SynonymGroup.objects.get(term="hydrotherapy").pk])
+    changed = editor.post(values, {"term": "hydrotherapy", "same": "warm pool"}, follow=True)
 
     assert all("“hydrotherapy” saved as a draft" in page.content.decode() for page in (added, changed))
 
@@ -106,6 +106,6 @@ def test_an_earlier_version_becomes_the_draft_again(client):
 @pytest.mark.parametrize("screen", [PUBLISHING, "synonym_publishing:versions", "synonyms:index"])
 @pytest.mark.parametrize("role", ["Governance officer", "Chair"])
 def test_other_roles_are_denied(client, role, screen):
-    answer = signed_in(client, role).get(reverse(screen))
+    result = signed_in(client, role).get(reverse(screen))
 
-    assert answer.status_code in (302, 403)
+    assert result.status_code in (302, 403)

@@ -23,7 +23,7 @@ def test_queries_move_towards_matching_descriptions():
 
 def test_every_topic_has_queries_and_descriptions():
     asked, offered = set(), set()
-    for thing, is_asked, _ in word_vectors.texts():
-        (asked if is_asked else offered).add(thing)
+    for topic, is_asked, _ in word_vectors.texts():
+        (asked if is_asked else offered).add(topic)
 
     assert asked == offered
