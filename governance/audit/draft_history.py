@@ -50,4 +50,6 @@ def _line(entry: PageLogEntry) -> Line:
         return DraftSave(0, entry.timestamp, f"{who} saved the draft.", author=who)
     if entry.action == "wagtail.create":
         return Line(0, entry.timestamp, f"{who} created the draft page.")
-    return Line(0, entry.timestamp, f"{who} updated the draft page: {entry.message}.", entry.comment)
+    # Wagtail's own message quotes page titles, which may have been redacted since.
+    action = entry.formatter.label if entry.formatter else entry.action
+    return Line(0, entry.timestamp, f"{who} updated the draft page ({str(action).lower()}).", entry.comment)

@@ -143,7 +143,7 @@ def make_item_exempt(clerk: Page, agenda_item: AgendaItem) -> None:
     open_by_tab(clerk.get_by_role("link", name="Make exempt (Part 2)"))
     type_by_tab(clerk.get_by_label("Ground for exclusion"), "Not")
     type_by_tab(clerk.get_by_label("Public title"), "A lease")
-    type_by_tab(clerk.get_by_label("Why keeping it private"), "Naming the rent would harm the bargaining.")
+    type_by_tab(clerk.get_by_label("Reason for exemption"), "Naming the rent would harm the bargaining.")
     submit_form(clerk, "Make exempt (Part 2)", "Moved to Part 2")
 
 
