@@ -31,7 +31,7 @@ def generate(decisions: int) -> None:
     from tests.factories.governance import BY, board
 
     officers, now = board(), timezone.now()
-    # The rows go straight to the ledger, because the actions' validation would take far longer than the pack.
+    # Write directly to the ledger: the actions' validation would take far longer than building the pack.
     for first in tqdm(range(0, decisions, ITEMS_PER_MEETING), desc="Generating meetings", disable=None, leave=False):
         starts_at = now - timedelta(weeks=1 + first // ITEMS_PER_MEETING)
         with chain.write_transaction():

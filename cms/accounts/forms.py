@@ -58,7 +58,7 @@ class EditUserForm(UserForm):
             del self.fields["is_active"]
             self.fields.pop("is_superuser", None)
         if not actor.is_superuser:
-            # Whoever controls the address can reset the password.
+            # Whoever controls the email address can reset the password.
             self.fields["email"].disabled = True
             self.fields["email"].help_text = "Only the account's owner or a superuser can change the email address."
         if not can_change_roles(actor, self.instance):
@@ -68,7 +68,7 @@ class EditUserForm(UserForm):
 
 class ResetPasswordForm(allauth_forms.ResetPasswordForm):
     def clean_email(self) -> str:
-        """Match the current address only. allauth also matches addresses that were never confirmed."""
+        """Match the current email address only. allauth also matches addresses that were never confirmed."""
         email: str = super().clean_email()
         self.users = list(User.objects.filter(email__iexact=email, is_active=True))
         return email

@@ -1,4 +1,4 @@
-"""Record changes to two-factor authentication, and the deletion of accounts."""
+"""Signal handlers that record changes to two-factor authentication, and the deletion of accounts."""
 
 from typing import Any
 

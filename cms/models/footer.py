@@ -11,7 +11,7 @@ from wagtail.fields import StreamField
 
 
 def validate_link(url: str) -> None:
-    """Accept a path on this site or a full web address."""
+    """Accept a path on this site or an absolute URL."""
     if url.startswith("/") and not url.startswith(("//", "/\\")) and len(url.split()) == 1:
         return
     message = "Enter a path on this site, like /local-offer/, or a full web address, like https://www.gov.uk."

@@ -1,4 +1,4 @@
-"""Check who may change a plan, and when."""
+"""Permission and lock checks for changes to a plan."""
 
 from django.utils import timezone
 

@@ -135,7 +135,7 @@ def public_parents(keys: Collection[UUID | None]) -> set[UUID]:
 
 
 def serialize_organization(record: Organization, parents: Collection[UUID]) -> Values:
-    """Serialise an organisation, which must have `secrets_of_organization()` prefetched."""
+    """Serialise an organisation fetched with `get_organization_masking_prefetches()`."""
     record = masked_organization(record)
     return _to_json(
         {

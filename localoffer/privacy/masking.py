@@ -77,7 +77,7 @@ class _SecretCollector:
             self.people |= {contact.pk: contact for contact in part.contacts.all() if not contact.is_public}
 
     def take_all(self, organization: Organization) -> None:
-        """Collect from an organisation and all its listings. Needs `secrets_of_organization()` prefetched."""
+        """Collect from an organisation and all its listings. Needs `get_organization_masking_prefetches()`."""
         self.places |= {location.pk: location for location in organization.secret_locations}
         for service in organization.services_with_secrets:
             self.take(service)
@@ -123,7 +123,7 @@ def get_text_masker(service: Service) -> Callable[[str], str]:
 
 
 def masked_organization(organization: Organization) -> Organization:
-    """Mask `organization` in place. It needs `secrets_of_organization()` prefetched, and cannot be saved afterwards."""
+    """Mask `organization` in place. Fetch it with `get_organization_masking_prefetches()`. It cannot then be saved."""
     collector = _SecretCollector()
     collector.take_all(organization)
     to_mask = collector.secrets([organization.name])

@@ -235,7 +235,7 @@ def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None
 
 
 def _seat_members(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person) -> None:
-    """Seat the chair and the invented members."""
+    """Appoint the chair and the invented members to their seats."""
     seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:

@@ -35,7 +35,7 @@ class SubmitForm(RouteForm):
         return [(kind, self._build_implication_form(kind)) for kind in kinds]
 
     def _build_implication_form(self, kind: ImplicationType) -> ImplicationTextForm:
-        # The shared statement keeps one prefix, whichever board's requirement stands for it on the chosen route.
+        # Boards share the health inequalities statement, so its form prefix must not depend on the approval route.
         prefix = f"implication-{'health' if kind.name == implications.HEALTH_INEQUALITIES else kind.pk}"
         names = ("text", "none_needed_because", "signed_off_by_post")
         is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)

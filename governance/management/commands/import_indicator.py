@@ -15,7 +15,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Command(BaseCommand):
-    help = "Imports one column of a Department for Education table. Creates a public indicator if the slug is new."
+    help = "Import one column of a Department for Education table. Create a public indicator if the slug is new."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("file", type=Path, help="a CSV file or Excel workbook")

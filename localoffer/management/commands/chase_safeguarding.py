@@ -10,8 +10,8 @@ from localoffer.feedback.safeguarding import send_safeguarding_reminders
 
 class Command(BaseCommand):
     help = (
-        "Run hourly. Emails the moderators about referred comments, flagged comments and safeguarding alerts that "
-        "nobody has marked as read in time."
+        "Email the moderators about referred comments, flagged comments and safeguarding alerts that "
+        "nobody has marked as read in time. Run hourly."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -9,7 +9,7 @@ from search.lib import dates
 
 
 class Command(BaseCommand):
-    help = "Run nightly. Checks listings and guides for broken links, and records them for editors."
+    help = "Check listings and guides for broken links, and record them for editors. Run nightly."
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.stdout.write(str(check_links(today=dates.today())))

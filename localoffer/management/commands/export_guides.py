@@ -10,7 +10,7 @@ from localoffer.imports.actions.run import ImportCounts
 
 
 class Command(BaseCommand):
-    help = "Exports published guides to a folder of Markdown files with front matter, which import_guides can read."
+    help = "Export published guides to a folder of Markdown files with front matter, which import_guides can read."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("folder", type=Path)

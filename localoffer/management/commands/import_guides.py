@@ -10,7 +10,7 @@ from localoffer.imports.actions.run import ImportCounts
 
 
 class Command(BaseCommand):
-    help = "Imports and publishes guides from a folder of Markdown files with front matter."
+    help = "Import and publish guides from a folder of Markdown files with front matter."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("folder", type=Path)

@@ -20,10 +20,10 @@ from search.models import CrisisContact
 
 class Command(BaseCommand):
     help = (
-        "Run daily. Asks providers to confirm their listings and hides overdue ones. Erases commenters' contact details "
+        "Ask providers to confirm their listings and hide overdue ones. Erase commenters' contact details "
         "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
-        "emails. Prepares scheduled imports for review, lists crisis contacts that need confirming within a month, "
-        "and refreshes the search index."
+        "emails. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
+        "and refresh the search index. Run daily."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:

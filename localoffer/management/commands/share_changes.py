@@ -11,7 +11,7 @@ from search.lib import dates
 
 
 class Command(BaseCommand):
-    help = "Run every few minutes. Records changes to listings and delivers webhook messages."
+    help = "Record changes to listings and deliver webhook messages. Run every few minutes."
 
     def handle(self, *args: Any, **options: Any) -> None:
         changes = process_queued_changes()

@@ -12,7 +12,7 @@ from signpost.inputs.limits import LimitError
 
 
 class Command(BaseCommand):
-    help = "Reads bounce reports from files or standard input, and adds the affected providers to the call list."
+    help = "Read bounce reports from files or standard input, and add the affected providers to the call list."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("files", nargs="*", type=Path, help="raw email messages, one per file")

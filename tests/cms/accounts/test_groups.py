@@ -1,4 +1,4 @@
-"""What each role can do at every admin URL, with every HTTP method."""
+"""Test each role's access to every admin URL, with every HTTP method."""
 
 import hashlib
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Who counts as present for an item: arrivals and departures, substitutes, interests and dispensations."""
+"""Test attendance for an item: arrivals and departures, substitutes, interests and dispensations."""
 
 from datetime import date, datetime, time, timedelta
 
