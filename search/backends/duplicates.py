@@ -26,7 +26,7 @@ class DuplicateIndex:
     key: NDArray[np.int64]
     shared: NDArray[np.int64]
     begins: NDArray[np.int64]
-    is_twin: NDArray[np.bool_]  # by row
+    has_duplicate: NDArray[np.bool_]  # by row
 
     @classmethod
     def of(cls, row: NDArray[np.int64], key: NDArray[np.int64], size: int) -> "DuplicateIndex":
@@ -53,7 +53,7 @@ class DuplicateIndex:
         Only the keys of `rows` are examined, so the cost does not grow with the index.
         """
         later = np.zeros(len(rows), bool)
-        duplicates = np.flatnonzero(self.is_twin[rows])
+        duplicates = np.flatnonzero(self.has_duplicate[rows])
         if len(duplicates) < 2:
             return later
         in_order = duplicates[np.lexsort((tie[duplicates], -score[duplicates]))]

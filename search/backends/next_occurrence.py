@@ -82,16 +82,18 @@ def occurrence_filter(request: SearchRequest) -> OccurrenceFilter:
     )
 
 
-def windows(wish: Preference) -> list[Window]:
+def windows(preference: Preference) -> list[Window]:
     """Return the future time windows for a preference's dates and hours."""
 
     def at(day: date, hour: time = time.min) -> int:
         return round(datetime.combine(day, hour, dates.LONDON).timestamp())
 
-    if wish.hours:
-        ranges = [(at(day, opens), at(day, closes)) for day in days_of(wish.dates) for opens, closes in wish.hours]
+    if preference.hours:
+        ranges = [
+            (at(day, opens), at(day, closes)) for day in days_of(preference.dates) for opens, closes in preference.hours
+        ]
     else:
-        ranges = [(at(first), at(last, time.max)) for first, last in wish.dates]
+        ranges = [(at(first), at(last, time.max)) for first, last in preference.dates]
     now = int(dates.now().timestamp())
     return [(max(opens, now), closes) for opens, closes in ranges if closes > now]
 

@@ -58,9 +58,9 @@ class Thesaurus:
     """Synonym groups, indexed for constant-time lookup."""
 
     def __init__(self, groups: Iterable[Group]) -> None:
-        self._sayings: dict[tuple[str, ...], _Entry] = {}
+        self._entries: dict[tuple[str, ...], _Entry] = {}
         # So that "speech language therapy" matches "speech and language therapy".
-        self._telling: dict[tuple[str, ...], _Entry] = {}
+        self._entries_without_stop_words: dict[tuple[str, ...], _Entry] = {}
         self.terms: list[str] = []
         self.words: set[str] = set()  # Normalised words of the main terms.
         self.other_words: set[str] = set()
@@ -68,13 +68,13 @@ class Thesaurus:
         self._longest: dict[str, int] = {}  # First token -> length of the longest entry.
         for group in groups:
             self._add(group)
-        for tokens, entry in self._sayings.items():
+        for tokens, entry in self._entries.items():
             content = analysis.remove_stop_words(tokens)
-            if 1 < len(content) < len(tokens) and content not in self._sayings:
-                self._telling.setdefault(content, entry)
+            if 1 < len(content) < len(tokens) and content not in self._entries:
+                self._entries_without_stop_words.setdefault(content, entry)
 
     def __len__(self) -> int:
-        return len(self._sayings)
+        return len(self._entries)
 
     def concepts(self, text: str) -> tuple[Concept, ...]:
         """Return the query's concepts with their synonyms. A word with no synonyms is a concept by itself."""
@@ -90,11 +90,11 @@ class Thesaurus:
 
     def knows(self, text: str) -> bool:
         """Return whether the whole of `text` is a thesaurus entry."""
-        return tuple(analysis.tokens(text)) in self._sayings
+        return tuple(analysis.tokens(text)) in self._entries
 
     def others(self, text: str) -> tuple[tuple[str, ...], ...]:
         """Return the tokens of each synonym of `text`."""
-        entry = self._sayings.get(tuple(analysis.tokens(text)))
+        entry = self._entries.get(tuple(analysis.tokens(text)))
         return tuple(entry.others) if entry else ()
 
     def also_called(self, term: str) -> tuple[tuple[str, ...], ...]:
@@ -131,15 +131,15 @@ class Thesaurus:
         tokens = _tokens(text)
         for first in filter(None, {tokens[:1], analysis.remove_stop_words(tokens)[:1]}):
             self._longest[first[0]] = max(len(tokens), self._longest.get(first[0], 0))
-        return self._sayings.setdefault(tokens, _Entry())
+        return self._entries.setdefault(tokens, _Entry())
 
     def _spans(self, text: str) -> Iterator[Span]:
         """Split the query from left to right, preferring the longest entry."""
         tokens = analysis.query_tokens(text)
         at = 0
         while at < len(tokens):
-            length, saying = self._longest_at(tokens, at)
-            yield Span(tuple(tokens[at : at + length]), saying)
+            length, entry = self._longest_at(tokens, at)
+            yield Span(tuple(tokens[at : at + length]), entry)
             at += length
 
     def _longest_at(self, tokens: Sequence[str], at: int) -> tuple[int, _Entry | None]:
@@ -148,7 +148,7 @@ class Thesaurus:
             content = analysis.remove_stop_words(span)
             # A term made of stop words ("HI") matches only as the whole query.
             is_usable = content or length == len(tokens)
-            if is_usable and (entry := self._sayings.get(span) or self._telling.get(content)):
+            if is_usable and (entry := self._entries.get(span) or self._entries_without_stop_words.get(content)):
                 return length, entry
         return 1, None
 

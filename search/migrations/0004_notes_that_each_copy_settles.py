@@ -4,7 +4,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    """Notes made before are let go: the index that they were for is made anew, since its file has another shape."""
+    """Existing outbox entries are dropped, because the index file's new schema forces a rebuild."""
 
     dependencies = [
         ('search', '0003_unmet_need'),

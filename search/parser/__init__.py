@@ -65,10 +65,10 @@ class ParsedQuery:
 
 def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     """Parse `text` using `knowledge`. Never raises, whatever the text."""
-    reading = TokenStream(text)
-    state = ParserState(reading, knowledge)
-    is_how_to = any(vocabulary.how_to().find(reading))
-    with reading.hiding(vocabulary.false_friends()):
+    stream = TokenStream(text)
+    state = ParserState(stream, knowledge)
+    is_how_to = any(vocabulary.how_to().find(stream))
+    with stream.hiding(vocabulary.false_friends()):
         _recognise(state)
     words = keywords.extract_keywords(state)
     parts = time.with_hours(_merge_alternatives(state.parts), state)
@@ -77,11 +77,11 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
     return ParsedQuery(
         words=" ".join(words),
-        unexplained=(len(words) + max(len(words), len(reading.words) - len(explained))) / 2,
+        unexplained=(len(words) + max(len(words), len(stream.words) - len(explained))) / 2,
         hints=" ".join(dict.fromkeys(state.hints)),
         asides=tuple(dict.fromkeys(state.asides)),
         parts=tuple(sorted(parts, key=lambda part: (part.span.first, part.span.end))),
-        preferences=(*preferences, *weak_preferences, *time.weak_preferences(preferences, reading)),
+        preferences=(*preferences, *weak_preferences, *time.weak_preferences(preferences, stream)),
         near=next((part.near for part in parts if part.near), None),
         asks_where=state.asks_where and not location.has_location(state),
         notes=tuple(state.notes),
@@ -94,8 +94,8 @@ def _recognise(state: ParserState) -> None:
     topic.read_phrases(state, before_names=True)
     _read_costs(state)
     time.note_waiting(state)
-    for span in clock_times(state.reading):
-        state.reading.take(span)
+    for span in clock_times(state.stream):
+        state.stream.take(span)
     _read_ages(state)
     time.read_days(state)
     topic.read_abbreviations(state)
@@ -107,9 +107,9 @@ def _recognise(state: ParserState) -> None:
 
 
 def _read_costs(state: ParserState) -> None:
-    for cost in find_costs(state.reading):
+    for cost in find_costs(state.stream):
         if not cost.code:
-            typed = state.reading.typed(cost.span)
+            typed = state.stream.typed(cost.span)
             state.notes.append(Note("cost", f"We can only look for prices up to £10, so we left out “{typed}”."))
             continue
         words = "free" if cost.code == "free" else ""
@@ -117,11 +117,11 @@ def _read_costs(state: ParserState) -> None:
 
 
 def _read_ages(state: ParserState) -> None:
-    reading = state.reading
-    mentions = list(find_birth_dates(reading, state.knowledge.today))
-    with reading.hiding(calendar_dates.NUMERIC_DATE):
-        state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in find_invalid_ages(reading)]
-        mentions += find_ages(reading)
+    stream = state.stream
+    mentions = list(find_birth_dates(stream, state.knowledge.today))
+    with stream.hiding(calendar_dates.NUMERIC_DATE):
+        state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in find_invalid_ages(stream)]
+        mentions += find_ages(stream)
     for age in mentions:
         if age.counted:
             state.count(age.span)

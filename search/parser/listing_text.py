@@ -34,25 +34,25 @@ def infer_codes(text: str, terms: Mapping[str, tuple[Term, ...]]) -> Mapping[str
 
 
 def _sentence_codes(
-    reading: TokenStream, terms: Mapping[str, tuple[Term, ...]]
+    stream: TokenStream, terms: Mapping[str, tuple[Term, ...]]
 ) -> Iterator[tuple[str, tuple[str, ...]]]:
-    if codes := price(reading):
+    if codes := price(stream):
         yield "cost", codes
-    if codes := days_in_listing(reading):
+    if codes := days_in_listing(stream):
         yield "day", codes
     matches = [
-        match for facet, facet_terms in terms.items() for match in vocabulary.names(facet, facet_terms).find(reading)
+        match for facet, facet_terms in terms.items() for match in vocabulary.names(facet, facet_terms).find(stream)
     ]
-    matches += [match for match in vocabulary.phrase_meanings().find(reading) if match.meaning.filter in PHRASE_FACETS]
+    matches += [match for match in vocabulary.phrase_meanings().find(stream) if match.meaning.filter in PHRASE_FACETS]
     for match in matches:
-        if not (_is_common_word(reading, match.span) or _is_negated(reading, match.span)):
+        if not (_is_common_word(stream, match.span) or _is_negated(stream, match.span)):
             yield match.meaning.filter, match.meaning.codes
 
 
-def _is_common_word(reading: TokenStream, span: Span) -> bool:
+def _is_common_word(stream: TokenStream, span: Span) -> bool:
     """Return whether the match is one common word: "Worried that he isn't talking?" is not about anxiety."""
-    return span.end - span.first == 1 and stem(reading.words[span.first]) in common_stems()
+    return span.end - span.first == 1 and stem(stream.words[span.first]) in common_stems()
 
 
-def _is_negated(reading: TokenStream, span: Span) -> bool:
-    return bool(_NEGATION.search(reading.before(span.first)))
+def _is_negated(stream: TokenStream, span: Span) -> bool:
+    return bool(_NEGATION.search(stream.before(span.first)))

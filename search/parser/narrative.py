@@ -21,13 +21,13 @@ _REQUEST_CUE = re.compile(
 )
 
 
-def is_narrative(reading: TokenStream, span: Span) -> bool:
+def is_narrative(stream: TokenStream, span: Span) -> bool:
     """Return whether `span` is in a clause that describes somebody and requests nothing. False for a one-clause
     query.
     """
-    clause = reading.clause(span)
-    if clause == Span(0, len(reading.words)):
+    clause = stream.clause(span)
+    if clause == Span(0, len(stream.words)):
         return False
-    around = reading.words[clause.first : span.first] + reading.words[span.end : clause.end]
+    around = stream.words[clause.first : span.first] + stream.words[span.end : clause.end]
     text = " ".join(around)
     return len(around) >= MIN_NARRATIVE_WORDS and bool(_NARRATIVE_CUE.search(text)) and not _REQUEST_CUE.search(text)

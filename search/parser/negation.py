@@ -56,78 +56,78 @@ _JUDGEMENTS = frozenset({"allowed", "fair", "right", "legal", "true", "enough", 
 _NOT_NEGATING = frozenset({"why", "if", "or"})
 
 
-def find_negations(reading: TokenStream) -> Iterator[tuple[Span, Span]]:
+def find_negations(stream: TokenStream) -> Iterator[tuple[Span, Span]]:
     """Yield the span of each negated term, and its span including the cue. The caller consumes what it uses."""
     before: Span | None = None
-    for term in sorted(_negatable_terms(reading), key=lambda span: span.first):
-        prefix = reading.before(term.first)
+    for term in sorted(_negatable_terms(stream), key=lambda span: span.first):
+        prefix = stream.before(term.first)
         match = _SOMETIMES.search(prefix) or _strong_cue(prefix)
         if match:
             whole = Span(prefix[: match.start()].count(" "), term.end)
-        elif afterwards := with_no_good(reading, term):
+        elif afterwards := with_no_good(stream, term):
             whole = afterwards
-        elif before and _JOINED.fullmatch(prefix[len(" ".join(reading.words[: before.end])) + 1 :]):
+        elif before and _JOINED.fullmatch(prefix[len(" ".join(stream.words[: before.end])) + 1 :]):
             whole = Span(before.end, term.end)
         else:
             continue
         before = term
-        if reading.is_free(whole):
+        if stream.is_free(whole):
             yield term, whole
 
 
-def consume_if_affirmed(reading: TokenStream, wish: Span) -> bool:
+def consume_if_affirmed(stream: TokenStream, span: Span) -> bool:
     """Consume a filter phrase and any negation before it. Return whether it is affirmed."""
-    negated = with_not(reading, wish) or with_need_not(reading, wish)
-    reading.take(negated or wish)
+    negated = with_not(stream, span) or with_need_not(stream, span)
+    stream.take(negated or span)
     return negated is None
 
 
-def with_not(reading: TokenStream, wish: Span) -> Span | None:
+def with_not(stream: TokenStream, span: Span) -> Span | None:
     """Extend the span over a preceding "not" ("not for babies"), or an "or" that continues one ("or toddlers").
 
     Return None if it is not negated.
     """
-    first = wish.first
-    while first and reading.words[first - 1] in _LEADING:
+    first = span.first
+    while first and stream.words[first - 1] in _LEADING:
         first -= 1
-    before = reading.words[first - 1] if first else ""
-    is_negated = before in ("not", "neither") and _NOT_NEGATING.isdisjoint(reading.words[first - 2 : first - 1])
-    continues = before in ("or", "nor") and first - 1 in reading.refused_before
+    before = stream.words[first - 1] if first else ""
+    is_negated = before in ("not", "neither") and _NOT_NEGATING.isdisjoint(stream.words[first - 2 : first - 1])
+    continues = before in ("or", "nor") and first - 1 in stream.refused_before
     if not (is_negated or continues):
         return None
-    reading.refused_before.add(wish.end)
-    return Span(first - 1, wish.end)
+    stream.refused_before.add(span.end)
+    return Span(first - 1, span.end)
 
 
-def with_no_good(reading: TokenStream, wish: Span) -> Span | None:
+def with_no_good(stream: TokenStream, span: Span) -> Span | None:
     """Extend the span over a following negation ("saturdays are no good"), or return None."""
-    match = _NO_GOOD.match(reading.after(wish.end))
-    return Span(wish.first, wish.end + match[0].count(" ")) if match else None
+    match = _NO_GOOD.match(stream.after(span.end))
+    return Span(span.first, span.end + match[0].count(" ")) if match else None
 
 
-def with_need_not(reading: TokenStream, wish: Span) -> Span | None:
+def with_need_not(stream: TokenStream, span: Span) -> Span | None:
     """Extend the span over a cue that makes it optional ("doesnt have to be free", "no hoist needed"), or return
     None.
     """
-    before = reading.before(wish.first)
-    if match := _NOT_NEEDED.match(reading.after(wish.end)):
+    before = stream.before(span.first)
+    if match := _NOT_NEEDED.match(stream.after(span.end)):
         follows_no = before.endswith(" no ") or before == "no "
         if follows_no or match["not"]:
-            return Span(wish.first - follows_no, wish.end + match[0].count(" "))
+            return Span(span.first - follows_no, span.end + match[0].count(" "))
     # The cue's verb may be the first word of the phrase: "doesnt [use a wheelchair]".
-    match = _NEED_NOT.search(before) or _NEED_NOT.search(reading.before(wish.first + 1))
-    return Span(before[: match.start()].count(" "), wish.end) if match else None
+    match = _NEED_NOT.search(before) or _NEED_NOT.search(stream.before(span.first + 1))
+    return Span(before[: match.start()].count(" "), span.end) if match else None
 
 
-def negated_delivery(reading: TokenStream, way: Span) -> Span | None:
+def negated_delivery(stream: TokenStream, span: Span) -> Span | None:
     """Extend a delivery method's span over its negation ("dont want to talk on the phone"), or return None."""
-    prefix = reading.before(way.first)
+    prefix = stream.before(span.first)
     if not (match := _NEGATED_DELIVERY.search(prefix)):
         return None
     first = prefix[: match.start()].count(" ")
-    while not reading.is_free(Span(first, way.end)):
+    while not stream.is_free(Span(first, span.end)):
         first += 1
-    return Span(first, way.end)
+    return Span(first, span.end)
 
 
 def _strong_cue(prefix: str) -> re.Match[str] | None:
@@ -135,14 +135,14 @@ def _strong_cue(prefix: str) -> re.Match[str] | None:
     return None if _ONLY_THAT.search(prefix) else _ALWAYS.search(prefix)
 
 
-def _negatable_terms(reading: TokenStream) -> Iterator[Span]:
+def _negatable_terms(stream: TokenStream) -> Iterator[Span]:
     """Yield leisure activities, and any content word after an unambiguous cue."""
-    known = [match.span for match in _activities().find(reading)]
+    known = [match.span for match in _activities().find(stream)]
     yield from known
     taken = {at for span in known for at in range(span.first, span.end)}
-    for at in reading.left():
-        prefix = reading.before(at)
-        if at not in taken and reading.words[at] not in stop_words() | _JUDGEMENTS and _strong_cue(prefix):
+    for at in stream.left():
+        prefix = stream.before(at)
+        if at not in taken and stream.words[at] not in stop_words() | _JUDGEMENTS and _strong_cue(prefix):
             yield Span(at, at + 1)
 
 

@@ -37,12 +37,12 @@ class Phrases(Generic[Meaning]):
                 self._by_first[stems[0]].setdefault(stems, meaning)
         self._longest_first = {first: sorted(known, key=len, reverse=True) for first, known in self._by_first.items()}
 
-    def find(self, reading: TokenStream) -> Iterator[PhraseMatch[Meaning]]:
+    def find(self, stream: TokenStream) -> Iterator[PhraseMatch[Meaning]]:
         """Yield non-overlapping matches among the unconsumed words, without consuming them."""
-        stems = reading.stems()
+        stems = stream.stems()
         at = 0
         while at < len(stems):
-            phrase, end = self._longest_at(reading, stems, at)
+            phrase, end = self._longest_at(stream, stems, at)
             if phrase:
                 yield PhraseMatch(Span(at, end), self._by_first[phrase[0]][phrase])
             at = end
@@ -51,12 +51,12 @@ class Phrases(Generic[Meaning]):
         """Return the meaning of the phrase that is exactly these stems, or None."""
         return self._by_first.get(stems[0], {}).get(stems) if stems else None
 
-    def _longest_at(self, reading: TokenStream, stems: list[str], at: int) -> tuple[tuple[str, ...], int]:
+    def _longest_at(self, stream: TokenStream, stems: list[str], at: int) -> tuple[tuple[str, ...], int]:
         """Return the longest phrase that starts at `at`, and its end. If there is none, return () and the next
         position.
         """
         for phrase in self._longest_first.get(stems[at], ()):
-            if end := _end_of(phrase, reading.words, stems, at):
+            if end := _end_of(phrase, stream.words, stems, at):
                 return phrase, end
         return (), at + 1
 

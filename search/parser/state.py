@@ -25,8 +25,8 @@ class ParserState:
     `long_phrases` are the spans of thesaurus phrases that parser phrases must not split.
     """
 
-    def __init__(self, reading: TokenStream, knowledge: ParserContext) -> None:
-        self.reading = reading
+    def __init__(self, stream: TokenStream, knowledge: ParserContext) -> None:
+        self.stream = stream
         self.knowledge = knowledge
         self.parts: list[Part] = []
         self.hints: list[str] = []
@@ -63,7 +63,7 @@ class ParserState:
         near: Near | None = None, also: tuple[str, ...] = (),
     ) -> None:  # fmt: skip
         """Add a part for `span`, without consuming its words."""
-        self.parts.append(Part(facet, value, self.reading.typed(span), name, span, preference, near, also))
+        self.parts.append(Part(facet, value, self.stream.typed(span), name, span, preference, near, also))
 
     def is_wanted(self, facet: str, value: str) -> bool:
         """Return whether a filter is new and has not been removed by the user."""
@@ -73,7 +73,7 @@ class ParserState:
         """Add the words as optional terms. A thesaurus phrase keeps its synonyms ("turns 18", "moving to adult
         services").
         """
-        words = self.reading.words[span.first : span.end]
+        words = self.stream.words[span.first : span.end]
         if len(words) > 1 and self.knowledge.is_a_saying(" ".join(words)):
             self.asides.append(" ".join(words))
         else:
@@ -86,12 +86,12 @@ class ParserState:
 
     def thesaurus_phrases(self) -> list[Span]:
         """Return the spans of multi-word thesaurus phrases among the unconsumed words."""
-        left = set(self.reading.left())
+        left = set(self.stream.left())
         spans = []
         for first in sorted(left):
-            for end in range(min(first + MAX_PHRASE_WORDS, len(self.reading.words)), first + 1, -1):
+            for end in range(min(first + MAX_PHRASE_WORDS, len(self.stream.words)), first + 1, -1):
                 if left.issuperset(range(first, end)) and self.knowledge.is_a_saying(
-                    " ".join(self.reading.words[first:end])
+                    " ".join(self.stream.words[first:end])
                 ):
                     spans.append(Span(first, end))
                     break
@@ -105,7 +105,7 @@ class ParserState:
                 preference.codes[0],
                 preference.dates,
             )
-        typed = self.reading.typed(span)
+        typed = self.stream.typed(span)
         label = _OR.sub("not", typed) if preference.refused else typed
         label = label[:1].upper() + label[1:]
         return (

@@ -81,11 +81,11 @@ def abbreviations() -> dict[str, tuple[Abbreviation, ...]]:
     return {short: tuple(meanings) for short, meanings in expansions_by_word.items()}
 
 
-def expansions(reading: TokenStream, ages: Sequence[float]) -> Iterator[tuple[Span, str]]:
+def expansions(stream: TokenStream, ages: Sequence[float]) -> Iterator[tuple[Span, str]]:
     """Yield each unconsumed abbreviation with the expansion that its context supports."""
-    around = set(reading.stems())
-    for at in reading.left():
-        word = reading.words[at]
+    around = set(stream.stems())
+    for at in stream.left():
+        word = stream.words[at]
         for form in abbreviations().get(word, ()):
             matches_age = form.from_age is not None and any(age >= form.from_age for age in ages)
             always = form.from_age is None and not form.context

@@ -20,10 +20,10 @@ ONE_OR_MORE = rf"(?:{ONE}|week ?ends?|week ?days?)"
 _NAMED = re.compile(rf"\b(?:(?P<first>{ONE}) {UNTIL} (?P<last>{ONE})|{ONE_OR_MORE})\b")
 
 
-def named(said: str) -> tuple[str, ...]:
+def named(text: str) -> tuple[str, ...]:
     """Return the distinct days in normalised text, expanding ranges such as "monday to friday"."""
     days: list[str] = []
-    for match in _NAMED.finditer(said):
+    for match in _NAMED.finditer(text):
         if match["first"]:
             first = number(match["first"])
             days += (2 * DAYS)[first : first + (number(match["last"]) - first) % 7 + 1]

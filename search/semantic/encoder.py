@@ -117,16 +117,16 @@ class SentenceModel:
         return pieces
 
 
-def run_final_layers(said: Floats, weights: Mapping[str, Floats]) -> Floats:
+def run_final_layers(hidden: Floats, weights: Mapping[str, Floats]) -> Floats:
     """Apply the final layers in `weights` to the shared layers' output."""
     for number in range(LAYERS - TUNED_LAYERS, LAYERS):
-        said = _layer(said, weights, number)
-    return said
+        hidden = _layer(hidden, weights, number)
+    return hidden
 
 
-def classification_head(said: Floats, weights: Mapping[str, Floats]) -> Floats:
+def classification_head(hidden: Floats, weights: Mapping[str, Floats]) -> Floats:
     """Return the logits for a batch, from mean- and max-pooled hidden states."""
-    pooled = np.concatenate((said.mean(axis=1), said.max(axis=1)), axis=1)
+    pooled = np.concatenate((hidden.mean(axis=1), hidden.max(axis=1)), axis=1)
     return pooled @ weights["head.weight"].T + weights["head.bias"]
 
 

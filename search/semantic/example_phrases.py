@@ -37,12 +37,12 @@ FULL_WEIGHT_WORDS = 7
 class _PhraseIndex:
     """All the example phrases, grouped by topic."""
 
-    things: tuple[tuple[str, ...], ...]  # The tokens of each topic's name, without stop words.
+    topics: tuple[tuple[str, ...], ...]  # The tokens of each topic's name, without stop words.
     starts: NDArray[np.intp]  # The index of each topic's first phrase.
-    directions: NDArray[np.float32]
+    vectors: NDArray[np.float32]
     postings: dict[str, NDArray[np.intp]]  # Token -> the phrases that contain it.
-    telling: dict[str, NDArray[np.float64]]  # Token -> its evidence for each topic.
-    rarity: dict[str, float]
+    evidence: dict[str, NDArray[np.float64]]  # Token -> its evidence for each topic.
+    idf: dict[str, float]
     lengths: NDArray[np.float64]
 
     def nearest(self, text: str) -> list[tuple[int, float]]:
@@ -50,12 +50,12 @@ class _PhraseIndex:
         similarity = np.zeros(len(self.lengths))
         known = [token for token in dict.fromkeys(analysis.query_tokens(text)) if token in self.postings]
         for token in known:
-            similarity[self.postings[token]] += self.rarity[token] ** 2
+            similarity[self.postings[token]] += self.idf[token] ** 2
         if known:
-            similarity /= self.lengths * math.sqrt(sum(self.rarity[token] ** 2 for token in known))
+            similarity /= self.lengths * math.sqrt(sum(self.idf[token] ** 2 for token in known))
         if (query_vector := embeddings.word_vector(text)) is not None:
-            similarity += embeddings.dot_products(self.directions, query_vector)
-        evidence = sum((self.telling[token] for token in known), np.zeros(len(self.starts)))
+            similarity += embeddings.dot_products(self.vectors, query_vector)
+        evidence = sum((self.evidence[token] for token in known), np.zeros(len(self.starts)))
         nearest = np.maximum.reduceat(similarity / 2, self.starts)
         scores = NEAREST_WEIGHT * nearest + EVIDENCE_WEIGHT * (1 - np.exp(-evidence / EVIDENCE_SCALE)) - CHANCE
         return [(int(at), float(scores[at])) for at in np.argsort(-scores)[:MAX_TOPICS] if scores[at] > 0]
@@ -68,7 +68,7 @@ def themes(text: str, unexplained: float) -> tuple[Concept, ...]:
         return ()
     index, token_weights = _phrase_index(), defaultdict[str, float](float)
     for topic, score in index.nearest(text):
-        for token in index.things[topic]:
+        for token in index.topics[topic]:
             token_weights[token] += score
     return tuple(
         Concept((Variant((token,)),), weight=weights().theme * share * weight)
@@ -108,21 +108,21 @@ def _phrase_index() -> _PhraseIndex:
     frequencies = Counter(token for tokens in phrases for token in tokens)
     idf = {token: math.log(len(phrases) / number) for token, number in frequencies.items()}
     zero = np.zeros(embeddings.DIMENSIONS, np.float32)
-    directions = [embeddings.word_vector(text) for row in by_topic for text in row]
-    holding = defaultdict(list)
+    vectors = [embeddings.word_vector(text) for row in by_topic for text in row]
+    postings = defaultdict(list)
     for at, tokens in enumerate(phrases):
         for token in tokens:
-            holding[token].append(at)
+            postings[token].append(at)
     starts = np.cumsum([0, *(len(row) for row in by_topic[:-1])])
     numbers = np.array([len(row) for row in by_topic])
     return _PhraseIndex(
-        things=tuple(
+        topics=tuple(
             analysis.remove_stop_words(tuple(dict.fromkeys(analysis.tokens(topic)))) for topic, *_ in by_topic
         ),
         starts=starts,
-        directions=np.array([zero if direction is None else direction for direction in directions]),
-        holding={token: np.array(phrase_ids) for token, phrase_ids in holding.items()},
-        telling={token: _evidence(np.array(phrase_ids), starts, numbers) for token, phrase_ids in holding.items()},
-        rarity=idf,
+        vectors=np.array([zero if vector is None else vector for vector in vectors]),
+        postings={token: np.array(phrase_ids) for token, phrase_ids in postings.items()},
+        evidence={token: _evidence(np.array(phrase_ids), starts, numbers) for token, phrase_ids in postings.items()},
+        idf=idf,
         lengths=np.array([math.sqrt(sum(idf[token] ** 2 for token in tokens)) or 1 for tokens in phrases]),
     )

@@ -52,7 +52,7 @@ def messages() -> list[tuple[str, bool]]:
     ]
 
 
-def train(folder: Path, judged: Sequence[tuple[str, bool]], steps: int | None = None) -> dict[str, Floats]:
+def train(folder: Path, labelled: Sequence[tuple[str, bool]], steps: int | None = None) -> dict[str, Floats]:
     """Fine-tune the model in `folder` for `steps` batches (by default all), and return its weights with the head's."""
     import torch  # noqa: PLC0415 not among the requirements
     from transformers import BertModel  # noqa: PLC0415 not among the requirements
@@ -64,7 +64,7 @@ def train(folder: Path, judged: Sequence[tuple[str, bool]], steps: int | None = 
     layers.requires_grad_(True)
     tokenizer = from_folder(folder)
     numbered = [
-        (tokenizer.add_special_tokens(tokenizer.parted(text)[:WINDOW_SIZE]), is_danger) for text, is_danger in judged
+        (tokenizer.add_special_tokens(tokenizer.parted(text)[:WINDOW_SIZE]), is_danger) for text, is_danger in labelled
     ]
     batches = list(islice(_batches(numbered), steps))
     optimizer = torch.optim.AdamW(

@@ -76,7 +76,7 @@ class _Candidate:
     score_at: int | None  # The position of the negated score in `order`.
     alike: frozenset[int] = frozenset()
     about: str = ""  # The embedding, encoded as characters.
-    is_twin: bool = False
+    is_duplicate: bool = False
     left: float = 1.0  # The product of the document's boosts and penalties.
     nearness: float = 0.0  # Cosine similarity to the query.
 
@@ -547,7 +547,9 @@ def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | No
     for candidate in candidates[:RERANK_DEPTH]:
         is_duplicate = not seen.isdisjoint(candidate.alike)
         first.append(
-            replace(candidate.scored(weights().twin * candidate.score), is_twin=True) if is_duplicate else candidate
+            replace(candidate.scored(weights().twin * candidate.score), is_duplicate=True)
+            if is_duplicate
+            else candidate
         )
         seen |= candidate.alike
     return [*_in_order(first), *candidates[RERANK_DEPTH:]]
@@ -556,7 +558,7 @@ def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | No
 def _rerank(query_vector: embeddings.Vector, candidates: list[_Candidate], *, near: Near | None) -> list[_Candidate]:
     """Rerank the top candidates by combined lexical and semantic score."""
     first, rest = candidates[:RERANK_DEPTH], candidates[RERANK_DEPTH:]
-    multipliers = np.array([candidate.left * (weights().twin if candidate.is_twin else 1) for candidate in first])
+    multipliers = np.array([candidate.left * (weights().twin if candidate.is_duplicate else 1) for candidate in first])
     if near:
         miles = np.array(
             [float(candidate.order[-1]) for candidate in first]
@@ -614,7 +616,7 @@ def _hit(queries: RequestQueries, raw_hit: dict[str, Any], *, only_fills: bool) 
         [card[name] for name in embedded_hits.SINGLE],
         [json.loads(card[name]) for name in embedded_hits.MANY],
         request=queries.request,
-        matters=occurrence_filter(queries.request),
+        window=occurrence_filter(queries.request),
         has_all_words="full" in matched,
         only_fills=only_fills,
         verdict=embedded_hits.split_preferences(

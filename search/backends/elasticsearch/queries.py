@@ -175,8 +175,8 @@ class RequestQueries:
         queries += [_token(token, TEXT) for token in self.hints]
         for concept in (*self.concepts, *self.asides, *self.request.themes):
             queries.append(_match_concept(concept, TEXT))
-            for way in concept.ways:
-                queries += [_match_variant(way, TEXT), *(_token(token, TEXT) for token in way.tokens)]
+            for variant in concept.ways:
+                queries += [_match_variant(variant, TEXT), *(_token(token, TEXT) for token in variant.tokens)]
         return unique_queries(queries)
 
     def to_count_results(self) -> list[Query]:
@@ -186,40 +186,40 @@ class RequestQueries:
             return [having_all]
         return [having_all, and_(self.naming_some, self.fitting, self.wanted), and_(self.full, self.scope)]
 
-    def base(self, counted: Counts) -> Query:
+    def base(self, counts: Counts) -> Query:
         """Match all the concepts or, if no document has them all, any one in the title, other names or terms."""
-        return self.full if len(self.concepts) < 2 or counted[and_(self.full, self.scope)] else self.naming_some
+        return self.full if len(self.concepts) < 2 or counts[and_(self.full, self.scope)] else self.naming_some
 
-    def results(self, counted: Counts) -> Query:
-        return and_(self.base(counted), self.fitting, self.wanted)
+    def results(self, counts: Counts) -> Query:
+        return and_(self.base(counts), self.fitting, self.wanted)
 
-    def fill(self, counted: Counts) -> Query | None:
+    def fill(self, counts: Counts) -> Query | None:
         """Return the query for the partial matches shown below too few results, or None."""
         if not self.request.may_be_filled:
             return None
-        results = self.results(counted)
-        if counted[and_(self.whole, self.fitting)] >= BACKFILL_THRESHOLD:
+        results = self.results(counts)
+        if counts[and_(self.whole, self.fitting)] >= BACKFILL_THRESHOLD:
             return None
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
         having_a_theme = [_match_concept(theme, TEXT) for theme in self.request.themes]
         return and_(or_(self.some, *fitting_something, *having_a_theme), self.scope, self.fitting, not_(results))
 
-    def others(self, counted: Counts) -> Query:
+    def others(self, counts: Counts) -> Query:
         """Match documents that pass the filters but are neither results nor partial matches."""
-        found = [query for query in (self.results(counted), self.fill(counted)) if query]
+        found = [query for query in (self.results(counts), self.fill(counts)) if query]
         return and_(self.scope, self.fitting, *map(not_, found))
 
-    def among(self, counted: Counts) -> dict[str, Query]:
+    def among(self, counts: Counts) -> dict[str, Query]:
         """Return, for each facet, the query over which its codes are counted."""
-        results, left = self.results(counted), self._remaining_fits()
+        results, left = self.results(counts), self._remaining_fits()
         among = {}
         for facet in FACETS:
             among[facet] = results
             if facet in self.having and facet not in CONJUNCTIVE_FACETS:
                 others = [query for other, query in self.having.items() if other != facet]
-                among[facet] = and_(self.base(counted), self.limits, self.wanted, *others)
+                among[facet] = and_(self.base(counts), self.limits, self.wanted, *others)
             elif facet in left:
-                among[facet] = and_(self.base(counted), self.fitting, _all_fitting(left[facet]))
+                among[facet] = and_(self.base(counts), self.fitting, _all_fitting(left[facet]))
         return among
 
     def _remaining_fits(self) -> dict[str, list[Fit]]:
@@ -233,22 +233,22 @@ class RequestQueries:
 
     # Scoring
 
-    def scored(self, among: Query, counted: Counts, *, near: Near | None) -> Query:
+    def scored(self, among: Query, counts: Counts, *, near: Near | None) -> Query:
         """Score `among` by text and soft filters, with a decay by distance from `near`."""
-        parts = [*self._words(counted), *(_boost(fit, counted) for fit in self.fits)]
+        parts = [*self._words(counts), *(_boost(fit, counts) for fit in self.fits)]
         query = Bool(filter=[among], should=parts, minimum_should_match=0)
         query = _multiplied(query, _named_functions("keeping", self._penalties()))
-        if themes := [_scored(theme, counted, theme.weight) for theme in self.request.themes]:
+        if themes := [_scored(theme, counts, theme.weight) for theme in self.request.themes]:
             query = Bool(must=[query], should=themes)
         return _multiplied(
             query, [*_named_functions("standing", _static_boosts()), *([_distance_decay(near)] if near else [])]
         )
 
-    def _words(self, counted: Counts) -> list[Query]:
+    def _words(self, counts: Counts) -> list[Query]:
         asides = [(concept, OPTIONAL_WEIGHT) for concept in self.asides]
-        hints = [_token(token, TEXT, OPTIONAL_WEIGHT * _token_idf(counted, token)) for token in self.hints]
+        hints = [_token(token, TEXT, OPTIONAL_WEIGHT * _token_idf(counts, token)) for token in self.hints]
         concepts = [(concept, concept.weight) for concept in self.concepts]
-        return [*hints, *(_scored(concept, counted, factor) for concept, factor in (*concepts, *asides))]
+        return [*hints, *(_scored(concept, counts, factor) for concept, factor in (*concepts, *asides))]
 
     def _penalties(self) -> list[dict[str, Any]]:
         """Return the score multipliers for unmatched soft filters and missing words."""
@@ -393,32 +393,32 @@ def _scored_variant(counts: Counts, variant: Variant, weight: float) -> Query:
     return MatchPhrase(**{TEXT: {"query": " ".join(variant.tokens), "boost": boost}})
 
 
-def _concept_idf(counted: Counts, concept: Concept) -> float:
+def _concept_idf(counts: Counts, concept: Concept) -> float:
     typed = concept.ways[0]
     if typed.apart and len(typed.tokens) > 1:
-        return _variant_idf(counted, typed)
-    return _idf(counted, counted[_match_concept(concept, TEXT)])
+        return _variant_idf(counts, typed)
+    return _idf(counts, counts[_match_concept(concept, TEXT)])
 
 
-def _variant_idf(counted: Counts, way: Variant) -> float:
-    if way.apart:
-        return sum(_token_idf(counted, token) for token in way.tokens)
-    return _idf(counted, counted[_match_variant(way, TEXT)])
+def _variant_idf(counts: Counts, variant: Variant) -> float:
+    if variant.apart:
+        return sum(_token_idf(counts, token) for token in variant.tokens)
+    return _idf(counts, counts[_match_variant(variant, TEXT)])
 
 
-def _token_idf(counted: Counts, token: str) -> float:
-    return _idf(counted, counted[_token(token, TEXT)])
+def _token_idf(counts: Counts, token: str) -> float:
+    return _idf(counts, counts[_token(token, TEXT)])
 
 
-def _idf(counted: Counts, number: int) -> float:
+def _idf(counts: Counts, number: int) -> float:
     """Return the inverse document frequency, using SQLite's formula."""
-    return max(math.log(max(counted.everything - number + 0.5, 0.5) / (number + 0.5)), 1e-6)
+    return max(math.log(max(counts.everything - number + 0.5, 0.5) / (number + 0.5)), 1e-6)
 
 
-def _boost(fit: Fit, counted: Counts) -> Query:
+def _boost(fit: Fit, counts: Counts) -> Query:
     def constant_score(query: Query) -> Query:
-        number = counted[query]
-        idf = math.log1p(max(counted.everything - number + 0.5, 0.5) / (number + 0.5))
+        number = counts[query]
+        idf = math.log1p(max(counts.everything - number + 0.5, 0.5) / (number + 0.5))
         return Q("constant_score", filter=query, boost=PREFERENCE_WEIGHT * idf)
 
     exclusive = fit.exclusive_match

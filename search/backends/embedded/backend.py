@@ -85,7 +85,7 @@ class _Matches:
     full: Bits  # Documents with all the words.
     whole: Bits  # Top-tier documents: about all the words, and matching every soft filter.
     fits: list[Fit]
-    sought: ConceptMatcher  # Scores the text.
+    matcher: ConceptMatcher  # Scores the text.
     meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
     others: Bits  # Documents that pass the filters but are neither results nor partial matches.
     facets: Mapping[str, tuple[FacetCount, ...]]
@@ -287,15 +287,15 @@ class EmbeddedEngine:
         """Return this thread's connection, reopening it after a fork or if the file was replaced."""
         file = storage.identity(self.path)
         if file is None or getattr(self._threads, "identity", None) != (os.getpid(), file):
-            self._threads.link = storage.connect(self.path)
+            self._threads.db = storage.connect(self.path)
             self._threads.identity = (os.getpid(), storage.identity(self.path))
-        return self._threads.link
+        return self._threads.db
 
 
 class _Evaluation:
     """The sets of documents that pass each part of a request."""
 
-    def __init__(self, link: sqlite3.Connection, columns: Columns, request: SearchRequest) -> None:
+    def __init__(self, db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> None:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         self.scope = columns.alive if self.with_decisions else columns.alive & ~columns.decisions
@@ -305,7 +305,7 @@ class _Evaluation:
                 columns,
                 preferences,
                 said=lambda text: _named_with(columns, text),
-                named=lambda concept: ConceptMatcher(link, columns, [concept]).with_all(naming=True),
+                named=lambda concept: ConceptMatcher(db, columns, [concept]).with_all(naming=True),
                 within=lambda miles: _within(columns, request.near, miles),
             )
 
@@ -318,8 +318,8 @@ class _Evaluation:
         }
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or literal_concepts(request.words)
-        self.sought = ConceptMatcher(
-            link,
+        self.matcher = ConceptMatcher(
+            db,
             columns,
             concepts,
             analysis.query_terms(request.hints),
@@ -328,18 +328,18 @@ class _Evaluation:
             request.verbatim,
         )
         # A document that contains the query verbatim matches, however the query was parsed.
-        self.fits = [fit.also(self.sought.saying_it) for fit in fits_to(request.preferences)]
+        self.fits = [fit.also(self.matcher.saying_it) for fit in fits_to(request.preferences)]
         self.wanted = all_fitting(columns, self.fits)
-        self.full = self.sought.with_all()
+        self.full = self.matcher.with_all()
         # Independent of the filters, so that removing a filter never reduces the results.
-        self.base = self.full if (self.full & self.scope).any() else self.sought.with_some(naming=True)
+        self.base = self.full if (self.full & self.scope).any() else self.matcher.with_some(naming=True)
         self.results = self.base & self.fitting & self.wanted
 
 
 def _find(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _Matches:
     """Return the matching documents and their facet counts."""
     evaluation = _Evaluation(db, columns, request)
-    matcher, fits, results = evaluation.sought, evaluation.fits, evaluation.results
+    matcher, fits, results = evaluation.matcher, evaluation.fits, evaluation.results
     fill = columns.nobody
     # Body-only mentions do not count as enough results to suppress partial matches.
     whole = (
@@ -463,7 +463,7 @@ def _order(
     alphabetical = columns.alphabetical(db)[rows]
     closed = columns.closed[rows]
     tier = _tiers(matches, rows) + closed
-    if request.sort == "az" or not (request.sort == "soonest" or matches.sought or matches.fits or miles is not None):
+    if request.sort == "az" or not (request.sort == "soonest" or matches.matcher or matches.fits or miles is not None):
         return rows[np.lexsort((alphabetical, tier))]
     if request.sort == "soonest":
         return rows[_top_k(tier, columns.seconds_until_next(occurrence_filter(request))[rows], alphabetical, limit)]
@@ -475,7 +475,7 @@ def _order(
         sort_key = np.where(anywhere, -score, far)
         if request.sort == "near":
             return rows[np.lexsort((alphabetical, sort_key, anywhere, tier))]
-        if not (matches.sought or matches.fits):
+        if not (matches.matcher or matches.fits):
             place = _ranks_in_group(tier, sort_key, alphabetical, anywhere)
             return rows[np.lexsort((alphabetical, anywhere, place, tier))]
         closeness = 1 / (1 + far / weights().miles_that_halve)
@@ -500,7 +500,7 @@ def _score(
     columns: Columns, request: SearchRequest, matches: _Matches, rows: NDArray[np.int64], tie: NDArray[np.int64]
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return each row's score before distance decay, and the product of its boosts and penalties."""
-    matcher, static_boost = matches.sought, columns.standing(dates.today())[rows]
+    matcher, static_boost = matches.matcher, columns.standing(dates.today())[rows]
     score, multiplier = matcher.scores(rows), static_boost
     if matches.fits:
         score += preference_boosts(columns, matches.fits, rows)
@@ -561,7 +561,7 @@ def _hits(
             card[1:-1],
             values,
             request=request,
-            matters=window,
+            window=window,
             has_all_words=has[0],
             only_fills=not has[1],
             verdict=embedded_hits.split_preferences(preferences, has[2:]),

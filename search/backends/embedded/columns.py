@@ -79,11 +79,11 @@ class Columns:
             meanings=np.zeros((64, embeddings.width()), np.int8), postings=Postings.empty(),
         )  # fmt: skip
 
-    def updated(self, link: sqlite3.Connection, generation: int, version: int) -> "Columns":
+    def updated(self, db: sqlite3.Connection, generation: int, version: int) -> "Columns":
         """Return a new snapshot with the changes that the connection can see."""
         if generation != self.generation:
             self = Columns.empty()
-        highest = link.execute("SELECT max(row) FROM document").fetchone()[0] or 0
+        highest = db.execute("SELECT max(row) FROM document").fetchone()[0] or 0
         size = max(64, -(-(highest + 1) // 64) * 64)
 
         alive, decisions = self._grown(unpacked(self.alive), size), self._grown(unpacked(self.decisions), size)
@@ -98,7 +98,7 @@ class Columns:
         meanings = np.zeros((size, embeddings.width()), np.int8)
         meanings[: len(self.meanings)] = self.meanings[:size]
         # Stream the rows. Fetching them all would take many times the memory of the result.
-        for change in link.execute(_CHANGED, (self.version,)):
+        for change in db.execute(_CHANGED, (self.version,)):
             (
                 row,
                 kind,
@@ -158,7 +158,7 @@ class Columns:
             decisions=packed(decisions), anywhere=anywhere, closed=closed, minimum_age=minimum, maximum_age=maximum,
             place_row=place_row, place_at=place_at, occurrence_row=occurrence_row, occurrence_day=occurrence_day,
             occurrence_hour=occurrence_hour, occurrence_at=occurrence_at, occurrence_for=occurrence_for, confirmed=confirmed, alike=alike,
-            meanings=meanings, postings=self.postings.updated(link, size, changed, tokens, np.asarray(lengths)),
+            meanings=meanings, postings=self.postings.updated(db, size, changed, tokens, np.asarray(lengths)),
         )  # fmt: skip
 
     @property
@@ -234,22 +234,22 @@ class Columns:
             nearest[rows] = np.minimum.reduceat(miles_apart(self.place_at, point), starts)
         return nearest
 
-    def seconds_until_next(self, matters: OccurrenceFilter) -> NDArray[np.float64]:
+    def seconds_until_next(self, window: OccurrenceFilter) -> NDArray[np.float64]:
         """Return the seconds until each document's next occurrence in the window, or infinity if there is none.
 
         If none starts in the requested part of the day, any start counts: a service that opens at nine may be open
         all afternoon.
         """
-        since = matters.since.timestamp()
+        since = window.since.timestamp()
         upcoming = self.occurrence_at >= since
-        if matters.weekdays:
+        if window.weekdays:
             # Ordinal day 1 is a Monday.
-            upcoming &= np.isin((self.occurrence_day - 1) % 7, [*matters.weekdays])
+            upcoming &= np.isin((self.occurrence_day - 1) % 7, [*window.weekdays])
         at_any_time = self._first_of(upcoming) - since
-        if not matters.parts:
+        if not window.parts:
             return at_any_time
-        upcoming &= np.isin(self.occurrence_hour, matters.hours) & (
-            self.occurrence_day <= (matters.last or date.max).toordinal()
+        upcoming &= np.isin(self.occurrence_hour, window.hours) & (
+            self.occurrence_day <= (window.last or date.max).toordinal()
         )
         at_that_time = self._first_of(upcoming) - since
         return np.where(np.isinf(at_that_time), at_any_time, at_that_time)
@@ -260,11 +260,11 @@ class Columns:
         np.minimum.at(first, self.occurrence_row[occurrences], self.occurrence_at[occurrences])
         return first
 
-    def alphabetical(self, link: sqlite3.Connection) -> NDArray[np.int64]:
+    def alphabetical(self, db: sqlite3.Connection) -> NDArray[np.int64]:
         """Return each document's rank by title and then ID, the final tie-break for every sort."""
         if not self._alphabetical:
             # Fetching one long string is much faster than fetching many rows.
-            [(rows,)] = link.execute(
+            [(rows,)] = db.execute(
                 "SELECT group_concat(row) FROM (SELECT row FROM document ORDER BY sort_title, id)"
             ).fetchall()
             in_order = np.fromstring(rows or "", np.int64, sep=",")

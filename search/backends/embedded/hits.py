@@ -25,7 +25,7 @@ def build_hit(
     many: Sequence[Any],
     *,
     request: SearchRequest,
-    matters: OccurrenceFilter,
+    window: OccurrenceFilter,
     has_all_words: bool,
     only_fills: bool,
     verdict: Verdict,
@@ -37,16 +37,16 @@ def build_hit(
     """
     kind, title, url, summary, reach, confirmed_on, closed = single
     places, starts, card, alike = many
-    place, coming = _where_and_when(places, starts, request, matters)
+    place, coming = _where_and_when(places, starts, request, window)
     if (
         not coming
         and request.sort != "soonest"
         and any(preference.dates and preference.filter != "time" for preference in verdict[0])
     ):
-        coming = matters.begun(starts if not place or place["occurrences"] is None else place["occurrences"])
-    while starts and not coming and (wider := matters.wider()):
-        matters = wider
-        place, coming = _where_and_when(places, starts, request, matters)
+        coming = window.begun(starts if not place or place["occurrences"] is None else place["occurrences"])
+    while starts and not coming and (wider := window.wider()):
+        window = wider
+        place, coming = _where_and_when(places, starts, request, window)
     miles = _miles(place, request.near) if place and request.near and reach == "place" else None
     label, card = (place["label"], card | place["card"]) if place else ("", card)
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None

@@ -32,7 +32,7 @@ class ConceptMatcher:
 
     def __init__(
         self,
-        link: sqlite3.Connection,
+        db: sqlite3.Connection,
         columns: Columns,
         concepts: Sequence[Concept],
         hints: Sequence[str] = (),
@@ -40,7 +40,7 @@ class ConceptMatcher:
         themes: Sequence[Concept] = (),
         verbatim: Variant | None = None,
     ) -> None:
-        self.link = link
+        self.db = db
         self.columns = columns
         self.concepts = concepts
         self.asides = [*(Concept((Variant((hint,)),)) for hint in hints), *asides]
@@ -129,7 +129,7 @@ class ConceptMatcher:
         sql, values = _SCORED, [*weights().texts, _phrase(variant)]
         if len(rows) < _FEW or 2 * len(rows) < count(self._having_way(variant)):
             sql, values = sql + _AMONG, [*values, json.dumps(rows.tolist())]
-        scored = np.array(self.link.execute(sql, values).fetchall(), np.float64).reshape(-1, 2)
+        scored = np.array(self.db.execute(sql, values).fetchall(), np.float64).reshape(-1, 2)
         return self._of_rows(scored[:, 0].astype(np.int64), scored[:, 1], rows)
 
     def _scored_token(self, token: str, rows: NDArray[np.int64]) -> NDArray[np.float64]:
@@ -147,26 +147,28 @@ class ConceptMatcher:
         return of_all[rows]
 
     def _having_concept(self, concept: Concept, naming: bool = False) -> Bits:
-        return reduce(np.bitwise_or, [self._having_way(way, naming) for way in concept.ways])
+        return reduce(np.bitwise_or, [self._having_way(variant, naming) for variant in concept.ways])
 
     def _surely_having(self, concept: Concept, naming: bool) -> Bits:
-        return reduce(np.bitwise_or, [self._having_way(way, naming or way.is_loose) for way in concept.ways])
+        return reduce(
+            np.bitwise_or, [self._having_way(variant, naming or variant.is_loose) for variant in concept.ways]
+        )
 
-    def _having_way(self, way: Variant, naming: bool = False) -> Bits:
-        if (way, naming) not in self._having:
-            self._having[way, naming] = (
-                having_all(self.columns, way.tokens, naming=naming)
-                if way.apart or len(way.tokens) == 1
-                else self._having_phrase(way, naming)
+    def _having_way(self, variant: Variant, naming: bool = False) -> Bits:
+        if (variant, naming) not in self._having:
+            self._having[variant, naming] = (
+                having_all(self.columns, variant.tokens, naming=naming)
+                if variant.apart or len(variant.tokens) == 1
+                else self._having_phrase(variant, naming)
             )
-        return self._having[way, naming]
+        return self._having[variant, naming]
 
-    def _having_phrase(self, way: Variant, naming: bool) -> Bits:
-        if not having_all(self.columns, way.tokens, naming=naming).any():
+    def _having_phrase(self, variant: Variant, naming: bool) -> Bits:
+        if not having_all(self.columns, variant.tokens, naming=naming).any():
             return self.columns.nobody
-        query = f"{_NAMING} : ({_phrase(way)})" if naming else _phrase(way)
+        query = f"{_NAMING} : ({_phrase(variant)})" if naming else _phrase(variant)
         # Fetching one long string is much faster than fetching many rows.
-        rows = self.link.execute("SELECT group_concat(rowid) FROM text WHERE text MATCH ?", (query,)).fetchone()[0]
+        rows = self.db.execute("SELECT group_concat(rowid) FROM text WHERE text MATCH ?", (query,)).fetchone()[0]
         return row_bits(np.fromstring(rows or "", np.int64, sep=","), self.columns.size)
 
     def _concept_idf(self, concept: Concept) -> float:
@@ -176,11 +178,11 @@ class ConceptMatcher:
             return self._variant_idf(typed)
         return idf(count(self._having_concept(concept)), self.documents)
 
-    def _variant_idf(self, way: Variant) -> float:
-        if way.apart:
-            frequencies = (len(self.columns.postings.of(token).rows) for token in way.tokens)
+    def _variant_idf(self, variant: Variant) -> float:
+        if variant.apart:
+            frequencies = (len(self.columns.postings.of(token).rows) for token in variant.tokens)
             return sum(idf(number, self.documents) for number in frequencies)
-        return idf(count(self._having_way(way)), self.documents)
+        return idf(count(self._having_way(variant)), self.documents)
 
 
 def having_all(columns: Columns, tokens: Iterable[str], *, naming: bool = False) -> Bits:
@@ -191,6 +193,6 @@ def having_all(columns: Columns, tokens: Iterable[str], *, naming: bool = False)
     return having
 
 
-def _phrase(way: Variant) -> str:
+def _phrase(variant: Variant) -> str:
     """An FTS5 query. Tokens hold letters and digits only, so quoting them is enough."""
-    return f'"{" ".join(way.tokens)}"'
+    return f'"{" ".join(variant.tokens)}"'

@@ -108,7 +108,7 @@ class Postings:
 
     def updated(
         self,
-        link: sqlite3.Connection,
+        db: sqlite3.Connection,
         size: int,
         changed: NDArray[np.int64],
         kept: bytearray,
@@ -119,7 +119,7 @@ class Postings:
         `kept` holds their concatenated stored postings, and `lengths` the bytes of each (0 for a deleted document).
         """
         known = max(self.settled.tokens, self.lately.tokens)
-        unknown = dict(link.execute("SELECT token, number FROM token WHERE number >= ?", (known,)))
+        unknown = dict(db.execute("SELECT token, number FROM token WHERE number >= ?", (known,)))
         numbers = self.numbers | unknown if unknown else self.numbers
         new = np.frombuffer(kept, POSTING_DTYPE)
         new_rows = np.repeat(changed.astype(np.int32), lengths // POSTING_DTYPE.itemsize)

@@ -109,15 +109,15 @@ def discard(path: Path, file: tuple[int, int] | None) -> None:
 
 
 @contextmanager
-def write_transaction(link: sqlite3.Connection) -> Iterator[None]:
+def write_transaction(db: sqlite3.Connection) -> Iterator[None]:
     """Run a write transaction. Concurrent writers wait."""
-    link.execute("BEGIN IMMEDIATE")
+    db.execute("BEGIN IMMEDIATE")
     try:
         yield
     except BaseException:
-        link.execute("ROLLBACK")
+        db.execute("ROLLBACK")
         raise
-    link.execute("COMMIT")
+    db.execute("COMMIT")
 
 
 @dataclass(slots=True)
@@ -130,56 +130,56 @@ class WriteCache:
 
 
 def put(
-    link: sqlite3.Connection,
+    db: sqlite3.Connection,
     source: str,
     documents: Iterable[SearchDocument],
     known: WriteCache | None = None,
 ) -> None:
     """Add or replace documents. Call inside `write_transaction`, and reuse `known` between calls."""
-    version = next_version(link)
+    version = next_version(db)
     known = known or WriteCache()
     for document in documents:
         words = [analysis.plain(text) for text in texts(document)]
         tokens = [list(map(analysis.stem, text)) for text in words]
-        numbers = _token_numbers(link, {token for text in tokens for token in text}, known.tokens)
+        numbers = _token_numbers(db, {token for text in tokens for token in text}, known.tokens)
         encoded = postings.encode_postings([numbers[token] for token in text] for text in tokens)
         embedding = embeddings.embed_document(document)
-        [(row,)] = link.execute(_UPSERT, (*_values(source, document), version, 0, encoded, embedding)).fetchall()
-        link.execute("DELETE FROM text WHERE rowid = ?", (row,))
-        link.execute(
+        [(row,)] = db.execute(_UPSERT, (*_values(source, document), version, 0, encoded, embedding)).fetchall()
+        db.execute("DELETE FROM text WHERE rowid = ?", (row,))
+        db.execute(
             "INSERT INTO text (rowid, title, other_names, terms, body) VALUES (?, ?, ?, ?, ?)",
             (row, *map(" ".join, tokens)),
         )
-        link.execute("DELETE FROM name WHERE rowid = ?", (row,))
-        link.execute("INSERT INTO name (rowid, words) VALUES (?, ?)", (row, " ".join(words[0])))
-        _store_words(link, known, *words)
+        db.execute("DELETE FROM name WHERE rowid = ?", (row,))
+        db.execute("INSERT INTO name (rowid, words) VALUES (?, ?)", (row, " ".join(words[0])))
+        _store_words(db, known, *words)
 
 
-def remove(link: sqlite3.Connection, source: str, ids: Iterable[str]) -> None:
+def remove(db: sqlite3.Connection, source: str, ids: Iterable[str]) -> None:
     """Mark documents as deleted, leaving tombstones for readers. Call inside `write_transaction`."""
-    version = next_version(link)
+    version = next_version(db)
     for document_id in ids:
-        gone = link.execute(
+        gone = db.execute(
             "UPDATE document SET gone = 1, fingerprint = '', tokens = x'', changed = ? WHERE id = ? AND source = ? RETURNING row",
             (version, document_id, source),
         ).fetchall()
-        link.executemany("DELETE FROM text WHERE rowid = ?", gone)
-        link.executemany("DELETE FROM name WHERE rowid = ?", gone)
+        db.executemany("DELETE FROM text WHERE rowid = ?", gone)
+        db.executemany("DELETE FROM name WHERE rowid = ?", gone)
 
 
-def settled(link: sqlite3.Connection) -> set[str]:
+def settled(db: sqlite3.Connection) -> set[str]:
     """Return the keys of the outbox entries that this index has processed."""
-    return {note for (note,) in link.execute("SELECT note FROM settled")}
+    return {note for (note,) in db.execute("SELECT note FROM settled")}
 
 
-def settle(link: sqlite3.Connection, notes: Iterable[str]) -> None:
+def settle(db: sqlite3.Connection, notes: Iterable[str]) -> None:
     """Record outbox entries as processed, and prune expired records. Reprocessing an entry is harmless.
 
     Call inside `write_transaction`, after writing the entries' changes.
     """
     now = int(time.time())
-    link.executemany("INSERT OR REPLACE INTO settled (note, at) VALUES (?, ?)", ((note, now) for note in notes))
-    link.execute("DELETE FROM settled WHERE at < ?", (now - PROCESSED_RETENTION_SECONDS,))
+    db.executemany("INSERT OR REPLACE INTO settled (note, at) VALUES (?, ?)", ((note, now) for note in notes))
+    db.execute("DELETE FROM settled WHERE at < ?", (now - PROCESSED_RETENTION_SECONDS,))
 
 
 def next_version(db: sqlite3.Connection) -> int:

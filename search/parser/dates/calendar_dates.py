@@ -77,28 +77,28 @@ _PART_OF = re.compile(
 _LEADING = frozenset({"in", "of", "the", "during"})
 
 
-def find_dates(reading: TokenStream, today: date) -> DateMatches:
+def find_dates(stream: TokenStream, today: date) -> DateMatches:
     """Yield each unconsumed span that names dates, with its dates. The caller must consume each before the next."""
     for finder in (_by_name, _by_counting, _numeric_dates, _day_of_month, _next, _relative, _in_a_month):
-        yield from finder(reading, today)
+        yield from finder(stream, today)
 
 
-def find_invalid_dates(reading: TokenStream, today: date) -> Iterator[Span]:
+def find_invalid_dates(stream: TokenStream, today: date) -> Iterator[Span]:
     """Consume and yield dates that are invalid ("31 february") or past."""
-    for match, span in reading.find(NUMERIC_DATE):
+    for match, span in stream.find(NUMERIC_DATE):
         if not _parse_numeric(match, today):
-            reading.take(span)
+            stream.take(span)
             yield span
 
 
-def part_of(reading: TokenStream, span: Span, first: date, last: date, today: date) -> tuple[Span, Dates]:
+def part_of(stream: TokenStream, span: Span, first: date, last: date, today: date) -> tuple[Span, Dates]:
     """Narrow a month or holiday to the part that the preceding words select ("the first week of").
 
     Return the extended span and its dates. If that part is over, return the whole period.
     """
-    name = next(at for at in range(span.first, span.end) if reading.words[at] not in {*_LEADING, *_THIRDS})
-    match = _PART_OF.search(reading.before(name))
-    if match and reading.is_free(whole := Span(min(span.first, name - match[0].count(" ")), span.end)):
+    name = next(at for at in range(span.first, span.end) if stream.words[at] not in {*_LEADING, *_THIRDS})
+    match = _PART_OF.search(stream.before(name))
+    if match and stream.is_free(whole := Span(min(span.first, name - match[0].count(" ")), span.end)):
         picked = [day for day in _picked(match, days_of(((first, last),))) if day >= today]
         if picked:
             return whole, ((picked[0], picked[-1]),)
@@ -123,30 +123,30 @@ def _picked(match: re.Match[str], days: list[date]) -> list[date]:
     return [day for at in (starts[-1:] if nth < 0 else starts[nth - 1 : nth]) for day in days[at : at + len(named)]]
 
 
-def _by_name(reading: TokenStream, today: date) -> DateMatches:
-    for _, span in reading.find(_NEW_YEAR):
+def _by_name(stream: TokenStream, today: date) -> DateMatches:
+    for _, span in stream.find(_NEW_YEAR):
         yield span, ((date(today.year, 12, 27), date(today.year, 12, 31)),)
-    for match, span in reading.find(_NAMED):
+    for match, span in stream.find(_NAMED):
         yield span, _single_days(named_day(match["name"], today))
-    for match, span in reading.find(_BANK_HOLIDAY):
+    for match, span in stream.find(_BANK_HOLIDAY):
         holidays = [day for day in bank_holidays(today) if not match["part"] or day.weekday() == MONDAY]
         before = 2 * DAY if "week" in match[0] else timedelta()
         ranges = tuple((max(day - before, today), day) for day in holidays)
         yield span, ranges if match["all"] or match["each"] else ranges[:1]
 
 
-def _by_counting(reading: TokenStream, today: date) -> DateMatches:
+def _by_counting(stream: TokenStream, today: date) -> DateMatches:
     """Match dates such as "the last Friday of the month" and "a week on Saturday"."""
-    for match, span in reading.find(_MONTHLY):
+    for match, span in stream.find(_MONTHLY):
         months = (_month_after(today, step) for step in range(MONTHS_AHEAD + 1))
         days = (nth_weekday(on.year, on.month, weekdays.number(match["day"]), _NTHS[match["nth"]]) for on in months)
         yield span, _single_days(*[day for day in days if day >= today][:MONTHS_AHEAD])
-    for match, span in reading.find(_WEEK_ON):
+    for match, span in stream.find(_WEEK_ON):
         yield span, _single_days(_next_weekday(weekdays.number(match["day"]), today) + WEEK)
 
 
-def _numeric_dates(reading: TokenStream, today: date) -> DateMatches:
-    for match, span in reading.find(NUMERIC_DATE):
+def _numeric_dates(stream: TokenStream, today: date) -> DateMatches:
+    for match, span in stream.find(NUMERIC_DATE):
         if ranges := _parse_numeric(match, today):
             yield span, ranges
 
@@ -177,18 +177,18 @@ def _calendar_day(text: str, month_otherwise: str, since: date) -> date | None:
     return None
 
 
-def _day_of_month(reading: TokenStream, today: date) -> DateMatches:
+def _day_of_month(stream: TokenStream, today: date) -> DateMatches:
     """Match "Saturday the 9th" as the next ninth that is a Saturday."""
-    for match, span in reading.find(_DAY_OF_MONTH):
+    for match, span in stream.find(_DAY_OF_MONTH):
         named = weekdays.named(match["weekday"] or "") or DAYS
         coming = days_of(((today, _month_after(today, MONTHS_AHEAD + 1) - DAY),))
         if matching := [day for day in coming if day.day == int(match["day"]) and DAYS[day.weekday()] in named]:
             yield span, _single_days(matching[0])
 
 
-def _next(reading: TokenStream, today: date) -> DateMatches:
+def _next(stream: TokenStream, today: date) -> DateMatches:
     """Match "this Saturday or Sunday", "next weekend" and "the weekend after next"."""
-    for match, span in reading.find(_NEXT):
+    for match, span in stream.find(_NEXT):
         what = match["what"] or match["after"]
         if what.startswith("week"):
             first, length = _monday(today) + SATURDAY * DAY, DAY
@@ -204,8 +204,8 @@ def _next(reading: TokenStream, today: date) -> DateMatches:
         yield span, tuple(sorted([*((start, start + length) for start in starts), *_single_days(*others)]))
 
 
-def _relative(reading: TokenStream, today: date) -> DateMatches:
-    for match, span in reading.find(_RELATIVE):
+def _relative(stream: TokenStream, today: date) -> DateMatches:
+    for match, span in stream.find(_RELATIVE):
         if match["unit"] == "month":
             step = int(match["which"] == "next")
             first, last = _month_after(today, step), _month_after(today, step + 1) - DAY
@@ -215,15 +215,15 @@ def _relative(reading: TokenStream, today: date) -> DateMatches:
             last = first + WEEK - DAY
         else:
             first = last = today + (0 if match["today"] else 2 if match["after"] else 1) * DAY
-        span, [(first, last)] = part_of(reading, span, first, last, today)
+        span, [(first, last)] = part_of(stream, span, first, last, today)
         yield span, ((max(first, today), last),)
 
 
-def _in_a_month(reading: TokenStream, today: date) -> DateMatches:
-    for match, span in reading.find(_IN_A_MONTH):
+def _in_a_month(stream: TokenStream, today: date) -> DateMatches:
+    for match, span in stream.find(_IN_A_MONTH):
         firsts = [_month_after(today, (_month_number(name) - today.month) % 12) for name in match.groups() if name]
         (first, last), *other = [(first, _month_after(first, 1) - DAY) for first in firsts]
-        span, picked = part_of(reading, span, first, last, today)
+        span, picked = part_of(stream, span, first, last, today)
         yield span, tuple((max(first, today), last) for first, last in (*picked, *other))
 
 

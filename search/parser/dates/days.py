@@ -122,33 +122,33 @@ class When:
     refused: bool = False
 
 
-def find_days(reading: TokenStream, *, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
+def find_days(stream: TokenStream, *, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
     """Consume and yield every weekday, part of the day, date and holiday in the query."""
-    for match, _ in reading.find(_HAPPENED):
-        reading.take(reading.span_of(match, match.lastgroup or 0))
-    if not _CARE.search(" ".join(reading.words)):
-        for match, _ in reading.find(_WORKING):
-            reading.take(reading.span_of(match, "days"))
-    yield from _consume(reading, _negations(reading))
-    yield from _consume(reading, _dates(reading, today))
-    yield from _consume(reading, _holidays(reading, today, breaks))
-    yield from _consume(reading, _weekends(reading))
-    yield from _consume(reading, _days(reading))
-    yield from _consume(reading, _parts_of_day(reading))
+    for match, _ in stream.find(_HAPPENED):
+        stream.take(stream.span_of(match, match.lastgroup or 0))
+    if not _CARE.search(" ".join(stream.words)):
+        for match, _ in stream.find(_WORKING):
+            stream.take(stream.span_of(match, "days"))
+    yield from _consume(stream, _negations(stream))
+    yield from _consume(stream, _dates(stream, today))
+    yield from _consume(stream, _holidays(stream, today, breaks))
+    yield from _consume(stream, _weekends(stream))
+    yield from _consume(stream, _days(stream))
+    yield from _consume(stream, _parts_of_day(stream))
 
 
-def intersect(said: Iterable[When], reading: TokenStream) -> list[When]:
+def intersect(mentions: Iterable[When], stream: TokenStream) -> list[When]:
     """Narrow weekdays by date ranges ("Saturday next week"), and all days by negations ("weekdays except Monday")."""
-    said = list(said)
-    said = [when for when in said if not _is_holiday_theme(when, said, reading)]
-    excluded = {code for when in said if when.filter == "day" and when.refused for code in when.codes}
-    any_week = [when for when in said if when.filter == "day" and not (when.refused or when.dates)]
+    mentions = list(mentions)
+    mentions = [when for when in mentions if not _is_holiday_theme(when, mentions, stream)]
+    excluded = {code for when in mentions if when.filter == "day" and when.refused for code in when.codes}
+    any_week = [when for when in mentions if when.filter == "day" and not (when.refused or when.dates)]
     ranges = [
-        when for when in said if any_week and _is_long_range(when) and not _is_alternative(reading, when, any_week)
+        when for when in mentions if any_week and _is_long_range(when) and not _is_alternative(stream, when, any_week)
     ]
     within = tuple(pair for when in ranges for pair in when.dates)
     narrowed = []
-    for when in said:
+    for when in mentions:
         if when.filter != "day" or when.refused:
             narrowed.append(when)
         elif when in any_week and (restricted := _only_on(replace(when, dates=within), set(when.codes) - excluded)):
@@ -158,25 +158,25 @@ def intersect(said: Iterable[When], reading: TokenStream) -> list[When]:
     return narrowed
 
 
-def find_frequencies(reading: TokenStream) -> tuple[str, ...]:
+def find_frequencies(stream: TokenStream) -> tuple[str, ...]:
     """Return the `rhythm` codes (fortnightly, monthly) in the query, including in consumed words."""
-    text = " ".join(reading.words)
+    text = " ".join(stream.words)
     return tuple(code for code, pattern in _FREQUENCIES.items() if pattern.search(text))
 
 
-def days_in_listing(reading: TokenStream) -> tuple[str, ...]:
+def days_in_listing(stream: TokenStream) -> tuple[str, ...]:
     """Return the weekdays that a listing's sentence names, or none if it negates any."""
-    if _NEGATED_DAYS.search(reading.line):
+    if _NEGATED_DAYS.search(stream.line):
         return ()
-    named = [weekdays.named(match["days"]) for match in _PLAIN.finditer(reading.line)]
-    named += [WEEKEND for _ in _PLAIN_WEEKENDS.finditer(reading.line)]
+    named = [weekdays.named(match["days"]) for match in _PLAIN.finditer(stream.line)]
+    named += [WEEKEND for _ in _PLAIN_WEEKENDS.finditer(stream.line)]
     return tuple(dict.fromkeys(day for days_named in named for day in days_named))
 
 
-def _is_holiday_theme(when: When, mentions: Sequence[When], reading: TokenStream) -> bool:
+def _is_holiday_theme(when: When, mentions: Sequence[When], stream: TokenStream) -> bool:
     """Return whether a holiday contains none of the requested dates, as in "christmas events this weekend" in term."""
     dated = [other for other in mentions if other.filter == "day" and other.dates]
-    if not (when.filter == "season" and when.dates and dated) or _is_alternative(reading, when, dated):
+    if not (when.filter == "season" and when.dates and dated) or _is_alternative(stream, when, dated):
         return False
     return set(days_of(when.dates)).isdisjoint(day for other in dated for day in days_of(other.dates))
 
@@ -186,10 +186,10 @@ def _is_long_range(when: When) -> bool:
     return len(weekdays_of(when.dates)) > len(WEEKEND)
 
 
-def _is_alternative(reading: TokenStream, when: When, others: Sequence[When]) -> bool:
+def _is_alternative(stream: TokenStream, when: When, others: Sequence[When]) -> bool:
     """Return whether "or" or "and" joins it to one of the `others`, as in "Saturdays or half term"."""
     gaps = ((min(when.span.end, other.span.end), max(when.span.first, other.span.first)) for other in others)
-    return any(reading.words[first:end][:1] in (["or"], ["and"]) for first, end in gaps)
+    return any(stream.words[first:end][:1] in (["or"], ["and"]) for first, end in gaps)
 
 
 def _only_on(when: When, codes: set[str]) -> When | None:
@@ -207,20 +207,20 @@ def _on(span: Span, any_of: Dates) -> When:
     return When("day", span, weekdays_of(any_of), any_of)
 
 
-def _consume(reading: TokenStream, matches: Iterator[When]) -> Iterator[When]:
+def _consume(stream: TokenStream, matches: Iterator[When]) -> Iterator[When]:
     """Consume the matches and apply negation.
 
     A negated weekday or part of the day becomes an exclusion ("not mornings or sundays"). A negated date or holiday
     ("not half term") is dropped.
     """
     for part in matches:
-        if waived := with_need_not(reading, part.span):
-            reading.take(waived)
+        if waived := with_need_not(stream, part.span):
+            stream.take(waived)
             continue
-        negated = part.span if part.refused else with_not(reading, part.span) or with_no_good(reading, part.span)
-        reading.take(negated or part.span)
+        negated = part.span if part.refused else with_not(stream, part.span) or with_no_good(stream, part.span)
+        stream.take(negated or part.span)
         if part.refused:
-            reading.refused_before.add(part.span.end)
+            stream.refused_before.add(part.span.end)
             yield part
         elif negated is None:
             yield part
@@ -228,35 +228,35 @@ def _consume(reading: TokenStream, matches: Iterator[When]) -> Iterator[When]:
             yield replace(part, span=negated, refused=True)
 
 
-def _negations(reading: TokenStream) -> Iterator[When]:
-    for match, span in reading.find(_NEGATED_DAYS):
+def _negations(stream: TokenStream) -> Iterator[When]:
+    for match, span in stream.find(_NEGATED_DAYS):
         yield When("day", span, weekdays.named(match["days"]), refused=True)
-    for match, span in reading.find(_NEGATED_PARTS):
+    for match, span in stream.find(_NEGATED_PARTS):
         part = {"late": "evening", "early": "morning", "night": "evening"}.get(
             match["part"].rstrip("s"), match["part"].rstrip("s")
         )
         yield When("time", span, (part,), refused=True)
 
 
-def _dates(reading: TokenStream, today: date) -> Iterator[When]:
-    for match, span in reading.find(_PART_OF_TODAY):
+def _dates(stream: TokenStream, today: date) -> Iterator[When]:
+    for match, span in stream.find(_PART_OF_TODAY):
         yield _on(span, ((today, today),))
         yield When("time", span, (match["part"] or "evening",))
-    for _, span in reading.find(_NOW):
+    for _, span in stream.find(_NOW):
         yield _on(span, ((today, today),))
-    for span, ranges in find_dates(reading, today):
+    for span, ranges in find_dates(stream, today):
         yield _on(span, ranges)
 
 
-def _holidays(reading: TokenStream, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
-    for _, span in reading.find(_NOT_TERM):
+def _holidays(stream: TokenStream, today: date, breaks: Sequence[SchoolBreak]) -> Iterator[When]:
+    for _, span in stream.find(_NOT_TERM):
         yield When("season", span, ("school_holidays",))
-    for _, span in reading.find(_NOT_HOLIDAYS):
+    for _, span in stream.find(_NOT_HOLIDAYS):
         yield When("season", span, ("term_time",))
-    for match, span in reading.find(_HOLIDAY):
+    for match, span in stream.find(_HOLIDAY):
         name = _holiday_name(match)
         whole = named_break(name, breaks, today) if name else None
-        span, ranges = part_of(reading, span, whole.first, whole.last, today) if whole else (span, ())
+        span, ranges = part_of(stream, span, whole.first, whole.last, today) if whole else (span, ())
         yield When("season", span, ("school_holidays",), ranges)
 
 
@@ -279,19 +279,19 @@ def _holiday_name(match: re.Match[str]) -> str:
     )
 
 
-def _weekends(reading: TokenStream) -> Iterator[When]:
-    for match, span in reading.find(_WEEKENDS):
+def _weekends(stream: TokenStream) -> Iterator[When]:
+    for match, span in stream.find(_WEEKENDS):
         yield When("day", span, WEEKEND if match["end"] else WEEKDAYS)
 
 
-def _parts_of_day(reading: TokenStream) -> Iterator[When]:
-    for span, codes in parts_of_day(reading):
-        if span.first in reading.refused_before and reading.words[span.first] not in ("in", "during", "after"):
-            reading.take(span)  # "Not saturday mornings" does not ask for mornings.
+def _parts_of_day(stream: TokenStream) -> Iterator[When]:
+    for span, codes in parts_of_day(stream):
+        if span.first in stream.refused_before and stream.words[span.first] not in ("in", "during", "after"):
+            stream.take(span)  # "Not saturday mornings" does not ask for mornings.
         else:
             yield When("time", span, codes)
 
 
-def _days(reading: TokenStream) -> Iterator[When]:
-    for match, span in reading.find(_DAYS):
+def _days(stream: TokenStream) -> Iterator[When]:
+    for match, span in stream.find(_DAYS):
         yield When("day", span, weekdays.named(match[0]))

@@ -44,16 +44,16 @@ def parse_hours(text: str) -> tuple[time, time] | None:
     return (time.min, SCHOOL_DAY[0]) if "before" in text and "school" in text else None
 
 
-def parts_of_day(reading: TokenStream) -> Iterator[tuple[Span, tuple[str, ...]]]:
+def parts_of_day(stream: TokenStream) -> Iterator[tuple[Span, tuple[str, ...]]]:
     """Yield each part of the day with its "time" codes. "Night" counts only after a day, which is already consumed."""
     for codes, pattern in _PARTS:
-        for _, span in reading.find(pattern):
+        for _, span in stream.find(pattern):
             yield span, codes
 
 
-def clock_times(reading: TokenStream) -> Iterator[Span]:
+def clock_times(stream: TokenStream) -> Iterator[Span]:
     """Yield the clock times that should be ignored."""
-    for _, span in reading.find(_BY_THE_CLOCK):
+    for _, span in stream.find(_BY_THE_CLOCK):
         yield span
-    for match, _ in reading.find(_HOURS_OF_A_DAY):
-        yield reading.span_of(match, "hours")
+    for match, _ in stream.find(_HOURS_OF_A_DAY):
+        yield stream.span_of(match, "hours")

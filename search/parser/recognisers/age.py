@@ -131,9 +131,9 @@ class Ages:
         return f"Age {self.value.replace('-', ' to ')}"
 
 
-def find_ages(reading: TokenStream) -> Iterator[Ages]:
+def find_ages(stream: TokenStream) -> Iterator[Ages]:
     """Consume and yield every age in the query. A negated age ("not for babies") yields the remaining range."""
-    _consume_non_ages(reading)
+    _consume_non_ages(stream)
     spans: list[Span] = []
     negated: list[Ages] = []
     for finder in (
@@ -147,9 +147,9 @@ def find_ages(reading: TokenStream) -> Iterator[Ages]:
         _ranges,
         _explicit,
     ):
-        for age in finder(reading):
-            negation, waived = with_not(reading, age.span), with_need_not(reading, age.span)
-            reading.take(negation or waived or age.span)
+        for age in finder(stream):
+            negation, waived = with_not(stream, age.span), with_need_not(stream, age.span)
+            stream.take(negation or waived or age.span)
             if negation:
                 negated.append(replace(age, span=negation))
             elif not waived:
@@ -157,20 +157,20 @@ def find_ages(reading: TokenStream) -> Iterator[Ages]:
                 yield age
     if not spans:
         yield from _complement(negated)
-    for age in list(_bare(reading)):
-        if negation := with_not(reading, age.span):
-            reading.take(negation)
-        elif not spans or _continues_list(reading, spans, age.span):
-            reading.take(age.span)
+    for age in list(_bare(stream)):
+        if negation := with_not(stream, age.span):
+            stream.take(negation)
+        elif not spans or _continues_list(stream, spans, age.span):
+            stream.take(age.span)
             if spans:
                 spans.append(age.span)
             yield age
 
 
-def find_birth_dates(reading: TokenStream, today: date) -> Iterator[Ages]:
+def find_birth_dates(stream: TokenStream, today: date) -> Iterator[Ages]:
     """Consume dates of birth and yield the ages at `today`. A year alone gives a range of two ages."""
-    for match, span in reading.find(_BORN):
-        reading.take(span)
+    for match, span in stream.find(_BORN):
+        stream.take(span)
         years = today.year - int(match["year"])
         if match["month"]:
             month = 1 + [name[:3] for name in MONTHS].index(match["month"])
@@ -181,11 +181,11 @@ def find_birth_dates(reading: TokenStream, today: date) -> Iterator[Ages]:
             yield Ages(span, lowest, highest)
 
 
-def find_invalid_ages(reading: TokenStream) -> Iterator[tuple[str, Span]]:
+def find_invalid_ages(stream: TokenStream) -> Iterator[tuple[str, Span]]:
     """Consume and yield impossible ages, as typed."""
-    for match, span in reading.find(_INVALID):
+    for match, span in stream.find(_INVALID):
         if int((match[1] or match[2])[:9]) > MAX_AGE:
-            reading.take(span)
+            stream.take(span)
             yield match[1] or match[2], span
 
 
@@ -200,10 +200,10 @@ _LIFE = [(re.compile(rf"\b(?:{pattern})\b"), low, high) for pattern, low, high i
 _SERVICE_NAMES = re.compile(r"\bbaby (?:clinic|sitt)|\bteenage pregnan")
 
 
-def _consume_non_ages(reading: TokenStream) -> None:
+def _consume_non_ages(stream: TokenStream) -> None:
     for pattern in (_COMPARED, _NOT_THE_CHILDS):
-        for other, _ in reading.find(pattern):
-            reading.take(reading.span_of(other, other.lastgroup or 0))
+        for other, _ in stream.find(pattern):
+            stream.take(stream.span_of(other, other.lastgroup or 0))
 
 
 def _complement(negated: list[Ages]) -> Iterator[Ages]:
@@ -215,66 +215,66 @@ def _complement(negated: list[Ages]) -> Iterator[Ages]:
         yield Ages(old.span, 0, old.lowest - 1)
 
 
-def _stages_of_life(reading: TokenStream) -> Iterator[Ages]:
+def _stages_of_life(stream: TokenStream) -> Iterator[Ages]:
     for pattern, low, high in _LIFE:
-        for match, span in reading.find(pattern):
-            if not _SERVICE_NAMES.match(reading.line, match.start()):
+        for match, span in stream.find(pattern):
+            if not _SERVICE_NAMES.match(stream.line, match.start()):
                 yield Ages(span, low, high, counted=True)
 
 
-def _school_years(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_YEAR):
+def _school_years(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_YEAR):
         year = _number(match["year"] or match["y"] or match["yr"])
         if 1 <= year <= 14:
             yield Ages(span, year + 4, year + 5, counted=True)
-    for match, span in reading.find(_STAGE):
+    for match, span in stream.find(_STAGE):
         yield Ages(span, *_STAGES[int(match["stage"])], counted=True)
 
 
-def _whole_years(reading: TokenStream) -> Iterator[Ages]:
+def _whole_years(stream: TokenStream) -> Iterator[Ages]:
     for pattern in (_AND_A_BIT, _DEAR, _BIRTHDAY):
-        for match, span in reading.find(pattern):
+        for match, span in stream.find(pattern):
             if (age := _number(match["years"])) <= MAX_IMPLICIT_AGE:
                 yield Ages(span, age, age)
 
 
-def _months(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_WEEKS):
+def _months(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_WEEKS):
         age = round(_number(match["weeks"]) / 52, 2)
         yield Ages(span, age, age)
-    for match, span in reading.find(_MONTHS):
+    for match, span in stream.find(_MONTHS):
         age = round(_number(match["months"] or match["mo"]) / 12, 2)
         if age < 6:
             yield Ages(span, age, age)
 
 
-def _limits(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_UNDER):
+def _limits(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_UNDER):
         limit = _PLURALS.get(match["s"]) or _number(match["s"])
         if 0 < limit <= MAX_IMPLICIT_AGE:
             yield Ages(span, 0, limit - 1)
-    for match, span in reading.find(_OVER):
+    for match, span in stream.find(_OVER):
         limit = _number(match["over"] or match["plus"] or match["and"])
         if limit <= MAX_IMPLICIT_AGE:
             yield Ages(span, limit, max(limit, MAX_IMPLICIT_AGE))
 
 
-def _turning(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_TURNING):
+def _turning(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_TURNING):
         age = _number(match["age"])
         if 1 <= age <= MAX_AGE:
             yield Ages(span, age, age, counted=True)
 
 
-def _still(reading: TokenStream) -> Iterator[Ages]:
-    for match, _ in reading.find(_STILL):
+def _still(stream: TokenStream) -> Iterator[Ages]:
+    for match, _ in stream.find(_STILL):
         age = _number(match["age"])
         if 1 <= age <= MAX_IMPLICIT_AGE:
-            yield Ages(reading.span_of(match, "age"), age, age)
+            yield Ages(stream.span_of(match, "age"), age, age)
 
 
-def _ranges(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_RANGE):
+def _ranges(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_RANGE):
         low, high = _number(match["low"] or match["from"]), _number(match["high"] or match["until"])
         # "Between 5 and 7" is a range; "aged 5 and 7" are two children.
         if low <= high <= MAX_IMPLICIT_AGE and not (
@@ -283,8 +283,8 @@ def _ranges(reading: TokenStream) -> Iterator[Ages]:
             yield Ages(span, low, high)
 
 
-def _explicit(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_EXPLICIT):
+def _explicit(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_EXPLICIT):
         numbers = [
             match[name]
             for name in ("aged", "aged_too", "old", "old_too", "also", "years", "also_olds", "olds", "digits")
@@ -292,29 +292,29 @@ def _explicit(reading: TokenStream) -> Iterator[Ages]:
         limit = MAX_IMPLICIT_AGE if match["old"] else MAX_AGE
         for age in (_number(number) for number in numbers if number):
             if age <= limit:
-                yield Ages(_from_number(reading, span, match["person"]), age, age)
+                yield Ages(_from_number(stream, span, match["person"]), age, age)
 
 
-def _bare(reading: TokenStream) -> Iterator[Ages]:
-    for match, span in reading.find(_BARE):
+def _bare(stream: TokenStream) -> Iterator[Ages]:
+    for match, span in stream.find(_BARE):
         both = [int(match["one"]), *([int(match["two"])] if match["two"] else [])]
         if all(1 <= age <= MAX_IMPLICIT_AGE for age in both):
             for age in both:
                 yield Ages(span, age, age)
 
 
-def _continues_list(reading: TokenStream, spans: list[Span], number: Span) -> bool:
+def _continues_list(stream: TokenStream, spans: list[Span], number: Span) -> bool:
     """Return whether a bare number continues a list of ages ("girls 4, 7 and 9").
 
     Once an age is given, other bare numbers are not ages: "shes 5 and up from 2 every night".
     """
     first = number.first
-    while first and reading.words[first - 1] in ("and", "or", "a"):
+    while first and stream.words[first - 1] in ("and", "or", "a"):
         first -= 1
     return any(span.end == first for span in spans)
 
 
-def _from_number(reading: TokenStream, span: Span, person: str | None) -> Span:
+def _from_number(stream: TokenStream, span: Span, person: str | None) -> Span:
     """Return the span without the word for the person, which may be a search term ("girls")."""
     skip = len(person.split()) if person else 0
     return Span(min(span.first + skip, span.end - 1), span.end)

@@ -61,17 +61,17 @@ class Cost:
     code: str
 
 
-def find_costs(reading: TokenStream) -> Iterator[Cost]:
+def find_costs(stream: TokenStream) -> Iterator[Cost]:
     """Consume every cost in the query, and yield those that are not negated ("not free")."""
     for code, pattern in (("carer_free", _CARER), ("free", _FREE), ("under_10", _CHEAP)):
-        for _, span in reading.find(pattern):
-            if consume_if_affirmed(reading, span):
+        for _, span in stream.find(pattern):
+            if consume_if_affirmed(stream, span):
                 yield Cost(span, code)
-    for match, span in reading.find(_UNDER):
-        reading.take(span)
+    for match, span in stream.find(_UNDER):
+        stream.take(span)
         code = _code(match["sum"])
         # An amount by itself may be a benefit or a debt.
-        if (code or match[0] != match["sum"]) and not is_narrative(reading, span):
+        if (code or match[0] != match["sum"]) and not is_narrative(stream, span):
             yield Cost(span, code)
 
 
@@ -86,8 +86,8 @@ def _code(text: str) -> str:
     return "under_5" if amount <= 5 else "under_10" if amount <= 10 else ""
 
 
-def price(reading: TokenStream) -> tuple[str, ...]:
+def price(stream: TokenStream) -> tuple[str, ...]:
     """Return the `cost` codes for a sentence of a listing."""
-    if sums := [float(amount) for amount in _PRICE.findall(reading.line) if float(amount)]:
+    if sums := [float(amount) for amount in _PRICE.findall(stream.line) if float(amount)]:
         return tuple(code for code, limit in (("under_5", 5), ("under_10", 10)) if min(sums) < limit)
-    return ("free", "under_5", "under_10") if _FREE_IN_LISTING.search(reading.line) else ()
+    return ("free", "under_5", "under_10") if _FREE_IN_LISTING.search(stream.line) else ()

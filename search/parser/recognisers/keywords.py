@@ -34,19 +34,19 @@ _AUDIENCES = frozenset({"girls", "boys"})
 _POSSESSIVES = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
 
 
-def extract_keywords(so_far: ParserState) -> list[str]:
+def extract_keywords(state: ParserState) -> list[str]:
     """Return the required search terms. If there would be no terms and no filters, use all the remaining words."""
-    left, typed = so_far.reading.left(), so_far.reading.words
-    in_phrase = {at for span in so_far.thesaurus_phrases() for at in range(span.first, span.end)}
-    for _, span in so_far.reading.find(_DURATION):
+    left, typed = state.stream.left(), state.stream.words
+    in_phrase = {at for span in state.thesaurus_phrases() for at in range(span.first, span.end)}
+    for _, span in state.stream.find(_DURATION):
         if in_phrase.isdisjoint(range(span.first, span.end)):
-            so_far.reading.take(span)
-    _demote_context(so_far, in_phrase)
-    _just_diagnosed(so_far)
-    for match in list(vocabulary.stop_phrases().find(so_far.reading)):
+            state.stream.take(span)
+    _demote_context(state, in_phrase)
+    _just_diagnosed(state)
+    for match in list(vocabulary.stop_phrases().find(state.stream)):
         if in_phrase.isdisjoint(range(match.span.first, match.span.end)):
-            so_far.reading.take(match.span)
-    content = [at for at in so_far.reading.left() if at in in_phrase or typed[at] not in stop_words()]
+            state.stream.take(match.span)
+    content = [at for at in state.stream.left() if at in in_phrase or typed[at] not in stop_words()]
     specific = [at for at in content if at in in_phrase or stem(typed[at]) not in vocabulary.generic_words()]
     # Format words and unparsed numbers ("5 of us") are optional terms.
     optional = {
@@ -55,52 +55,50 @@ def extract_keywords(so_far: ParserState) -> list[str]:
         if at not in in_phrase and (typed[at].isdecimal() or stem(typed[at]) in vocabulary.form_words())
     }
     needed = [typed[at] for at in specific if at not in optional]
-    so_far.hints += [typed[at] for at in content if at in optional or _is_audience(so_far.reading, at)]
-    _recognise_topic(so_far, needed)
-    if not needed and not any(part.preference for part in so_far.parts):
-        needed, so_far.hints = so_far.hints or [typed[at] for at in content or left], []
+    state.hints += [typed[at] for at in content if at in optional or _is_audience(state.stream, at)]
+    _recognise_topic(state, needed)
+    if not needed and not any(part.preference for part in state.parts):
+        needed, state.hints = state.hints or [typed[at] for at in content or left], []
     return needed
 
 
-def _is_audience(reading: TokenStream, at: int) -> bool:
+def _is_audience(stream: TokenStream, at: int) -> bool:
     """Return whether the word names an audience ("girls group"), not the family's children ("my two girls")."""
-    words = reading.words
+    words = stream.words
     return words[at] in _AUDIENCES and not (at and (words[at - 1] in _POSSESSIVES or words[at - 1].isdecimal()))
 
 
-def _demote_context(so_far: ParserState, in_phrase: set[int]) -> None:
+def _demote_context(state: ParserState, in_phrase: set[int]) -> None:
     """Make context words optional. They become the search terms only if nothing else remains."""
     for pattern in (_AT_WORK, _CIRCUMSTANCE, _PURPOSE):
-        for _, span in list(so_far.reading.find(pattern)):
-            positions = [
-                at for at in range(span.first, span.end) if at in so_far.reading.left() and at not in in_phrase
-            ]
+        for _, span in list(state.stream.find(pattern)):
+            positions = [at for at in range(span.first, span.end) if at in state.stream.left() and at not in in_phrase]
             for at in positions:
-                if _is_content_word(so_far.reading, at):
-                    so_far.hints.append(so_far.reading.words[at])
-                so_far.reading.take(Span(at, at + 1))
+                if _is_content_word(state.stream, at):
+                    state.hints.append(state.stream.words[at])
+                state.stream.take(Span(at, at + 1))
 
 
-def _just_diagnosed(so_far: ParserState) -> None:
+def _just_diagnosed(state: ParserState) -> None:
     """Make "just diagnosed" optional next to a need, so that a deaf baby does not match a post-diagnosis autism
     course.
     """
-    if any(part.filter == "need" for part in so_far.parts):
-        for _, span in so_far.reading.find(_JUST_DIAGNOSED):
-            so_far.count(span)
-            so_far.reading.take(span)
+    if any(part.filter == "need" for part in state.parts):
+        for _, span in state.stream.find(_JUST_DIAGNOSED):
+            state.count(span)
+            state.stream.take(span)
 
 
-def _is_content_word(reading: TokenStream, at: int) -> bool:
-    word = reading.words[at]
+def _is_content_word(stream: TokenStream, at: int) -> bool:
+    word = stream.words[at]
     return word not in stop_words() and stem(word) not in vocabulary.generic_words()
 
 
-def _recognise_topic(so_far: ParserState, needed: Iterable[str]) -> None:
+def _recognise_topic(state: ParserState, needed: Iterable[str]) -> None:
     """Add a topic filter if the topic's name is the only search term."""
     stems = tuple(stem(word) for words in needed for word in words.split())
-    meaning = vocabulary.names("topic", so_far.knowledge.terms.get("topic", ())).whole(stems)
+    meaning = vocabulary.names("topic", state.knowledge.terms.get("topic", ())).whole(stems)
     if meaning and stems:
-        at = [at for at in so_far.reading.left() if stem(so_far.reading.words[at]) in stems]
+        at = [at for at in state.stream.left() if stem(state.stream.words[at]) in stems]
         if at:
-            so_far.prefer("topic", meaning.codes, Span(at[0], at[-1] + 1))
+            state.prefer("topic", meaning.codes, Span(at[0], at[-1] + 1))

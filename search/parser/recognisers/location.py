@@ -46,9 +46,9 @@ class Radius:
     certain: bool = True
 
 
-def find_radii(reading: TokenStream) -> Iterator[Radius]:
+def find_radii(stream: TokenStream) -> Iterator[Radius]:
     """Yield each distance in the unconsumed words. The caller consumes what it uses."""
-    for match, span in reading.find(_MILES):
+    for match, span in stream.find(_MILES):
         number = match["miles"]
         miles = _NUMBERS[number] if number in _NUMBERS else float(number)
         if match["km"]:
@@ -56,7 +56,7 @@ def find_radii(reading: TokenStream) -> Iterator[Radius]:
         if miles:
             yield Radius(span, miles, certain=bool(match["at_most"] or match["or_less"]))
     for miles, pattern in _IN_WORDS:
-        for _, span in reading.find(pattern):
+        for _, span in stream.find(pattern):
             yield Radius(span, miles)
 
 
@@ -68,92 +68,90 @@ _BEFORE_A_PLACE = frozenset(
 _LEADING_TO_A_PLACE = _BEFORE_A_PLACE | {"the", "of", "next", "area"}
 
 
-def read_places(so_far: ParserState) -> None:
+def read_places(state: ParserState) -> None:
     """Recognise the first place and the search radius, and add a note for each unknown postcode."""
-    places = so_far.knowledge.places(so_far.reading.words)
-    measured_from = _read_radius(so_far, [named.span for named in places])
+    places = state.knowledge.places(state.stream.words)
+    measured_from = _read_radius(state, [named.span for named in places])
     for named in places:
-        span = _with_preposition(so_far.reading, named.span)
-        if not so_far.reading.is_free(span):
+        span = _with_preposition(state.stream, named.span)
+        if not state.stream.is_free(span):
             continue
-        typed = so_far.reading.typed(named.span)
+        typed = state.stream.typed(named.span)
         is_measured_from = named.span in measured_from
         has_preposition = span != named.span or is_measured_from
-        if not (named.certain or has_preposition) or _MOVED_FROM.search(so_far.reading.before(named.span.first)):
+        if not (named.certain or has_preposition) or _MOVED_FROM.search(state.stream.before(named.span.first)):
             continue
-        if not is_measured_from and (negated := with_not(so_far.reading, span)):
-            so_far.reading.take(negated)
-            so_far.notes.append(Note("near", f"We cannot leave out “{typed}”. Tell us where you want to be near."))
+        if not is_measured_from and (negated := with_not(state.stream, span)):
+            state.stream.take(negated)
+            state.notes.append(Note("near", f"We cannot leave out “{typed}”. Tell us where you want to be near."))
             continue
         if named.near is None:
-            so_far.reading.take(span)
-            so_far.notes.append(Note("near", f"We do not know the postcode “{typed}”. Check it, or try a place name."))
+            state.stream.take(span)
+            state.notes.append(Note("near", f"We do not know the postcode “{typed}”. Check it, or try a place name."))
         elif (
-            typed.lower() == so_far.knowledge.area.lower()
-            and "near" not in so_far.reading.words
-            and not is_measured_from
+            typed.lower() == state.knowledge.area.lower() and "near" not in state.stream.words and not is_measured_from
         ):
-            so_far.count(named.span)
-            so_far.reading.take(span)
-        elif has_preposition or so_far.is_wanted("near", named.near.label):
-            so_far.reading.take(span)
-            if any(part.near for part in so_far.parts):
-                so_far.count(named.span)
-            elif so_far.is_wanted("near", named.near.label):
-                so_far.add("near", named.near.label, span, f"Near {named.near.label}", near=named.near)
-    _near_me(so_far)
+            state.count(named.span)
+            state.stream.take(span)
+        elif has_preposition or state.is_wanted("near", named.near.label):
+            state.stream.take(span)
+            if any(part.near for part in state.parts):
+                state.count(named.span)
+            elif state.is_wanted("near", named.near.label):
+                state.add("near", named.near.label, span, f"Near {named.near.label}", near=named.near)
+    _near_me(state)
 
 
-def note_unknown_place(so_far: ParserState) -> None:
+def note_unknown_place(state: ParserState) -> None:
     """Add a note if the query ends with an unknown place."""
-    if (match := _NEAR_SOMEWHERE.search(so_far.reading.line)) and not _is_a_word(so_far, match[1]):
-        so_far.notes.append(
+    if (match := _NEAR_SOMEWHERE.search(state.stream.line)) and not _is_a_word(state, match[1]):
+        state.notes.append(
             Note("near", f"We do not know the place “{match[1]}”. Try a postcode or another place name.")
         )
 
 
-def has_location(so_far: ParserState) -> bool:
+def has_location(state: ParserState) -> bool:
     """Return whether the query names a place, even one that is unknown or that the user has removed."""
-    is_named = any(part.near for part in so_far.parts) or any(note.parameter == "near" for note in so_far.notes)
-    return is_named or any(key.startswith("near:") for key in so_far.knowledge.without)
+    is_named = any(part.near for part in state.parts) or any(note.parameter == "near" for note in state.notes)
+    return is_named or any(key.startswith("near:") for key in state.knowledge.without)
 
 
-def _is_a_word(so_far: ParserState, word: str) -> bool:
-    return stem(word) in common_stems() or so_far.knowledge.is_a_saying(word)
+def _is_a_word(state: ParserState, word: str) -> bool:
+    return stem(word) in common_stems() or state.knowledge.is_a_saying(word)
 
 
-def _read_radius(so_far: ParserState, places: list[Span]) -> list[Span]:
+def _read_radius(state: ParserState, places: list[Span]) -> list[Span]:
     """Recognise the search radius, and return the `places` that it is measured from."""
     measured_from = []
-    for radius in list(find_radii(so_far.reading)):
+    for radius in list(find_radii(state.stream)):
         adjacent = [place for place in places if place.first == radius.span.end or place.end == radius.span.first]
-        if not (radius.certain or adjacent) or not so_far.reading.is_free(radius.span):
+        if not (radius.certain or adjacent) or not state.stream.is_free(radius.span):
             continue
         measured_from += adjacent
-        so_far.reading.take(radius.span)
-        so_far.asks_where = True
-        if so_far.is_wanted("miles", value := f"{radius.miles:g}"):
+        state.stream.take(radius.span)
+        state.asks_where = True
+        if state.is_wanted("miles", value := f"{radius.miles:g}"):
             name = f"Within {value} mile{'' if radius.miles == 1 else 's'}"
-            so_far.add("miles", value, radius.span, name, preference=Preference("miles", within=radius.miles))
+            state.add("miles", value, radius.span, name, preference=Preference("miles", within=radius.miles))
     return measured_from
 
 
-def _near_me(so_far: ParserState) -> None:
-    words = so_far.reading.words
-    for at in so_far.reading.left():
+def _near_me(state: ParserState) -> None:
+    words = state.stream.words
+    for at in state.stream.left():
         after = words[at + 1 : at + 2]
         if words[at] in ("nearby", "locally") or (
             words[at] in ("near", "around") and after and after[0] in ("me", "us", "here", "home", "by")
         ):
-            so_far.asks_where = True
-            so_far.reading.take(Span(at, at + (1 if words[at] in ("nearby", "locally") else 2)))
+            state.asks_where = True
+            state.stream.take(Span(at, at + (1 if words[at] in ("nearby", "locally") else 2)))
 
 
-def _with_preposition(reading: TokenStream, span: Span) -> Span:
+def _with_preposition(stream: TokenStream, span: Span) -> Span:
     """Extend a place's span over a preceding "near the" or "close to"."""
     first, lead = span.first, span.first
-    words = reading.words
-    while lead and words[lead - 1] in _LEADING_TO_A_PLACE and reading.is_free(Span(lead - 1, lead)):
+    words = stream.words
+    while lead and words[lead - 1] in _LEADING_TO_A_PLACE and stream.is_free(Span(lead - 1, lead)):
         lead -= 1
         if words[lead] in _BEFORE_A_PLACE:
             first = lead

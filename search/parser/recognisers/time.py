@@ -36,36 +36,36 @@ _SCHEME = re.compile(r"play ?schemes?")
 _SELECTORS = frozenset({"first", "second", "third", "fourth", "last", "next", "other", "every", "open", "now"})
 
 
-def read_days(so_far: ParserState) -> None:
+def read_days(state: ParserState) -> None:
     """Recognise days, dates and times, and add a note for each invalid date."""
-    for _, span in list(so_far.reading.find(_FESTIVAL_EVENT)):
-        so_far.count(span)
-        so_far.reading.take(span)
-    for span in calendar_dates.find_invalid_dates(so_far.reading, so_far.knowledge.today):
-        so_far.notes.append(Note("day", f"We could not use the date “{so_far.reading.typed(span)}”."))
-    mentions = list(find_days(so_far.reading, today=so_far.knowledge.today, breaks=so_far.knowledge.breaks))
-    mentions = [when for when in mentions if when.refused or not is_narrative(so_far.reading, when.span)]
+    for _, span in list(state.stream.find(_FESTIVAL_EVENT)):
+        state.count(span)
+        state.stream.take(span)
+    for span in calendar_dates.find_invalid_dates(state.stream, state.knowledge.today):
+        state.notes.append(Note("day", f"We could not use the date “{state.stream.typed(span)}”."))
+    mentions = list(find_days(state.stream, today=state.knowledge.today, breaks=state.knowledge.breaks))
+    mentions = [when for when in mentions if when.refused or not is_narrative(state.stream, when.span)]
     for when in mentions:
-        if _SCHEME.fullmatch(" ".join(so_far.reading.words[when.span.first : when.span.end])):
-            so_far.asides.append(" ".join(so_far.reading.words[when.span.first : when.span.end]))
-        elif not when.refused and all(so_far.is_wanted(when.filter, code) for code in when.codes):
+        if _SCHEME.fullmatch(" ".join(state.stream.words[when.span.first : when.span.end])):
+            state.asides.append(" ".join(state.stream.words[when.span.first : when.span.end]))
+        elif not when.refused and all(state.is_wanted(when.filter, code) for code in when.codes):
             # The words may also be in a title: "Sunday gymnastics", "Easter camp".
-            so_far.count(when.span, but=_SELECTORS)
-    for when in intersect((when for when in mentions if _is_enabled(so_far, when)), so_far.reading):
-        so_far.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
+            state.count(when.span, but=_SELECTORS)
+    for when in intersect((when for when in mentions if _is_enabled(state, when)), state.stream):
+        state.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 
 
-def note_waiting(so_far: ParserState) -> None:
+def note_waiting(state: ParserState) -> None:
     """Drop "short wait" from a longer query and add a note, because those words would match long waits."""
-    for _, span in so_far.reading.find(_NO_WAIT):
-        if len(so_far.reading.left()) > span.end - span.first:
-            so_far.reading.take(span)
-            so_far.notes.append(
+    for _, span in state.stream.find(_NO_WAIT):
+        if len(state.stream.left()) > span.end - span.first:
+            state.stream.take(span)
+            state.notes.append(
                 Note("q", "We cannot look for a short wait. Where we know of a wait, the result says so.")
             )
 
 
-def with_hours(parts: list[Part], so_far: ParserState) -> list[Part]:
+def with_hours(parts: list[Part], state: ParserState) -> list[Part]:
     """Add exact hours and the requested days to the time-of-day parts.
 
     Hours are added when they are narrower than the codes ("after 4"), or when there are only a few dates: a club
@@ -74,7 +74,7 @@ def with_hours(parts: list[Part], so_far: ParserState) -> list[Part]:
     affirmed = [part for part in parts if part.preference and not part.preference.refused]
     on_dates = next((part.preference.dates for part in affirmed if part.filter == "day" and part.preference), ())
     on_dates = on_dates if len(days_of(on_dates)) <= MAX_DAYS_WITH_HOURS else ()
-    exact = {part: parse_hours(_part_text(so_far.reading, part)) for part in affirmed if part.filter == "time"}
+    exact = {part: parse_hours(_part_text(state.stream, part)) for part in affirmed if part.filter == "time"}
     hours = [
         [time_range] if time_range else [DAY_PARTS[code] for code in (part.value, *part.also)]
         for part, time_range in exact.items()
@@ -90,24 +90,24 @@ def with_hours(parts: list[Part], so_far: ParserState) -> list[Part]:
             )
         if part.preference and part.filter == "day" and len(days_of(on_dates)) == 1 and _NOW.search(part.text):
             return replace(
-                part, name="Open now", preference=replace(part.preference, hours=(_now_range(so_far.knowledge),))
+                part, name="Open now", preference=replace(part.preference, hours=(_now_range(state.knowledge),))
             )
         return part
 
     return list(map(timed, parts))
 
 
-def weak_preferences(wishes: Sequence[Preference], reading: TokenStream) -> list[Preference]:
+def weak_preferences(wishes: Sequence[Preference], stream: TokenStream) -> list[Preference]:
     """Return the ranking-only preferences for the exact day-and-time slot and the frequency."""
     codes_by_facet = {
         "slot": slots(codes_of(wishes, "day"), codes_of(wishes, "time")),
-        "rhythm": find_frequencies(reading),
+        "rhythm": find_frequencies(stream),
     }
     return [Preference(facet, codes, weak=True) for facet, codes in codes_by_facet.items() if codes]
 
 
-def _part_text(reading: TokenStream, part: Part) -> str:
-    return " ".join(reading.words[part.span.first : part.span.end])
+def _part_text(stream: TokenStream, part: Part) -> str:
+    return " ".join(stream.words[part.span.first : part.span.end])
 
 
 def _now_range(knowledge: ParserContext) -> tuple[time, time]:
@@ -116,8 +116,8 @@ def _now_range(knowledge: ParserContext) -> tuple[time, time]:
     return knowledge.time_of_day, soon.time() if soon.date() == knowledge.today else time.max
 
 
-def _is_enabled(so_far: ParserState, when: When) -> bool:
+def _is_enabled(state: ParserState, when: When) -> bool:
     """Return False for a negation or season that the user has removed, so that it narrows nothing else."""
     is_narrowing = when.refused or when.filter == "season"
     prefix = NEGATION_PREFIX if when.refused else ""
-    return not is_narrowing or any(so_far.is_wanted(when.filter, prefix + code) for code in when.codes[:1])
+    return not is_narrowing or any(state.is_wanted(when.filter, prefix + code) for code in when.codes[:1])

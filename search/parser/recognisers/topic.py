@@ -75,85 +75,84 @@ _HEAD_NOUNS = frozenset({
 _WHO_IS_COPED_WITH = _ARTICLES | {"him", "them", "this", "it", "life", "things", "everything", "being"}
 
 
-def read_phrases(so_far: ParserState, *, before_names: bool) -> None:
+def read_phrases(state: ParserState, *, before_names: bool) -> None:
     """Recognise the parser phrases. Listing types such as "club" are matched after need names, and the rest before."""
-    for match in list(vocabulary.phrase_meanings().find(so_far.reading)):
+    for match in list(vocabulary.phrase_meanings().find(state.stream)):
         is_kind = match.meaning.filter == "kind"
         # "Transport to nursery" and "club for special school pupils" are not searches for a school.
-        if is_kind == before_names or _is_in_long_phrase(so_far, match.span):
+        if is_kind == before_names or _is_in_long_phrase(state, match.span):
             continue
         if not (
-            is_kind
-            and (_is_context_only(so_far.reading, match.span) or _describes_difficulty(so_far.reading, match.span))
+            is_kind and (_is_context_only(state.stream, match.span) or _describes_difficulty(state.stream, match.span))
         ):
-            _apply_meaning(so_far, match.span, match.meaning)
+            _apply_meaning(state, match.span, match.meaning)
 
 
-def read_names(so_far: ParserState) -> None:
+def read_names(state: ParserState) -> None:
     """Recognise needs, access features and languages by their names and aliases."""
     for facet in vocabulary.NAMED_FACETS:
-        terms = so_far.knowledge.terms.get(facet, ())
-        for match in list(vocabulary.names(facet, terms).find(so_far.reading)):
-            if _is_somebody_elses_worry(so_far.reading, match.span):
-                so_far.reading.take(match.span)
-            elif not _is_part_of_a_verb(so_far.reading, match.span):
-                _apply_meaning(so_far, match.span, match.meaning)
+        terms = state.knowledge.terms.get(facet, ())
+        for match in list(vocabulary.names(facet, terms).find(state.stream)):
+            if _is_somebody_elses_worry(state.stream, match.span):
+                state.stream.take(match.span)
+            elif not _is_part_of_a_verb(state.stream, match.span):
+                _apply_meaning(state, match.span, match.meaning)
 
 
-def read_abbreviations(so_far: ParserState) -> None:
+def read_abbreviations(state: ParserState) -> None:
     """Expand abbreviations in context, unless the user has removed the expansion."""
-    old = [part.preference.ages[1] for part in so_far.parts if part.preference and part.preference.ages]
-    for span, meaning in reversed(list(vocabulary.expansions(so_far.reading, old))):
-        if so_far.is_wanted(MEANING, meaning):
-            typed = so_far.reading.typed(span)
-            so_far.add(MEANING, meaning, span, f"{typed} as “{meaning}”")
-            so_far.reading.substitute(span.first, meaning)
+    old = [part.preference.ages[1] for part in state.parts if part.preference and part.preference.ages]
+    for span, meaning in reversed(list(vocabulary.expansions(state.stream, old))):
+        if state.is_wanted(MEANING, meaning):
+            typed = state.stream.typed(span)
+            state.add(MEANING, meaning, span, f"{typed} as “{meaning}”")
+            state.stream.substitute(span.first, meaning)
 
 
-def read_negations(so_far: ParserState) -> None:
+def read_negations(state: ParserState) -> None:
     """Recognise negated terms. The object of "instead of" becomes an optional term."""
-    for _, span in so_far.reading.find(_INSTEAD):
-        so_far.count(span)
-        so_far.reading.take(span)
-    for term, span in list(find_negations(so_far.reading)):
-        _negate(so_far, term, span)
+    for _, span in state.stream.find(_INSTEAD):
+        state.count(span)
+        state.stream.take(span)
+    for term, span in list(find_negations(state.stream)):
+        _negate(state, term, span)
 
 
-def read_whats_on(so_far: ParserState) -> None:
+def read_whats_on(state: ParserState) -> None:
     """Treat "what's on" as a search for things to do."""
-    for _, span in so_far.reading.find(_WHATS_ON):
+    for _, span in state.stream.find(_WHATS_ON):
         # A date may have consumed the "on".
-        if _ON.match(so_far.reading.after(span.end)):
-            so_far.prefer("kind", so_far.known("kind", HAPPENING), span, name="Things to do")
+        if _ON.match(state.stream.after(span.end)):
+            state.prefer("kind", state.known("kind", HAPPENING), span, name="Things to do")
 
 
-def _is_in_long_phrase(so_far: ParserState, span: Span) -> bool:
+def _is_in_long_phrase(state: ParserState, span: Span) -> bool:
     return any(
-        phrase.first <= span.first and span.end <= phrase.end and phrase != span for phrase in so_far.long_phrases
+        phrase.first <= span.first and span.end <= phrase.end and phrase != span for phrase in state.long_phrases
     )
 
 
-def _describes_difficulty(reading: TokenStream, span: Span) -> bool:
+def _describes_difficulty(stream: TokenStream, span: Span) -> bool:
     """Return whether the phrase is "cannot cope with" something such as crowds, which is not a cry for help."""
-    after = reading.words[span.end : span.end + 2]
+    after = stream.words[span.end : span.end + 2]
     return len(after) == 2 and after[0] == "with" and after[1] not in _WHO_IS_COPED_WITH
 
 
-def _is_context_only(reading: TokenStream, span: Span) -> bool:
-    before = [word for word in reading.words[max(0, span.first - 2) : span.first] if word not in _ARTICLES]
-    after = reading.words[span.end : span.end + 1]
+def _is_context_only(stream: TokenStream, span: Span) -> bool:
+    before = [word for word in stream.words[max(0, span.first - 2) : span.first] if word not in _ARTICLES]
+    after = stream.words[span.end : span.end + 1]
     return bool(before and before[-1] in _PREPOSITIONS) or bool(after and after[0] in _HEAD_NOUNS)
 
 
-def _is_somebody_elses_worry(reading: TokenStream, span: Span) -> bool:
-    return _WORRIED.issuperset(reading.words[span.first : span.end]) and bool(
-        _SOMEBODY_ELSE_IS.search(reading.before(span.first))
+def _is_somebody_elses_worry(stream: TokenStream, span: Span) -> bool:
+    return _WORRIED.issuperset(stream.words[span.first : span.end]) and bool(
+        _SOMEBODY_ELSE_IS.search(stream.before(span.first))
     )
 
 
-def _is_part_of_a_verb(reading: TokenStream, span: Span) -> bool:
+def _is_part_of_a_verb(stream: TokenStream, span: Span) -> bool:
     """Return whether "down" or "hearing" is not a need here: "turned down", "sick of hearing that"."""
-    words = reading.words
+    words = stream.words
     before, after = words[max(0, span.first - 1) : span.first], words[span.end : span.end + 1]
     if words[span.first : span.end] == ["hearing"]:
         return not {*before, *after}.isdisjoint(_HEARD) or (
@@ -162,114 +161,114 @@ def _is_part_of_a_verb(reading: TokenStream, span: Span) -> bool:
     return words[span.first : span.end] == ["down"] and not (before and before[0] in _HAS)
 
 
-def _apply_meaning(so_far: ParserState, span: Span, meaning: vocabulary.Meaning) -> None:
-    codes = so_far.known(meaning.filter, meaning.codes)
-    if not codes or not so_far.reading.is_free(span) or _is_search_object(so_far.reading, span, meaning):
+def _apply_meaning(state: ParserState, span: Span, meaning: vocabulary.Meaning) -> None:
+    codes = state.known(meaning.filter, meaning.codes)
+    if not codes or not state.stream.is_free(span) or _is_search_object(state.stream, span, meaning):
         return
     # "A non autistic brother" may want a siblings' group or any other, so add no filter.
-    if so_far.reading.words[span.first - 1 : span.first] == ["non"]:
-        so_far.reading.take(Span(span.first - 1, span.end))
+    if state.stream.words[span.first - 1 : span.first] == ["non"]:
+        state.stream.take(Span(span.first - 1, span.end))
         return
-    if whole := _negation_span(so_far.reading, meaning.filter, span):
+    if whole := _negation_span(state.stream, meaning.filter, span):
         # Not needing a hoist does not exclude venues that have one.
         if meaning.filter != "access":
-            so_far.prefer(meaning.filter, codes, whole, refused=True)
-        so_far.reading.take(whole)
+            state.prefer(meaning.filter, codes, whole, refused=True)
+        state.stream.take(whole)
         return
     # "Not just autism" still includes autism.
-    if meaning.filter != "need" and (whole := with_need_not(so_far.reading, span)):
-        so_far.reading.take(whole)
+    if meaning.filter != "need" and (whole := with_need_not(state.stream, span)):
+        state.stream.take(whole)
         return
-    if meaning.filter == "need" and _WONDERING.search(so_far.reading.before(span.first)):
-        so_far.asides.append("assessment")
-    if _is_descriptive(so_far.reading, span, meaning):
+    if meaning.filter == "need" and _WONDERING.search(state.stream.before(span.first)):
+        state.asides.append("assessment")
+    if _is_descriptive(state.stream, span, meaning):
         return
-    text = " ".join(_content_words(so_far, span))
+    text = " ".join(_content_words(state, span))
     if meaning.counted and meaning.filter in TEXT_FACETS:
-        text = _full_name(so_far, meaning.filter, codes[0], text)
-        so_far.asides.append(text)
+        text = _full_name(state, meaning.filter, codes[0], text)
+        state.asides.append(text)
     elif meaning.counted:
-        so_far.count(span)
-    whole = _with_speaking(so_far.reading, span) if meaning.filter == "language" else span
-    so_far.prefer(meaning.filter, codes, whole, words=text if meaning.counted else "")
-    so_far.reading.take(whole)
+        state.count(span)
+    whole = _with_speaking(state.stream, span) if meaning.filter == "language" else span
+    state.prefer(meaning.filter, codes, whole, words=text if meaning.counted else "")
+    state.stream.take(whole)
 
 
-def _is_descriptive(reading: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
+def _is_descriptive(stream: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
     """Return whether the phrase describes how or where something happened, instead of requesting it."""
-    if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(reading.before(span.first)):
+    if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(stream.before(span.first)):
         return True
-    return meaning.filter in ("delivery", "carer") and is_narrative(reading, span)
+    return meaning.filter in ("delivery", "carer") and is_narrative(stream, span)
 
 
-def _negation_span(reading: TokenStream, facet: str, span: Span) -> Span | None:
+def _negation_span(stream: TokenStream, facet: str, span: Span) -> Span | None:
     """Return the span including its negation, or None if it is not negated."""
     if facet == "need":
-        return _negated_need(reading, span)
+        return _negated_need(stream, span)
     if facet == "delivery":
-        return negated_delivery(reading, span) or with_no_good(reading, span)
-    return with_not(reading, span) if facet in ("kind", "access") else None
+        return negated_delivery(stream, span) or with_no_good(stream, span)
+    return with_not(stream, span) if facet in ("kind", "access") else None
 
 
-def _is_search_object(reading: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
+def _is_search_object(stream: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
     """Return whether the term is itself being sought: "borrow a wheelchair", "sign language classes"."""
     if meaning.filter not in ("access", "language"):
         return False
-    after = reading.after(span.end)
-    return bool(_ACQUIRE_BEFORE.search(reading.before(span.first)) or _ACQUIRE_AFTER.match(after))
+    after = stream.after(span.end)
+    return bool(_ACQUIRE_BEFORE.search(stream.before(span.first)) or _ACQUIRE_AFTER.match(after))
 
 
-def _with_speaking(reading: TokenStream, language: Span) -> Span:
+def _with_speaking(stream: TokenStream, language: Span) -> Span:
     """Extend a language's span over "speaking" or "speaks"."""
-    words, first, end = reading.words, language.first, language.end
-    if words[end : end + 1] and words[end] in _SPOKEN and reading.is_free(Span(end, end + 1)):
+    words, first, end = stream.words, language.first, language.end
+    if words[end : end + 1] and words[end] in _SPOKEN and stream.is_free(Span(end, end + 1)):
         end += 1
-    if first and words[first - 1] in _SPEAKS and reading.is_free(Span(first - 1, first)):
+    if first and words[first - 1] in _SPEAKS and stream.is_free(Span(first - 1, first)):
         first -= 1
     return Span(first, end)
 
 
-def _negated_need(reading: TokenStream, need: Span) -> Span | None:
+def _negated_need(stream: TokenStream, need: Span) -> Span | None:
     """Return the span that denies a need ("he isnt autistic"), or None."""
-    if reading.words[need.end : need.end + 1] and reading.words[need.end] in _NOT_YET:
+    if stream.words[need.end : need.end + 1] and stream.words[need.end] in _NOT_YET:
         return None
-    if reading.words[need.first : need.end] in (["hearing"], ["hear"], ["seeing"], ["see"]):
+    if stream.words[need.first : need.end] in (["hearing"], ["hear"], ["seeing"], ["see"]):
         return None  # "Not hearing" is the need itself.
-    if ruled_out := _RULED_OUT.match(reading.after(need.end)):
+    if ruled_out := _RULED_OUT.match(stream.after(need.end)):
         return Span(need.first, need.end + ruled_out[0].count(" "))
-    before = reading.before(need.first)
+    before = stream.before(need.first)
     match = _HAS_NOT.search(before)
     whole = Span(before[: match.start()].count(" "), need.end) if match else None
-    return whole if whole and reading.is_free(whole) else None
+    return whole if whole and stream.is_free(whole) else None
 
 
-def _full_name(so_far: ParserState, facet: str, code: str, text: str) -> str:
+def _full_name(state: ParserState, facet: str, code: str, text: str) -> str:
     """Expand part of a term's name to the whole, since "downs" alone stems to "down". Names that are lists are not
     used.
     """
-    name = so_far.knowledge.name_of(facet, code)
+    name = state.knowledge.name_of(facet, code)
     if "," in name or " and " in name or not set(tokens(text)) < set(tokens(name)):
         return text
     return name
 
 
-def _negate(so_far: ParserState, term: Span, span: Span) -> None:
+def _negate(state: ParserState, term: Span, span: Span) -> None:
     """Add a negated preference: by code for a listing type such as "club", and otherwise by name."""
-    if not so_far.reading.is_free(span):
+    if not state.stream.is_free(span):
         return
-    words = so_far.reading.words[term.first : term.end]
+    words = state.stream.words[term.first : term.end]
     form = vocabulary.phrase_meanings().whole(tuple(map(stem, words)))
     if form and form.filter == "kind":
-        so_far.prefer("kind", form.codes, span, refused=True)
-    elif so_far.is_wanted("words", value := f"{NEGATION_PREFIX}{'-'.join(words)}"):
+        state.prefer("kind", form.codes, span, refused=True)
+    elif state.is_wanted("words", value := f"{NEGATION_PREFIX}{'-'.join(words)}"):
         text = " ".join(words)
-        preference = Preference("words", words=text, concepts=so_far.knowledge.concepts(text), refused=True)
-        so_far.add("words", value, span, f"Not {text}", preference=preference)
-    so_far.reading.take(span)
+        preference = Preference("words", words=text, concepts=state.knowledge.concepts(text), refused=True)
+        state.add("words", value, span, f"Not {text}", preference=preference)
+    state.stream.take(span)
 
 
-def _content_words(so_far: ParserState, span: Span) -> list[str]:
-    words = so_far.reading.words[span.first : span.end]
-    if so_far.knowledge.is_a_saying(" ".join(words)):
+def _content_words(state: ParserState, span: Span) -> list[str]:
+    words = state.stream.words[span.first : span.end]
+    if state.knowledge.is_a_saying(" ".join(words)):
         return words
     return [word for word in words if word not in stop_words()] or words

@@ -14,7 +14,7 @@ def test_integrity_check_reports_missing_tokens(embedded):
     embedded.put("test", [club()])
     assert embedded.faults() == []
 
-    embedded._link().execute("DELETE FROM text_docsize")
+    embedded._connection().execute("DELETE FROM text_docsize")
 
     assert any("club" in fault for fault in embedded.faults())
 
@@ -39,5 +39,5 @@ def test_rolled_back_write_is_not_cached(embedded):
     embedded.put("test", [club()])
 
     assert [hit.id for hit in embedded.search(SearchRequest("club")).hits] == ["club"]
-    assert "club" in {word for (word,) in embedded._link().execute("SELECT word FROM word")}
+    assert "club" in {word for (word,) in embedded._connection().execute("SELECT word FROM word")}
     assert embedded.frequencies(["club"]) == {"club": 1}

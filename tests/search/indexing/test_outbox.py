@@ -23,45 +23,45 @@ def waiting():
     return LocalReplica().due(Note.objects.all())
 
 
-def test_a_change_is_searchable_after_the_commit(committed, shelf):
+def test_a_change_is_searchable_after_the_commit(committed, source):
     with transaction.atomic():
-        shelf.put("sleep", "Sleep well")
-        outbox.enqueue("shelf", ["sleep"])
+        source.put("sleep", "Sleep well")
+        outbox.enqueue("memory", ["sleep"])
         assert titles() == []
 
     assert titles() == ["Sleep well"]
     assert not waiting()
 
 
-def test_rolled_back_change_is_not_indexed(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_rolled_back_change_is_not_indexed(committed, source):
+    source.put("sleep", "Sleep well")
     with transaction.atomic():
-        outbox.enqueue("shelf", ["sleep"])
+        outbox.enqueue("memory", ["sleep"])
         transaction.set_rollback(True)
 
     assert titles() == []
     assert not waiting()
 
 
-def test_one_transaction_drains_once(committed, shelf, monkeypatch):
+def test_one_transaction_drains_once(committed, source, monkeypatch):
     drains = []
     monkeypatch.setattr(outbox, "drain", lambda: drains.append("once"))
 
     with transaction.atomic():
         for part in ("sleep", "swimming", "sleep"):
-            outbox.enqueue("shelf", part)
+            outbox.enqueue("memory", part)
 
     assert drains == ["once"]
 
 
-def test_deferred_entries_drain_on_search_or_exit(committed, shelf, monkeypatch):
+def test_deferred_entries_drain_on_search_or_exit(committed, source, monkeypatch):
     drains = []
     monkeypatch.setattr(outbox, "drain", lambda **how: drains.append("once") or outbox.DrainResult())
 
     with outbox.defer_indexing():
         for part in ("sleep", "swimming"):
             with transaction.atomic():
-                outbox.enqueue("shelf", part)
+                outbox.enqueue("memory", part)
         assert drains == []
         outbox.drain_if_needed()
         assert drains == ["once"]
@@ -69,32 +69,32 @@ def test_deferred_entries_drain_on_search_or_exit(committed, shelf, monkeypatch)
     assert drains == ["once", "once"]
 
 
-def test_savepoint_rollback_keeps_other_entries(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_savepoint_rollback_keeps_other_entries(committed, source):
+    source.put("sleep", "Sleep well")
     with transaction.atomic():
         with transaction.atomic():
-            outbox.enqueue("shelf", "sleep")
+            outbox.enqueue("memory", "sleep")
             transaction.set_rollback(True)
-        outbox.enqueue("shelf", "sleep")
+        outbox.enqueue("memory", "sleep")
 
     assert titles() == ["Sleep well"]
 
 
-def test_deleted_document_is_removed(committed, shelf):
-    shelf.put("sleep", "Sleep well")
-    outbox.enqueue("shelf", "sleep")
+def test_deleted_document_is_removed(committed, source):
+    source.put("sleep", "Sleep well")
+    outbox.enqueue("memory", "sleep")
 
-    del shelf["sleep"]
-    outbox.enqueue("shelf", "sleep")
+    del source["sleep"]
+    outbox.enqueue("memory", "sleep")
 
     assert titles() == []
 
 
-def test_a_crash_between_commit_and_index_loses_nothing(committed, shelf, monkeypatch):
-    shelf.put("sleep", "Sleep well")
+def test_a_crash_between_commit_and_index_loses_nothing(committed, source, monkeypatch):
+    source.put("sleep", "Sleep well")
     with monkeypatch.context() as crash:
         crash.setattr(outbox, "drain", lambda: 1 / 0)
-        outbox.enqueue("shelf", "sleep")
+        outbox.enqueue("memory", "sleep")
     assert (titles(), len(waiting())) == ([], 1)
 
     outbox.drain_if_needed()
@@ -102,56 +102,56 @@ def test_a_crash_between_commit_and_index_loses_nothing(committed, shelf, monkey
     assert titles() == ["Sleep well"]
 
 
-def test_duplicate_entries_are_indexed_once(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_duplicate_entries_are_indexed_once(committed, source):
+    source.put("sleep", "Sleep well")
     with transaction.atomic():
-        outbox.enqueue("shelf", ["sleep", "sleep"])
-        outbox.enqueue("shelf", ["sleep"])
+        outbox.enqueue("memory", ["sleep", "sleep"])
+        outbox.enqueue("memory", ["sleep"])
         assert Note.objects.count() == 2
         drained = outbox.drain()
 
     assert drained.done == 1
 
 
-def test_failing_document_is_logged_and_others_are_indexed(committed, shelf, caplog):
-    shelf.put("sleep", "Sleep well")
-    shelf.put("bad", "Bad")
-    shelf.poisonous = {"bad"}
+def test_failing_document_is_logged_and_others_are_indexed(committed, source, caplog):
+    source.put("sleep", "Sleep well")
+    source.put("bad", "Bad")
+    source.poisonous = {"bad"}
 
-    outbox.enqueue("shelf", ["bad", "sleep"])
+    outbox.enqueue("memory", ["bad", "sleep"])
 
     assert titles() == ["Sleep well"]
-    assert "could not index shelf bad: ValueError: this one is poisonous" in caplog.text
+    assert "could not index memory bad: ValueError: this one is poisonous" in caplog.text
     assert [(note.document_id, note.error) for note in Note.objects.failed()] == [
         ("bad", "ValueError: this one is poisonous")
     ]
 
 
-def test_failing_document_is_not_retried_until_queued_again(committed, shelf):
-    shelf.put("bad", "Better")
-    shelf.poisonous = {"bad"}
-    outbox.enqueue("shelf", ["bad"])
-    shelf.poisonous = set()
+def test_failing_document_is_not_retried_until_queued_again(committed, source):
+    source.put("bad", "Better")
+    source.poisonous = {"bad"}
+    outbox.enqueue("memory", ["bad"])
+    source.poisonous = set()
     outbox.drain_if_needed()
     assert titles() == []
 
-    outbox.enqueue("shelf", ["bad"])
+    outbox.enqueue("memory", ["bad"])
 
     assert titles() == ["Better"]
     assert not waiting()
 
 
-def test_unserialisable_document_does_not_block_others(committed, shelf):
-    shelf.put("sleep", "Sleep well")
-    shelf.put("bad", "Bad", card={"cost": object()})
+def test_unserialisable_document_does_not_block_others(committed, source):
+    source.put("sleep", "Sleep well")
+    source.put("bad", "Bad", card={"cost": object()})
 
-    outbox.enqueue("shelf", ["bad", "sleep"])
+    outbox.enqueue("memory", ["bad", "sleep"])
 
     assert titles() == ["Sleep well"]
     assert Note.objects.failed().get().document_id == "bad"
 
 
-def test_entry_for_unknown_source_is_marked_failed(committed, shelf):
+def test_entry_for_unknown_source_is_marked_failed(committed, source):
     outbox.enqueue("nowhere", ["lost"])
 
     assert "unknown source" in Note.objects.get().error
@@ -176,11 +176,11 @@ def test_entry_added_during_drain_is_not_lost(committed, own_index, empty_regist
     assert not waiting()
 
 
-def test_entries_wait_while_lock_is_held(committed, shelf):
-    shelf.put("sleep", "Sleep well")
+def test_entries_wait_while_lock_is_held(committed, source):
+    source.put("sleep", "Sleep well")
     with LocalReplica().write_lock(outbox.SECONDS_TO_WAIT) as held:
         assert held
-        Note.objects.create(source="shelf", document_id="sleep")
+        Note.objects.create(source="memory", document_id="sleep")
         assert outbox.drain(seconds_to_wait=0).waiting
         outbox.drain_if_needed()
         assert titles() == []
@@ -190,19 +190,19 @@ def test_entries_wait_while_lock_is_held(committed, shelf):
     assert titles() == ["Sleep well"]
 
 
-def test_entries_are_indexed_in_batches(committed, shelf):
+def test_entries_are_indexed_in_batches(committed, source):
     for number in range(outbox.BATCH_SIZE + 5):
-        shelf.put(f"guide-{number:04}", f"Guide {number}")
+        source.put(f"guide-{number:04}", f"Guide {number}")
 
-    outbox.enqueue("shelf", list(shelf))
+    outbox.enqueue("memory", list(source))
 
     assert engine().search(SearchRequest()).total == outbox.BATCH_SIZE + 5
     assert not waiting()
 
 
-def test_search_checks_only_the_newest_entries(committed, shelf):
-    shelf.put("sleep", "Sleep well")
-    Note.objects.bulk_create(Note(source="shelf", document_id="sleep") for _ in range(3 * outbox.NEWEST_CHECKED))
+def test_search_checks_only_the_newest_entries(committed, source):
+    source.put("sleep", "Sleep well")
+    Note.objects.bulk_create(Note(source="memory", document_id="sleep") for _ in range(3 * outbox.NEWEST_CHECKED))
     outbox.drain_if_needed()
 
     with CaptureQueriesContext(connection) as asked:
@@ -217,13 +217,13 @@ def test_search_checks_only_the_newest_entries(committed, shelf):
         assert "TEMP B-TREE" not in plan
 
 
-def test_late_committed_entry_is_noticed(committed, shelf, monkeypatch):
+def test_late_committed_entry_is_noticed(committed, source, monkeypatch):
     for number in range(2 * outbox.NEWEST_CHECKED):
-        shelf.put(f"guide-{number}", f"Guide {number}")
-    outbox.enqueue("shelf", list(shelf))
+        source.put(f"guide-{number}", f"Guide {number}")
+    outbox.enqueue("memory", list(source))
     outbox.drain_if_needed()
-    shelf.put("sleep", "Sleep well")
-    late = Note.objects.create(source="shelf", document_id="sleep")
+    source.put("sleep", "Sleep well")
+    late = Note.objects.create(source="memory", document_id="sleep")
     Note.objects.filter(pk=late.pk).update(noted_at=late.noted_at - timedelta(hours=1))
     monkeypatch.setattr(outbox, "SECONDS_BETWEEN_COUNTS", 0)
 

@@ -15,7 +15,7 @@ from search.query import SearchRequest
 
 
 @pytest.fixture
-def on_machine(settings, tmp_path, shelf):
+def on_machine(settings, tmp_path, source):
     """Switch to a named machine: a separate DATA_DIR with the same database."""
 
     def go(name: str) -> Path:
@@ -30,15 +30,15 @@ def titles():
     return [hit.title for hit in engine().search(SearchRequest(sort="az")).hits]
 
 
-def change(shelf, document_id, title):
-    shelf.put(document_id, title)
+def change(source, document_id, title):
+    source.put(document_id, title)
     with transaction.atomic():
-        outbox.enqueue("shelf", document_id)
+        outbox.enqueue("memory", document_id)
 
 
-def test_change_reaches_other_machines(committed, shelf, on_machine):
+def test_change_reaches_other_machines(committed, source, on_machine):
     on_machine("one")
-    change(shelf, "sleep", "Sleep well")
+    change(source, "sleep", "Sleep well")
     on_machine("two")
 
     outbox.drain_if_needed()
@@ -46,13 +46,13 @@ def test_change_reaches_other_machines(committed, shelf, on_machine):
     assert titles() == ["Sleep well"]
 
 
-def test_deletion_reaches_other_machines(committed, shelf, on_machine):
+def test_deletion_reaches_other_machines(committed, source, on_machine):
     on_machine("one")
-    change(shelf, "sleep", "Sleep well")
+    change(source, "sleep", "Sleep well")
     on_machine("two")
     outbox.drain_if_needed()
-    del shelf["sleep"]
-    outbox.enqueue("shelf", "sleep")
+    del source["sleep"]
+    outbox.enqueue("memory", "sleep")
     on_machine("one")
 
     outbox.drain_if_needed()
@@ -60,19 +60,19 @@ def test_deletion_reaches_other_machines(committed, shelf, on_machine):
     assert titles() == []
 
 
-def test_entries_are_processed_once_per_machine(committed, shelf, on_machine):
+def test_entries_are_processed_once_per_machine(committed, source, on_machine):
     for name in ("one", "two"):
         on_machine(name)
-        change(shelf, name, name)
+        change(source, name, name)
     on_machine("one")
     assert outbox.drain().done == 1
 
     assert outbox.drain().done == 0
 
 
-def test_rebuild_marks_entries_as_processed(committed, shelf, on_machine):
+def test_rebuild_marks_entries_as_processed(committed, source, on_machine):
     on_machine("one")
-    change(shelf, "sleep", "Sleep well")
+    change(source, "sleep", "Sleep well")
     on_machine("two")
 
     indexing_actions.rebuild()
@@ -81,13 +81,13 @@ def test_rebuild_marks_entries_as_processed(committed, shelf, on_machine):
     assert outbox.drain().done == 0
 
 
-def test_writes_lost_in_power_cut_are_replayed(committed, shelf, on_machine):
+def test_writes_lost_in_power_cut_are_replayed(committed, source, on_machine):
     here = on_machine("one")
-    change(shelf, "before", "Before")
+    change(source, "before", "Before")
     before = here.with_name("before")
-    engine()._link().execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    engine()._connection().execute("PRAGMA wal_checkpoint(TRUNCATE)")
     shutil.copytree(here, before)
-    change(shelf, "after", "After")
+    change(source, "after", "After")
     assert titles() == ["After", "Before"]
 
     on_machine("before")
@@ -97,11 +97,11 @@ def test_writes_lost_in_power_cut_are_replayed(committed, shelf, on_machine):
     assert titles() == ["After", "Before"]
 
 
-def test_retried_entry_reaches_all_machines(committed, shelf, on_machine):
+def test_retried_entry_reaches_all_machines(committed, source, on_machine):
     on_machine("one")
-    shelf.poisonous = {"bad"}
-    change(shelf, "bad", "Better")
-    shelf.poisonous = set()
+    source.poisonous = {"bad"}
+    change(source, "bad", "Better")
+    source.poisonous = set()
     outbox.drain(also_failed=True)
     on_machine("two")
 
@@ -110,18 +110,18 @@ def test_retried_entry_reaches_all_machines(committed, shelf, on_machine):
     assert titles() == ["Better"]
 
 
-def test_old_entries_are_pruned(committed, shelf, on_machine):
+def test_old_entries_are_pruned(committed, source, on_machine):
     on_machine("one")
-    change(shelf, "old", "Old")
+    change(source, "old", "Old")
     Note.objects.update(noted_at=Note.objects.get().noted_at - timedelta(days=outbox.RETENTION_DAYS + 1))
-    change(shelf, "new", "New")
+    change(source, "new", "New")
 
     assert list(Note.objects.values_list("document_id", flat=True)) == ["new"]
 
 
-def test_daily_sync_catches_up_an_offline_machine(committed, shelf, on_machine):
+def test_daily_sync_catches_up_an_offline_machine(committed, source, on_machine):
     on_machine("one")
-    shelf.put("sleep", "Sleep well")
+    source.put("sleep", "Sleep well")
     indexing_actions.rebuild()
     on_machine("two")
 
