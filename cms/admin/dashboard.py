@@ -1,5 +1,6 @@
 """Site-wide warnings on the admin dashboard."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.http import HttpRequest
@@ -16,7 +17,7 @@ class CrisisContactsWarning(Component):
     order = 0
     template_name = "wagtailadmin/home/crisis_contacts_warning.html"
 
-    def __init__(self, problems: list[str]) -> None:
+    def __init__(self, problems: Sequence[str]) -> None:
         self.problems = problems
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:

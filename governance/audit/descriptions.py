@@ -16,9 +16,9 @@ from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import redaction_notice
 
 
-def sentences(entries: Iterable[LedgerEntry]) -> list[Line]:
+def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
     """Return a timeline line for each entry, in the order given."""
-    listed = list(entries)
+    listed = list(found)
     rows, people, payloads = _rows(listed), actor_names(listed), _payloads(listed)
     changed = _changes(listed)
     return [

@@ -23,7 +23,7 @@ LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_t
 
 
 def is_action_module(path):
-    return path.is_relative_to(GOVERNANCE) and "actions" in (path.stem, path.parent.name) and "admin" not in path.parts
+    return "actions" in (path.stem, path.parent.name) and "admin" not in path.parts
 
 
 def action_modules():
