@@ -82,5 +82,5 @@ def environment(**options: Any) -> Environment:
         "with_contents": snapshot_html.with_contents,
     }
     env.globals.update(template_globals)
-    env.filters.update(filters.FILTERS | {"with_ways_to_reach": linkify_contacts})
+    env.filters.update(filters.FILTERS | {"linkify_contacts": linkify_contacts})
     return env

@@ -85,18 +85,15 @@ def plural(count: int, one: str, many: str = "") -> str:
 
 
 FILTERS: dict[str, Callable[..., Any]] = {
-    function.__name__: function
-    for function in (
-        long_date,
-        day_date,
-        short_day,
-        clock,
-        when,
-        ago,
-        miles,
-        directory_wording.format_price,
-        to_dial_string,
-        text_number,
-        plural,
-    )
+    "long_date": long_date,
+    "day_date": day_date,
+    "short_day": short_day,
+    "clock": clock,
+    "when": when,
+    "ago": ago,
+    "miles": miles,
+    "pounds": directory_wording.format_price,
+    "dial_string": to_dial_string,
+    "text_number": text_number,
+    "plural": plural,
 }
