@@ -11,12 +11,11 @@ from statistics import median
 from typing import IO, Any
 from uuid import NAMESPACE_URL, uuid5
 
-from localoffer.imports.exceptions import BrokenRow
+from localoffer.imports.formats import outpost_csv
 from localoffer.imports.term_mapping import key
 from localoffer.lib import parsers
 from localoffer.lib.formatting import format_price
 from localoffer.lib.parsers import parse_time
-from localoffer.listings.questionnaire import OUTPOST_QUESTIONS
 from localoffer.models.locations import format_postcode
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
@@ -28,10 +27,7 @@ SAMPLES = 3
 FIRST_LINES = 20
 SAMPLED_LINES = 1_000
 QUOTED = re.compile(r'"[^"]*(?:"|\Z)')
-# Headings that identify an Outpost export.
-OUTPOST = {"import_id", "import_id_reference", "name"}
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
-TRUE = {"true", "yes", "y", "1", "t"}
 ALL_AGES = {"all ages", "any age", "all", "any"}
 BARE_PRICE = re.compile(r"\d{1,5}(?:[.,]\d{1,2})?")
 # Spreadsheet formula errors.
@@ -120,8 +116,8 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
     """Yield services in Outpost's JSON format for an Outpost export, otherwise in Open Referral UK format."""
     with _open_text(file) as text:
         headings, lines = _read_table(text)
-        if {heading.casefold() for heading in headings} >= OUTPOST:
-            yield from _outpost(lines, [heading.casefold() for heading in headings])
+        if outpost_csv.is_export(headings):
+            yield from outpost_csv.read_services(lines, headings)
             return
         known = {heading: columns.get(heading, KEEP) for heading in headings} if columns else guess_mapping(headings)
         if "name" not in known.values():
@@ -151,7 +147,7 @@ def sample_columns(file: IO[bytes]) -> dict[str, list[str]]:
 
 
 def is_outpost_export(headings: Mapping[str, Any]) -> bool:
-    return {heading.casefold() for heading in headings} >= OUTPOST
+    return outpost_csv.is_export(headings)
 
 
 def guess_mapping(headings: list[str]) -> dict[str, str]:
@@ -363,114 +359,3 @@ def _build_location(fields: Mapping[str, str], source: str) -> dict[str, Any]:
         "mask_exact_address": fields.get("secret", "").strip().casefold() not in NO,
         **point,
     }
-
-
-# Outpost exports have one row per service, followed by extra rows for repeated values.
-
-
-def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
-    service: dict[str, Any] | None = None
-    for cells in lines:
-        row = {heading: cell for heading, cell in zip(headings, cells, strict=False) if cell}
-        if "import_id_reference" not in row:
-            if service is not None:
-                yield service
-            service = _outpost_service(row)
-        elif service is not None and row["import_id_reference"] == service["id"]:
-            _outpost_parts(service, row)
-        else:
-            yield BrokenRow(f"belongs to {row['import_id_reference']}, which is not the listing directly above it")
-    if service is not None:
-        yield service
-
-
-def _outpost_service(row: dict[str, str]) -> dict[str, Any]:
-    number = {name: float(row[name]) if re.fullmatch(r"\d+(\.\d+)?", row.get(name, "")) else row.get(name) for name in ("min_age", "max_age")}  # fmt: skip
-    service: dict[str, Any] = {
-        "id": row.get("import_id", ""),
-        "name": row.get("name", ""),
-        "description": row.get("description"),
-        "url": row.get("url"),
-        "visible": _parse_bool(row.get("visible")),
-        "needs_referral": _parse_bool(row.get("needs_referral")),
-        "free": _parse_bool(row.get("free")),
-        "temporarily_closed": _parse_bool(row.get("temporarily_closed")),
-        "organisation": {"name": row["organisation"]} if "organisation" in row else None,
-        "taxonomies": _parse_names(row.get("service_taxonomies")),
-        "suitabilities": _parse_names(row.get("suitabilities")),
-        "send_needs": _parse_names(row.get("send_needs_support")),
-        "locations": [],
-        "contacts": [],
-        "regular_schedules": [],
-        "cost_options": [],
-        **number,
-    }
-    if _parse_bool(row.get("is_local_offer")) or "support_description" in row:
-        service["local_offer"] = _offer(row)
-    _outpost_parts(service, row)
-    return service
-
-
-def _outpost_parts(service: dict[str, Any], row: dict[str, str]) -> None:
-    if any(name in row for name in ("contact_name", "contact_email", "contact_phone")):
-        visible = {"visible": _parse_bool(row.get("contact_visible"))}
-        named = {name: row.get(f"contact_{name}") for name in ("name", "title", "email", "phone")}
-        service["contacts"].append(named | visible)
-    if any(name in row for name in ("location_name", "location_address_1", "location_postcode")):
-        service["locations"].append(_outpost_place(row))
-    if "cost_option" in row or "cost_amount" in row:
-        amount = row.get("cost_amount", "").lstrip("£")
-        number: Any = float(amount) if re.fullmatch(r"\d+(\.\d+)?", amount) else amount or None
-        service["cost_options"].append(
-            {"option": row.get("cost_option"), "amount": number, "cost_type": row.get("cost_type")}
-        )
-    if "scheduled_weekday" in row:
-        times = {f"{name}_at": row.get(f"schedules_{name}_at") for name in ("opens", "closes")}
-        # Outpost's sample file has “hh:mm:ss” for a missing time.
-        times = {name: None if (time or "").startswith("hh") else time for name, time in times.items()}
-        service["regular_schedules"].append({"weekday": row["scheduled_weekday"], **times})
-
-
-def _outpost_place(row: dict[str, str]) -> dict[str, Any]:
-    place: dict[str, Any] = {
-        "name": row.get("location_name"),
-        "address_1": row.get("location_address_1"),
-        "city": row.get("location_city"),
-        "postal_code": row.get("location_postcode"),
-        "visible": _parse_bool(row.get("location_visible")),
-        "mask_exact_address": _parse_bool(row.get("mask_exact_address")),
-        "accessibilities": _parse_names(row.get("location_accessibilities")),
-        # Outpost exports have no location IDs, so the address is the key.
-        "id": "/".join(row.get(f"location_{name}", "") for name in ("name", "address_1", "postcode")),
-    }
-    try:
-        point = [float(row["location_longitude"]), float(row["location_latitude"])]
-    except (KeyError, ValueError):
-        return place
-    return place | {"geometry": {"type": "Point", "coordinates": point}}
-
-
-def _offer(row: dict[str, str]) -> dict[str, Any]:
-    columns = (
-        "outcomes",
-        "recent_send_training",
-        "parental_involvement",
-        "information_sharing",
-        "environment_accessibility",
-        "how_to_start",
-        "future_plans",
-    )
-    answers = [
-        {"question": question, "answer": row[name]}
-        for name, question in zip(columns, OUTPOST_QUESTIONS, strict=True)
-        if name in row
-    ]
-    return {"description": row.get("support_description"), "survey_answers": answers}
-
-
-def _parse_bool(cell: str | None) -> bool | None:
-    return None if cell is None else cell.casefold() in TRUE
-
-
-def _parse_names(cell: str | None) -> list[dict[str, str]]:
-    return [{"name": name.strip()} for name in (cell or "").split(";") if name.strip()]
