@@ -1,17 +1,19 @@
 """Parse rows of any supported format into batches of listings, reporting invalid rows."""
 
 from collections.abc import Callable, Iterable, Iterator
-from itertools import islice
+from itertools import count, islice
 from typing import Any
 
 from localoffer.imports.exceptions import BrokenRow
 from localoffer.imports.formats import oruk, oruk_v1, outpost
 from localoffer.imports.formats.csv_table import TableRow
-from localoffer.imports.formats.row import InvalidRowError, sanitize_json
+from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
+from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 
 BATCH_SIZE = 250
+_END = object()
 
 ParsedRow = tuple[dict[str, Any], Listing]
 
@@ -38,17 +40,25 @@ def _sanitize_row(value: Any) -> dict[str, Any]:
 class ListingReader:
     """A single pass over a source's rows.
 
-    `refuse` is called with the name and error of each invalid row. Afterwards, `lists()` returns whether the source
+    `refuse` is called with the name and error of each invalid row. `warn` is called with a line for each value that
+    was not read, and finally with one that names the ignored fields. Afterwards, `lists()` returns whether the source
     had an ID, even in an invalid row.
     """
 
     def __init__(
-        self, rows: Iterable[Any], *, source: str, terms: Terms, refuse: Callable[[str, InvalidRowError], None]
+        self,
+        rows: Iterable[Any],
+        *,
+        source: str,
+        terms: Terms,
+        refuse: Callable[[str, InvalidRowError], None],
+        warn: Callable[[str], None] = lambda line: None,
     ) -> None:
         self.rows = rows
         self.source = source
         self.terms = terms
         self.refuse = refuse
+        self.warn = warn
         self.seen: set[str] = set()
         self.broken: set[str] = set()
 
@@ -61,23 +71,40 @@ class ListingReader:
         return source_id in self.seen or source_id in self.broken
 
     def _read(self) -> Iterator[ParsedRow]:
-        for count, value in enumerate(self.rows, start=1):
-            number = value.row if isinstance(value, TableRow) else count
-            try:
-                row = _sanitize_row(value)
-                parsed = parse_listing(row, terms=self.terms, source=self.source)
-            except InvalidRowError as error:
-                self.refuse(f"row {number}" if error.field == "id" else _row_label(value, number), error)
-                if isinstance(value, dict):
-                    # An invalid row must not be marked as removed from the source.
-                    key = str(value.get("id"))
-                    self.broken |= {key, key.strip().lower()}
-                continue
-            if parsed.source_id in self.seen:
-                self.refuse(f"row {number}", _duplicate_row_error(value, parsed))
-                continue
-            self.seen.add(parsed.source_id)
-            yield row, parsed
+        rows, warnings = iter(self.rows), ImportWarnings()
+        for position in count(1):
+            # The block must not contain a `yield`, or it would also collect the caller's warnings.
+            with warnings:
+                value = next(rows, _END)
+                number = value.row if isinstance(value, TableRow) else position
+                parsed = None if value is _END else self._parse(value, number)
+            if warnings.pending:
+                for line in warnings.take("source" if value is _END else _row_label(value, number)):
+                    self.warn(f"warning {line}")
+            if value is _END:
+                break
+            if parsed:
+                yield parsed
+        if warnings.ignored:
+            self.warn(collapse_whitespace(f"ignored: {', '.join(warnings.ignored)}"))
+
+    def _parse(self, value: Any, number: int) -> ParsedRow | None:
+        """Map one row, or refuse it and return None."""
+        try:
+            row = _sanitize_row(value)
+            parsed = parse_listing(row, terms=self.terms, source=self.source)
+        except InvalidRowError as error:
+            self.refuse(f"row {number}" if error.field == "id" else _row_label(value, number), error)
+            if isinstance(value, dict):
+                # An invalid row must not be marked as removed from the source.
+                key = str(value.get("id"))
+                self.broken |= {key, key.strip().lower()}
+            return None
+        if parsed.source_id in self.seen:
+            self.refuse(f"row {number}", _duplicate_row_error(value, parsed))
+            return None
+        self.seen.add(parsed.source_id)
+        return row, parsed
 
 
 def _duplicate_row_error(value: Any, parsed: Listing) -> InvalidRowError:

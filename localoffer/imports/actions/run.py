@@ -54,25 +54,35 @@ def import_services(
     complete: bool = True,
     say: Callable[[str], None] = lambda line: None,
     place: str = "",
+    warn: Callable[[str], None] = lambda line: None,
 ) -> ImportCounts:
     """Import `rows` as the listings of `source`.
 
     `say` is called with one line for each invalid row and each removed listing. `complete` means that `rows` is the
     whole source, so missing listings are marked as removed. `dry_run` saves nothing. `place` is the path or URL to
-    show in the report.
+    show in the report. `warn` is called with one line for each value that was not read, and one for the ignored fields.
     """
-    run = _ImportRun(source[:255], terms, dry_run, say, place)
+    run = _ImportRun(source[:255], terms, dry_run, say, warn, place)
     with discard_writes() if dry_run else nullcontext():
         run.execute(rows, complete)
     return run.outcome
 
 
 class _ImportRun:
-    def __init__(self, source: str, terms: Terms | None, dry_run: bool, say: Callable[[str], None], place: str) -> None:
+    def __init__(
+        self,
+        source: str,
+        terms: Terms | None,
+        dry_run: bool,
+        say: Callable[[str], None],
+        warn: Callable[[str], None],
+        place: str,
+    ) -> None:
         self.source = source
         self.terms = terms or Terms(source=source)
         self.dry_run = dry_run
         self.say = say
+        self.warn = warn
         self.place = place
         self.outcome = ImportCounts()
         self.today = dates.today()
@@ -80,7 +90,7 @@ class _ImportRun:
         self.errors: list[tuple[str, InvalidRowError]] = []
 
     def execute(self, rows: Iterable[Any], complete: bool) -> None:
-        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject)
+        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject, warn=self.warn)
         self.reader = reader
         self.duplicate_finder = DuplicateFinder(self.source)
         for batch in reader.batches():

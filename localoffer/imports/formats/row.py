@@ -1,4 +1,8 @@
-"""Type-checked access to the fields of an imported JSON object."""
+"""Type-checked access to the fields of an imported JSON object.
+
+To report a value that was not read, call `row.keep(key, reason)` or `row.warn(key, reason)`. Unread fields are named
+once for each import by `row.extra()`. Code without a `Row` calls `warn` and `ignore` in `formats.warnings`.
+"""
 
 import html
 import math
@@ -16,6 +20,7 @@ from django.core.validators import validate_email
 from django.db.models import TextChoices
 
 from localoffer.exceptions import ActionError
+from localoffer.imports.formats.warnings import ignore, warn
 from localoffer.lib.text import strip_control_characters
 
 # Real services are nested only a few levels deep.
@@ -137,10 +142,17 @@ class Row:
         self.read.add(key)
         return self.value.get(key)
 
-    def keep(self, key: str) -> None:
-        """Include a field in `extra()` even though it has been read."""
-        if self.value.get(key) not in (None, "", [], {}):
-            self.retained[key] = self.value[key]
+    def warn(self, key: str, reason: str) -> None:
+        """Add a warning about a field to the import's report."""
+        warn(self.at(key), reason)
+
+    def keep(self, key: str, reason: str = "could not be used") -> None:
+        """Include an unusable field in `extra()` and warn about it. An empty `reason` gives no warning."""
+        value = self.value.get(key)
+        if value not in (None, "", [], {}):
+            self.retained[key] = value
+            if reason:
+                self.warn(key, reason if isinstance(value, dict | list) else f"“{str(value)[:40]}” {reason}")
 
     def text(self, key: str, longest: int = MAX_TEXT_LENGTH) -> str | None:
         """Return text without markup. Overlong text goes to `extra()`. Passing `longest` also collapses it to one
@@ -353,10 +365,13 @@ class Row:
         return value
 
     def extra(self) -> dict[str, Any]:
-        """Return the unread fields and those passed to `keep()`."""
+        """Return the unread fields and those passed to `keep()`. The unread fields are reported as ignored."""
         rest = {
             key: value for key, value in self.value.items() if key not in self.read and value not in (None, "", [], {})
         }
+        for key in rest:
+            if key not in self.retained:
+                ignore(self.at(key))
         return rest | self.retained
 
 

@@ -39,6 +39,7 @@ class Command(BaseCommand):
                 dry_run=options["dry_run"],
                 say=self.stdout.write,
                 place=place,
+                warn=self.stderr.write,
             )
         except (UnreadableInputError, InvalidMappingError) as error:
             self.stderr.write(f"{place}: {error}" if isinstance(error, UnreadableInputError) else str(error))
