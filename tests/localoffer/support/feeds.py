@@ -30,11 +30,16 @@ def write_feed(path: Path, rows: Any) -> str:
 
 
 def run(command: str, *arguments: Any, **options: Any) -> tuple[list[str], int]:
-    """Run a command. Return its output lines (stdout, then stderr) and its exit code."""
+    """Run a command. Return its output lines and its exit code.
+
+    The order is stdout, then stderr, except that an import's warnings come before its closing line of counts.
+    """
     stdout, stderr = io.StringIO(), io.StringIO()
     code = 0
     try:
         call_command(command, *map(str, arguments), stdout=stdout, stderr=stderr, **options)
     except SystemExit as exit_error:
         code = int(exit_error.code or 0)
-    return (stdout.getvalue() + stderr.getvalue()).splitlines(), code
+    output, errors = stdout.getvalue().splitlines(), stderr.getvalue().splitlines()
+    warnings = [line for line in errors if line.startswith(("warning ", "ignored: "))]
+    return [*output[:-1], *warnings, *output[-1:], *(line for line in errors if line not in warnings)], code
