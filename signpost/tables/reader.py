@@ -1,20 +1,23 @@
 """Open a CSV file or Excel workbook as a table with headings and numbered rows."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from itertools import chain, islice
 from typing import IO
 
+from signpost.errors import ErrorDetail
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
-from .csv_rows import read_csv_rows
+from .csv_rows import NumberedRow, read_csv_rows
 from .excel_rows import read_excel_rows
 from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected, normalise_heading
 
 ZIP_SIGNATURE = b"PK\x03\x04"
 OLD_EXCEL_SIGNATURE = b"\xd0\xcf\x11\xe0"
+
+BadRowHandler = Callable[[int, str], None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,44 +42,51 @@ class Table:
     """
 
     def __init__(
-        self, rows: Iterator[tuple[int, list[str]]], expected: Collection[str], *, is_workbook: bool, full_rows: bool
+        self,
+        rows: Iterator[NumberedRow],
+        expected: Collection[str],
+        *,
+        is_workbook: bool,
+        full_rows: bool,
+        on_bad_row: BadRowHandler | None = None,
     ) -> None:
-        stripped = ((line, [cell.strip() for cell in cells]) for line, cells in rows)
-        filled = ((line, cells) for line, cells in stripped if any(cells))
+        filled = _strip_rows(rows)
         first_rows = list(islice(filled, MAX_ROWS_BEFORE_HEADINGS))
-        if not first_rows:
+        readable = [(line, cells) for line, cells in first_rows if isinstance(cells, list)]
+        if not readable:
             raise UnreadableInputError("The file is empty.", code="empty")
-        start = max(range(len(first_rows)), key=lambda index: count_expected(first_rows[index][1], expected))
-        self.heading_line, headings = first_rows[start]
-        self.skipped_lines = [line for line, _ in first_rows[:start]]
+        self.heading_line, headings = max(readable, key=lambda row: count_expected(row[1], expected))
+        self.skipped_lines = [line for line, _ in first_rows if line < self.heading_line]
         # Some programs end every row with a delimiter. A row longer than the others has an unquoted delimiter in it.
-        self._max_cells = max(len(headings), min((len(cells) for _, cells in first_rows[start + 1 :]), default=0))
+        shortest = min((len(cells) for line, cells in readable if line > self.heading_line), default=0)
+        self._max_cells = max(len(headings), shortest)
         while not headings[-1]:
             headings.pop()
         self.headings = headings
         self.columns = [normalise_heading(heading) for heading in headings]
         self.positions = {column: self.columns.index(column) for column in self.columns if column}
         self.repeated = {column for column in self.positions if self.columns.count(column) > 1}
-        self._rows = chain(first_rows[start + 1 :], filled)
-        self._is_workbook = is_workbook
+        self._rows = chain(first_rows[len(self.skipped_lines) + 1 :], filled)
+        self._on_bad_row = on_bad_row
+        self.is_workbook = is_workbook
         # A workbook stores no empty cells at the end of a row.
         self._full_rows = full_rows and not is_workbook
 
     def __iter__(self) -> Iterator[Row]:
         width = len(self.headings)
         for line, cells in self._rows:
-            if len(cells) == width:
+            if isinstance(cells, UnreadableInputError):
+                self._reject_row(line, cells)
+            elif len(cells) == width:
                 yield Row(line, cells, self.positions)
             elif len(cells) > self._max_cells or any(cells[width:]):
                 advice = (
                     "Give every column a heading."
-                    if self._is_workbook
+                    if self.is_workbook
                     else "Put quotation marks around any value that contains a comma or semicolon."
                 )
-                raise UnreadableInputError(
-                    f"Line {line} has {len(cells)} cells but there are {width} headings. {advice}",
-                    code="too_many_cells",
-                )
+                message = f"Line {line} has {len(cells)} cells but there are {width} headings. {advice}"
+                self._reject_row(line, UnreadableInputError(message, code="too_many_cells"))
             elif len(cells) < width and self._full_rows:
                 raise UnreadableInputError(
                     f"Line {line} has {len(cells)} cells but there are {width} headings. The file may be incomplete.",
@@ -85,14 +95,32 @@ class Table:
             else:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions)
 
+    def _reject_row(self, line: int, error: UnreadableInputError) -> None:
+        if self._on_bad_row is None:
+            raise error
+        self._on_bad_row(line, ErrorDetail(str(error), code=error.code))
+
+
+def _strip_rows(rows: Iterator[NumberedRow]) -> Iterator[NumberedRow]:
+    for line, cells in rows:
+        if isinstance(cells, UnreadableInputError):
+            yield line, cells
+        elif any(stripped := [cell.strip() for cell in cells]):
+            yield line, stripped
+
 
 @contextmanager
-def open_table(file: IO[bytes], *, expected: Collection[str] = (), full_rows: bool = False) -> Iterator[Table]:
+def open_table(
+    file: IO[bytes], *, expected: Collection[str] = (), full_rows: bool = False, on_bad_row: BadRowHandler | None = None
+) -> Iterator[Table]:
     """Read a seekable binary file as a table, and leave the file open. The format is detected from the content.
 
     `expected` names some headings that the caller is looking for. They are used to find the heading row below a title,
     and the right sheet in a workbook. The caller checks that the columns it needs are present.
     A short row is padded with empty cells, unless `full_rows` is set: then it is an error, as in a truncated download.
+    A row with extra cells or an unmatched quotation mark is an error, unless `on_bad_row` is given: then it is called
+    with the line and a message that starts "Line 3 has", and the row is skipped. The file is still rejected if it is
+    not clear where the next row starts.
 
     Raises UnreadableInputError, on opening or while iterating.
     """
@@ -107,6 +135,6 @@ def open_table(file: IO[bytes], *, expected: Collection[str] = (), full_rows: bo
     read_rows = read_excel_rows if is_workbook else read_csv_rows
     try:
         with closing(read_rows(file, expected)) as rows:
-            yield Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows)
+            yield Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows, on_bad_row=on_bad_row)
     except LimitError as error:
         raise UnreadableInputError(f"The file {error}.", code=error.code) from error

@@ -1,0 +1,53 @@
+from io import BytesIO
+
+import pytest
+
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.cells import is_error_value
+from signpost.tables.reader import open_table
+
+
+def read(text):
+    """Return the first cell of each row by line, and the lines that were reported."""
+    bad = []
+    with open_table(BytesIO(text.encode()), expected=["name"], on_bad_row=lambda line, _: bad.append(line)) as table:
+        return {row.line: row.cells[0] for row in table}, bad
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        'Kite,"Bring a kite\nSong,Singing\nDen,Woods\n',
+        'Kite,"Bring a kite\nSong,"Singing, together"\nDen,"In the\nwoods"\n',
+        'Kite,"Bring" a kite\nSong,Singing\nDen,Woods\n',
+        "Kite,Bring a kite, and a hat\nSong,Singing\nDen,Woods\n",
+    ],
+)
+def test_a_bad_row_is_reported_and_the_rest_are_read(rows):
+    assert read(f"Name,About\n{rows}") == ({3: "Song", 4: "Den"}, [2])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'Name,About\nKite,"Bring a kite\nSong,Singing\nDen,Sticks of 12"\n',
+        'Name,About,Cost\nKite,"Bring a kite,Free\nSong,Singing",Free\n',
+        'Name,About,Cost\nKite,Bring a kite,"Free\nSong,Singing",Free\n',
+        'Name,About\nKite,"Bring a kite\nand a hat\nSong,Singing\n',
+    ],
+)
+def test_the_file_is_rejected_if_the_next_row_is_unclear(text):
+    with pytest.raises(UnreadableInputError, match="Line 2 has a quotation mark"):
+        read(text)
+
+
+@pytest.mark.parametrize(
+    "cell", ["1 Mill Lane,\nFoleshill,\nCoventry", "Hats, coats\nand boots, too", "£1,000\n£2,000"]
+)
+def test_a_cell_can_have_several_lines(cell):
+    assert read(f'Name,About\nKite,"{cell}"\n') == ({2: "Kite"}, [])
+
+
+def test_recognises_spreadsheet_errors():
+    assert all(map(is_error_value, ["#DIV/0!", "#N/A", "#NAME?", "#####", "Err:502"]))
+    assert not any(map(is_error_value, ["N/A", "#12", "#SEND", ""]))
