@@ -70,7 +70,7 @@ def _due_date(action: MeetingAction) -> str:
 
 
 def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
-    yield Heading(f"{item.number}. {exempt_information.title(item)}")
+    yield Heading(f"{item.display_number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.public_urgency_reason(item):
         yield Paragraph(urgent, "Reason for urgency")

@@ -30,7 +30,7 @@ def _wording_label(decision: Decision) -> str:
 def _decision(decision: Decision) -> Iterator[Part]:
     item = decision.agenda_item
     title = exempt_information.title(item) if item else decision.title
-    yield Heading(f"{item.number}. {title}" if item else title)
+    yield Heading(f"{item.display_number}. {title}" if item else title)
     yield from details(decision)
 
 

@@ -92,7 +92,7 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
 
 
 def _item(item: AgendaItem) -> Iterator[Part]:
-    yield Heading(f"{item.number}. {exempt_information.title(item)}")
+    yield Heading(f"{item.display_number}. {exempt_information.title(item)}")
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.describe_ground(item))
         yield from paragraphs(item.exclusion_resolution, label="Exclusion of press and public")

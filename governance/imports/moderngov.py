@@ -4,34 +4,36 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
+from html import unescape
+from html.parser import HTMLParser
 from xml.etree.ElementTree import Element, ParseError
 
 import nh3
-from bs4 import BeautifulSoup
 from defusedxml import DefusedXmlException
 from django.utils import timezone
 
+from governance.imports.resolutions import find_resolution
 from governance.models import Attendance
-from governance.states import Outcome
+from governance.states import MeetingState
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
-# The service embeds user-written HTML in its XML unescaped, even if it is malformed. An unclosed element matches to
-# the end of the text, so that the search does not start again at every later one.
+# The service escapes its HTML, but a copy saved from a browser may have it unescaped and malformed. An unclosed element
+# matches to the end of the text, so that the search does not start again at every later one.
 _HTML_ELEMENT = re.compile(r"(<(\w*htmlbody)>)(.*?)(</\2>|\Z)", re.DOTALL | re.IGNORECASE)
 _TIME = re.compile(r"(\d{1,2})(?:[.:](\d{2}))?\s*([ap])?\.?m?\.?", re.IGNORECASE)
 
-# The verbs that indicate each outcome in a resolution.
-_VERBS = {
-    Outcome.APPROVED: r"approv\w+|adopt\w*",
-    Outcome.ENDORSED: r"endors\w+",
-    Outcome.NOTED: r"not(?:e|es|ed|ing)",
-    Outcome.DEFERRED: r"defer\w*",
-    Outcome.REFERRED_BACK: r"refer(?:red)? back",
-    Outcome.REJECTED: r"reject\w*|refus\w+",
-    Outcome.WITHDRAWN: r"withdrawn",
+# An ampersand that does not start one of XML's own escapes.
+_HTML_AMPERSAND = re.compile(r"&(?!(?:lt|gt|amp|quot|apos|#(?:38|60|62|x26|x3[cCeE]));)")
+# A title is plain text unless it has one of these tags.
+_TITLE_TAG = re.compile(r"</?(?:p|div|span|br|b|i|u|em|strong|font|sup)(?: [^<>]*)?/?>", re.IGNORECASE)
+_BLOCK_TAG = re.compile(r"p|div|br|hr|li|[ou]l|d[dlt]|h[1-6]|table|tr|blockquote|pre")
+_CALLED_OFF = {
+    MeetingState.CANCELLED: "cancel",
+    MeetingState.POSTPONED: "postpone|^(?:moved|rescheduled|rearranged)(?! from)",
 }
+_RESTRICTED_FLAGS = ("isrestricted", "restricted", "isexempt", "exempt", "isconfidential")
 # html.parser rescans the rest of the text for every unfinished tag, so HTML with more tags than this is repaired first.
 _REPAIR_ABOVE_TAGS = 100
 # The range of plausible meeting years.
@@ -40,22 +42,19 @@ _YEARS = (1900, 2100)
 _MAX_ID_DIGITS = 9
 # References such as `&#0;` and `&#xD800;` become U+FFFD, as in a browser (HTML standard, 13.2.5.84).
 _INVALID_CHARACTERS = re.compile("[\\x00\\ud800-\\udfff]")
-# Conditions and negations, such as “be not approved” or “the motion to adopt it fell”.
-_AMBIGUOUS = re.compile(
-    r"\b(subject to|in principle|conditional|not|never|nor|neither|declin\w+|unable|fail\w*|fell|lost|defeated)\b",
-    re.IGNORECASE,
-)
 
 
 @dataclass(frozen=True, slots=True)
 class PublishedItem:
-    """An agenda item, with its resolution if one is published."""
+    """An agenda item, with its resolution if one is published. A restricted item has no title or text."""
 
     id: int | None
     number: str
     title: str
     minute_number: str = ""
     resolution: str = ""
+    has_minute: bool = False
+    is_restricted: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,12 +73,16 @@ class PublishedMeeting:
     place: str = ""
     items: tuple[PublishedItem, ...] = field(default=())
     attendees: tuple[PublishedAttendee, ...] = field(default=())
+    called_off: MeetingState | None = None
+    is_provisional: bool = False
+    # A sentence for each kind of data in the file that was not read.
+    warnings: tuple[str, ...] = field(default=())
 
 
 def read(text: bytes) -> PublishedMeeting:
     """Parse a `GetMeeting` response. Raises UnreadableInputError."""
     try:
-        escaped = _HTML_ELEMENT.sub(_wrap_in_cdata, text.decode("utf-8-sig"))
+        escaped = _HTML_ELEMENT.sub(_protect_html, text.decode("utf-8-sig"))
         root = bounded_readers.parse_xml(re.sub(r"^\s*<\?xml[^>]*\?>", "", escaped))
         _check_html_size(root)
     except LimitError as error:
@@ -92,28 +95,57 @@ def read(text: bytes) -> PublishedMeeting:
             "opening it, and choose that file.",
             code="invalid_xml",
         ) from error
-    meeting = next(_find_all(root, "meeting"), root)
+    meetings = list(_find_all(root, "meeting"))
+    if len(meetings) > 1 or any(re.search("meetings(bydate)?$", _name(element)) for element in root.iter()):
+        raise UnreadableInputError(
+            "This is a list of meetings, without their agendas. Save the GetMeeting response for one meeting "
+            "(mgWebService.asmx/GetMeeting?lMeetingId=…) and import that.",
+            code="meeting_list",
+        )
+    meeting = meetings[0] if meetings else root
     number, day = _text(meeting, "meetingid"), _text(meeting, "meetingdate")
     if _parse_id(number) is None or not day:
         raise UnreadableInputError(
             "The file contains no meeting: it needs a meetingid and a meetingdate.", code="no_meeting"
         )
+    status = _text(meeting, "meetingstatus")
+    is_restricted = _is_restricted(meeting)
     return PublishedMeeting(
         id=int(number),
         committee=_parse_id(_text(meeting, "committeeid")),
         starts_at=timezone.make_aware(datetime.combine(_parse_date(day), _parse_time(_text(meeting, "meetingtime")))),
         place=_text(meeting, "meetinglocation")[:200],
-        items=tuple(map(_parse_item, _find_all(meeting, "agendaitem"))),
+        items=tuple(
+            _parse_item(item, in_restricted_meeting=is_restricted) for item in _find_all(meeting, "agendaitem")
+        ),
         attendees=tuple(map(_parse_attendee, _find_all(meeting, "attendee"))),
+        called_off=_parse_status(status),
+        is_provisional="provisional" in status.casefold(),
+        warnings=tuple(_describe_unread_data(meeting)),
     )
 
 
-def outcome_of(resolution: str) -> Outcome | None:
-    """Return the resolution's outcome, or None unless it has exactly one with no condition or negation."""
-    if _AMBIGUOUS.search(resolution):
-        return None
-    matches = [outcome for outcome, verbs in _VERBS.items() if re.search(rf"\b({verbs})\b", resolution, re.IGNORECASE)]
-    return matches[0] if len(matches) == 1 else None
+def _parse_status(status: str) -> MeetingState | None:
+    """Return the state of a meeting that was called off, or None if it goes ahead."""
+    for state, pattern in _CALLED_OFF.items():
+        if re.search(pattern, status, re.IGNORECASE):
+            return state
+    if not re.match(r"$|confirmed|provisional|scheduled|held|new\b|\w+ from\b", status, re.IGNORECASE):
+        raise UnreadableInputError(
+            f"The meeting’s status is “{status}”, so it is not clear whether it goes ahead. Change meetingstatus in "
+            "the file to Confirmed, Cancelled or Postponed.",
+            code="unknown_status",
+        )
+    return None
+
+
+def _describe_unread_data(meeting: Element) -> Iterator[str]:
+    if not _TIME.match(start := _text(meeting, "meetingtime")):
+        yield f"The start time {f'“{start}” is not clear' if start else 'is missing'}, so it is recorded as midnight."
+    if documents := len(list(_find_all(meeting, "linkeddoc"))):
+        yield f"Linked documents are not imported. The file lists {documents}."
+    if any((element.text or "").strip() for element in _find_all(meeting, "agendatext")):
+        yield "The descriptions of agenda items (agendatext) are not imported."
 
 
 def _check_html_size(root: Element) -> None:
@@ -136,22 +168,55 @@ def _describe_parse_error(error: Exception) -> str:
     return f"line {line} of it cannot be read as XML" if line else "it cannot be read as XML"
 
 
-def _wrap_in_cdata(match: re.Match[str]) -> str:
+def _protect_html(match: re.Match[str]) -> str:
     opening, _, html, closing = match.groups()
     if not closing:
         return match[0]
-    inside = html if html.lstrip().startswith("<![CDATA[") else f"<![CDATA[{html.replace(']]>', ']]&gt;')}]]>"
-    return f"{opening}{inside}{closing}"
+    if "<" not in html:
+        html = _HTML_AMPERSAND.sub("&amp;", html)
+    elif not html.lstrip().startswith("<![CDATA["):
+        html = f"<![CDATA[{html.replace(']]>', ']]&gt;')}]]>"
+    return f"{opening}{html}{closing}"
 
 
-def _parse_item(item: Element) -> PublishedItem:
+def _parse_item(item: Element, *, in_restricted_meeting: bool) -> PublishedItem:
+    item_id, number = _parse_id(_text(item, "agendaitemid")), _parse_item_number(item)
+    if in_restricted_meeting or _is_restricted(item):
+        return PublishedItem(id=item_id, number=number, title="", is_restricted=True)
+    fields = _fields(item)
+    title = fields.get("agendaitemtitle", "")
+    decision = _html_to_text(fields.get("decisionnonemptyhtmlbody", ""))
+    minute = _html_to_text(fields.get("minutesnonemptyhtmlbody", ""))
     return PublishedItem(
-        id=_parse_id(_text(item, "agendaitemid")),
-        number=_text(item, "agendaitemnumber").rstrip("."),
-        title=_html_to_text(_text(item, "agendaitemtitle")),
-        minute_number=_text(item, "minutesitemnumber").rstrip(".")[:20],
-        resolution=_html_to_text(_text(item, "decisionnonemptyhtmlbody") or _text(item, "minutesnonemptyhtmlbody")),
+        id=item_id,
+        number=number,
+        title=" ".join((_html_to_text(title) if _TITLE_TAG.search(title) else unescape(title)).split()),
+        minute_number=fields.get("minutesitemnumber", "").rstrip(".")[:20],
+        resolution=decision or find_resolution(minute),
+        has_minute=bool(minute),
     )
+
+
+def _parse_item_number(item: Element) -> str:
+    """Return a number such as “4”, “4a” or “4.1”. Modern.gov sends 0 for no number."""
+    fields = _fields(item)
+    number, part = (
+        re.sub(r"[\s:]", "", fields.get(name, "")).strip(".") for name in ("agendaitemnumber", "agendaitemsubnumber")
+    )
+    number, part = ("" if each == "0" else each for each in (number, part))
+    return (f"{number}.{part}" if number and part[:1].isdecimal() else number + part)[:20]
+
+
+def _is_restricted(element: Element) -> bool:
+    """Return whether the element itself is marked restricted. Its documents have flags of their own."""
+    fields = _fields(element)
+    return any(fields.get(name, "").casefold() not in ("", "false", "0", "no", "n") for name in _RESTRICTED_FLAGS)
+
+
+def _fields(element: Element) -> dict[str, str]:
+    """Return the element's attributes and the text of its direct children."""
+    attributes = {name.casefold(): value.strip() for name, value in element.attrib.items()}
+    return attributes | {_name(child): (child.text or "").strip() for child in element}
 
 
 def _parse_attendee(attendee: Element) -> PublishedAttendee:
@@ -167,7 +232,11 @@ def _parse_attendee(attendee: Element) -> PublishedAttendee:
 
 
 def _find_all(root: Element, name: str) -> Iterator[Element]:
-    return (element for element in root.iter() if element.tag.rpartition("}")[2].casefold() == name)
+    return (element for element in root.iter() if _name(element) == name)
+
+
+def _name(element: Element) -> str:
+    return element.tag.rpartition("}")[2].casefold()
 
 
 def _text(root: Element, name: str) -> str:
@@ -179,12 +248,38 @@ def _parse_id(text: str) -> int | None:
     return int(text) if text.isdecimal() and len(text) <= _MAX_ID_DIGITS else None
 
 
+class _TextExtractor(HTMLParser):
+    """Collect the visible text. Only block tags break a line: inline tags and line ends in the source do not."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.parts: list[str] = []
+        self.is_hidden = False
+
+    def handle_starttag(self, tag: str, attrs: object) -> None:
+        self.handle_endtag(tag)
+        self.is_hidden = tag in ("script", "style")
+
+    def handle_endtag(self, tag: str) -> None:
+        self.is_hidden = False
+        if _BLOCK_TAG.fullmatch(tag):
+            self.parts.append("\n")
+        elif tag in ("td", "th"):
+            self.parts.append(" ")
+
+    def handle_data(self, data: str) -> None:
+        if not self.is_hidden:
+            self.parts.append(re.sub(r"\s+", " ", data))
+
+
 def _html_to_text(html: str) -> str:
     """Return plain text with one paragraph per line."""
     if html.count("<") > _REPAIR_ABOVE_TAGS:
         html = nh3.clean(html)
-    text = _INVALID_CHARACTERS.sub("\N{REPLACEMENT CHARACTER}", BeautifulSoup(html, "html.parser").get_text("\n"))
-    lines = text.replace("\xa0", " ").splitlines()
+    extractor = _TextExtractor()
+    extractor.feed(html if "<" in html else html.replace("\n", "<br>"))
+    extractor.close()
+    lines = _INVALID_CHARACTERS.sub("\N{REPLACEMENT CHARACTER}", "".join(extractor.parts)).splitlines()
     return "\n".join(filter(None, (" ".join(line.split()) for line in lines)))
 
 

@@ -1,5 +1,6 @@
 """Meetings, attendance, agenda items, interests, papers and minutes."""
 
+import re
 from datetime import timedelta
 from typing import Self
 
@@ -18,6 +19,8 @@ from governance.states import TO_COME, ItemState, MeetingState, Outcome, Submiss
 
 # How long after its start a meeting may still be in progress.
 MAX_MEETING_LENGTH = timedelta(hours=12)
+# An imported item's title starts with its published number, if that differs from its position on the agenda.
+_NUMBERED_TITLE = re.compile(r"Item (?P<number>[^\s:]{1,20}): (?P<title>.+)")
 
 
 class Meeting(Ledgered):
@@ -174,7 +177,20 @@ class AgendaItem(Ledgered):
         ]
 
     def __str__(self) -> str:
-        return f"Item {self.number}: {self.title}"
+        return f"Item {self.display_number}: {self.display_title}"
+
+    @property
+    def display_number(self) -> str:
+        """The number on the published agenda, such as “4a”. `number` is the item's position."""
+        return self._split_title()[0]
+
+    @property
+    def display_title(self) -> str:
+        return self._split_title()[1]
+
+    def _split_title(self) -> tuple[str, str]:
+        match = _NUMBERED_TITLE.fullmatch(self.title) if self.modern_gov_id else None
+        return (match["number"], match["title"]) if match else (str(self.number), self.title)
 
     @property
     def is_taken_off(self) -> bool:

@@ -61,7 +61,7 @@ def is_private_paper(paper: Paper) -> bool:
 
 def title(item: AgendaItem) -> str:
     """Return the item's title as the public may see it."""
-    return (item.public_title or DEFAULT_PUBLIC_TITLE) if is_private(item) else item.title
+    return (item.public_title or DEFAULT_PUBLIC_TITLE) if is_private(item) else item.display_title
 
 
 def public_urgency_reason(item: AgendaItem) -> str:

@@ -131,7 +131,7 @@ def test_long_minutes_with_unfinished_tags_keep_their_text():
     html = "<p>Noted &amp; agreed</p>" * 100 + "<a " * 9_000
     meeting = moderngov.read(
         "<meeting><meetingid>1</meetingid><meetingdate>18/06/2024</meetingdate><agendaitem>"
-        f"<minutesnonemptyhtmlbody>{html}</minutesnonemptyhtmlbody></agendaitem></meeting>".encode()
+        f"<decisionnonemptyhtmlbody>{html}</decisionnonemptyhtmlbody></agendaitem></meeting>".encode()
     )
 
     assert meeting.items[0].resolution.splitlines() == ["Noted & agreed"] * 100

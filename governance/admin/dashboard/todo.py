@@ -274,7 +274,7 @@ def _outcome_tasks(bodies: list[Body], clerk: Person) -> Iterator[Task]:
         item = next((each for each in waiting if not record.validate_decision(agenda_item=each, by=clerk)), None)
         if item:
             more = f" and of {_format_others(len(waiting) - 1)}" if len(waiting) > 1 else ""
-            sentence = f"Record the outcome of item {item.number}, {item.title}{more}: {item.meeting}"
+            sentence = f"Record the outcome of item {item.display_number}, {item.display_title}{more}: {item.meeting}"
             yield Task(timezone.localdate(item.meeting.starts_at), sentence, "Record", item)
 
 
@@ -288,7 +288,7 @@ def _public_summary_tasks(bodies: list[Body]) -> Iterator[Task]:
     )
     for item in items.select_related("meeting__body").order_by("meeting__starts_at", "number").distinct():
         if exempt_information.validate_outcome_publication(item):
-            sentence = f"Write the public summary of item {item.number}, decided in private: {item.meeting}"
+            sentence = f"Write the public summary of item {item.display_number}, decided in private: {item.meeting}"
             yield Task(timezone.localdate(item.meeting.starts_at), sentence, "Write", item)
 
 

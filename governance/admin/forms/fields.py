@@ -69,7 +69,7 @@ class DecisionChoiceField(forms.ModelChoiceField):
 
     def label_from_instance(self, decision: Decision) -> str:
         day = date_format(decision.decided_on, "j F Y") if decision.decided_on else decision.date_stated
-        number = f"item {decision.agenda_item.number}" if decision.agenda_item else ""
+        number = f"item {decision.agenda_item.display_number}" if decision.agenda_item else ""
         where = ", ".join(filter(None, (day, number)))
         return f"{where}: {decision.get_outcome_display().lower()}, {decision.title}"
 

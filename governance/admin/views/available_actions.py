@@ -158,7 +158,7 @@ def _record(submission: Submission, by: Person | None) -> Iterator[AvailableActi
     if item:
         url = agenda_item_panel.get_item_url(item)
         errors = get_blocking_errors(agenda_item_panel.validate_recording, agenda_item=item, by=by)
-        yield AvailableAction("Record decision", errors, url, note=f"Item {item.number}: {item.meeting}")
+        yield AvailableAction("Record decision", errors, url, note=f"Item {item.display_number}: {item.meeting}")
 
 
 def _confirm(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:

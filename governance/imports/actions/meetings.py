@@ -12,13 +12,25 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.exceptions import raise_if_errors
-from governance.imports import moderngov
+from governance.imports import moderngov, resolutions
 from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.lib.dates import format_moment
-from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
+from governance.models import (
+    Access,
+    AgendaItem,
+    Attendance,
+    Body,
+    Decision,
+    LedgerEntry,
+    Meeting,
+    Membership,
+    Person,
+    Post,
+)
+from governance.rules.exempt_information import DEFAULT_PUBLIC_TITLE
 from governance.states import MeetingState, Outcome
 from signpost.errors import ErrorDetail
 from signpost.transactions import batch_transaction, batched, discard_writes
@@ -93,7 +105,7 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
             body=body,
             starts_at=published.starts_at,
             place=published.place,
-            state=MeetingState.REPORTED if published.starts_at <= timezone.now() else MeetingState.SCHEDULED,
+            state=_choose_state(published),
             source=source[:300] or f"Modern.gov, meeting {published.id}",
             modern_gov_id=published.id,
             official_record_url=_build_meeting_url(body, published.id),
@@ -101,11 +113,37 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
         return chain.save_with_entry(meeting, action=action, by=by)
 
 
+def _choose_state(published: moderngov.PublishedMeeting) -> MeetingState:
+    if published.called_off:
+        return published.called_off
+    return MeetingState.REPORTED if published.starts_at <= timezone.now() else MeetingState.SCHEDULED
+
+
+def _list_warnings(published: moderngov.PublishedMeeting, state: str) -> list[str]:
+    """Name the data in the file that is not imported, apart from unclear outcomes and unmatched attendees."""
+    warnings = list(published.warnings)
+    if state != MeetingState.REPORTED:
+        status = f"was {state}" if published.called_off else "has not taken place yet"
+        warnings.append(f"The meeting {status}, so no decisions or attendance are imported.")
+    has_numbers = any(item.number for item in published.items)
+    for position, item in enumerate(published.items, start=1):
+        name = f"Item {item.number or position}"
+        if has_numbers and not item.number:
+            warnings.append(f"{name} has no number in Modern.gov, so it is numbered by its position.")
+        if item.is_restricted:
+            warnings.append(f"{name} is restricted, so its title, minute and decision are not imported.")
+        elif state == MeetingState.REPORTED and item.has_minute and not item.resolution:
+            warnings.append(f"{name}, {item.title}: no resolution was found, so the minute is not imported.")
+    return warnings
+
+
 def _import_rows(
     meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor, say: Callable[[str], None]
 ) -> ImportedMeeting:
     """Add the agenda items, decisions and attendance that the meeting does not have yet."""
     is_past = meeting.state == MeetingState.REPORTED
+    for warning in _list_warnings(published, meeting.state):
+        say(warning)
     items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
     for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
         with batch_transaction(), chain.write_transaction():
@@ -124,7 +162,7 @@ def _import_rows(
                 _import_attendance(meeting, attendee, by=by, say=say)
     decisions = Decision.objects.filter(agenda_item__meeting=meeting)
     outcomes = {entry.agenda_item_id: f": {entry.get_outcome_display().lower()}" for entry in decisions}
-    agenda = tuple(f"{item.number}. {item.title}{outcomes.get(item.pk, '')}" for item in items)
+    agenda = tuple(f"{item.display_number}. {item.display_title}{outcomes.get(item.pk, '')}" for item in items)
     return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
 
 
@@ -157,6 +195,15 @@ def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body
                 code="wrong_committee",
             )
         )
+    was_minuted = any(item.has_minute or item.resolution for item in published.items)
+    state = _choose_state(published)
+    if published.is_provisional and not (published.called_off or (state == MeetingState.REPORTED and was_minuted)):
+        reasons.append(
+            ErrorDetail(
+                f"Meeting {published.id} is provisional. Import it when it is confirmed in Modern.gov.",
+                code="provisional",
+            )
+        )
     for rows, label in ((published.items, "items"), (published.attendees, "attendees")):
         if len(rows) > MAX_ROWS:
             reasons.append(
@@ -185,21 +232,23 @@ def _build_meeting_url(body: Body, number: int) -> str:
 
 
 def _create_item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
-    item = AgendaItem(
-        meeting=meeting,
-        number=number,
-        title=published.title[:255] or "Title not stated",
-        modern_gov_id=published.id,
-    )
+    title = DEFAULT_PUBLIC_TITLE if published.is_restricted else published.title or "Title not stated"
+    if published.number not in ("", str(number)):
+        title = f"Item {published.number}: {title}"  # read by AgendaItem.display_number
+    item = AgendaItem(meeting=meeting, number=number, title=title[:255], modern_gov_id=published.id)
+    if published.is_restricted:
+        item.access, item.closed_reason = Access.EXEMPT, "The item is restricted in the official record."
     return chain.save_with_entry(item, action="item.imported", by=by)
 
 
 def _import_decision(
     item: AgendaItem, published: moderngov.PublishedItem, *, by: Actor, say: Callable[[str], None]
 ) -> Decision | None:
-    outcome: Outcome | None = moderngov.outcome_of(published.resolution)
+    outcome = resolutions.outcome_of(published.resolution)
     if outcome is None:
-        say(f"Item {item.number}, {item.title}: the outcome is not clear. Record it on the agenda item.")
+        say(
+            f"Item {item.display_number}, {item.display_title}: the outcome is not clear. Record it on the agenda item."
+        )
         return None
     return _record_decision(
         item, outcome=outcome, wording=published.resolution, minute_number=published.minute_number, by=by
@@ -210,7 +259,7 @@ def _record_decision(item: AgendaItem, *, outcome: Outcome, wording: str, minute
     return record_imported_decision(
         body=item.meeting.body,
         agenda_item=item,
-        title=item.title,
+        title=item.display_title,
         outcome=outcome,
         wording=wording,
         decided_on=timezone.localdate(item.meeting.starts_at),
@@ -259,8 +308,11 @@ def _import_attendance(
         for seat in seats.select_related("person")
         if _normalize_name(seat.person.name) == _normalize_name(published.name)
     ]
-    if len(matches) != 1 or published.state is None:
-        say(f"{published.name}: not a member on that date under this name, or the attendance status is not clear.")
+    if len(matches) != 1:
+        say(f"{published.name}: not a member on that date under this name, so their attendance is not imported.")
+        return
+    if published.state is None:
+        say(f"{published.name}: the attendance status is not clear, so it is not imported.")
         return
     if meeting.attendance.filter(membership=matches[0]).exists():
         say(f"{published.name}: listed twice. The first entry was used.")

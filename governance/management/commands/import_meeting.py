@@ -45,8 +45,10 @@ class Command(BaseCommand):
             raise CommandError(f"{place} {error}.", returncode=2) from error
         except ActionError as exc:
             raise CommandError(str(exc)) from exc
+        for line in result.agenda:
+            self.stdout.write(line)
         self.stdout.write(
-            f"{'Would take' if dry_run else 'Took'} in the meeting of {result.meeting.starts_at:%-d %B %Y}: {result}."
+            f"{'Would import' if dry_run else 'Imported'} the meeting of {result.meeting.starts_at:%-d %B %Y}: {result}."
         )
 
 

@@ -26,6 +26,7 @@ class PublicItem:
     """The public details of an agenda item."""
 
     number: int
+    display_number: str
     title: str
     purpose: str
     recommendation: str
@@ -121,6 +122,7 @@ def _item(
     to_follow = [each.title for each in current_papers if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
     return PublicItem(
         number=item.number,
+        display_number=item.display_number,
         title=exempt_information.title(item),
         purpose=item.get_purpose_display(),
         recommendation="" if private or item.is_withdrawn else item.recommendation,

@@ -1,9 +1,12 @@
 """Importing meetings from Modern.gov."""
 
 import contextlib
+from html import escape
+from pathlib import Path
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.urls import reverse
 from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
@@ -13,12 +16,14 @@ from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
-from governance.models import Attendance, Body, Decision, Meeting, Person, Seat
+from governance.models import Attendance, Body, Decision, LedgerPayload, Meeting, Person, Seat
 from governance.states import MeetingState, Outcome
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories.governance import BY, member
 
+# Model-written responses.
+FILES = Path(__file__).parent / "moderngov"
 GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
 <getmeeting><meeting>
   <meetingid>345</meetingid><committeeid>12</committeeid>
@@ -31,11 +36,11 @@ GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
   <agendaitems>
     <agendaitem><agendaitemid>1001</agendaitemid><agendaitemtitle>Self-evaluation &amp; next steps</agendaitemtitle>
       <agendaitemnumber>1.</agendaitemnumber><minutesitemnumber>14.</minutesitemnumber>
-      <minutesnonemptyhtmlbody><div class="mgWordPara"><p>RESOLVED: that the report&nbsp;be noted.<br><p></div></minutesnonemptyhtmlbody>
+      <minutesnonemptyhtmlbody>&lt;div class="mgWordPara"&gt;&lt;p&gt;RESOLVED: that the report&amp;nbsp;be noted.&lt;br&gt;&lt;p&gt;&lt;/div&gt;</minutesnonemptyhtmlbody>
     </agendaitem>
     <agendaitem><agendaitemid>1002</agendaitemid><agendaitemtitle>Budget</agendaitemtitle>
       <agendaitemnumber>2.</agendaitemnumber>
-      <decisionnonemptyhtmlbody><p>That the budget be approved subject to the Secretary of State.</p></decisionnonemptyhtmlbody>
+      <decisionnonemptyhtmlbody>&lt;p&gt;That the budget be approved subject to the Secretary of State.&lt;/p&gt;</decisionnonemptyhtmlbody>
     </agendaitem>
     <agendaitem><agendaitemid>1003</agendaitemid><agendaitemtitle>Any other business</agendaitemtitle></agendaitem>
   </agendaitems>
@@ -137,32 +142,115 @@ def test_only_the_clerk_or_a_command_imports(elsewhere):
         )
 
 
+def with_items(*items):
+    rows = "".join(
+        f"<agendaitem><agendaitemid>{key}</agendaitemid>{item}</agendaitem>" for key, item in enumerate(items, start=1)
+    )
+    return f"<meeting><meetingid>1</meetingid><meetingdate>18/06/2024</meetingdate>{rows}</meeting>".encode()
+
+
+def minute(html):
+    return f"<minutesnonemptyhtmlbody>{html}</minutesnonemptyhtmlbody>"
+
+
+def public_page(client, meeting):
+    response = client.get(reverse("governance:meeting", kwargs={"pk": meeting.pk}))
+    assert response.status_code == 200
+    return response.text
+
+
+def test_outcome_comes_only_from_the_resolution(elsewhere):
+    messages = []
+
+    run_import(elsewhere, (FILES / "meeting-outcome.xml").read_bytes(), say=messages.append)
+
+    assert list(Decision.objects.values_list("title", "outcome", "wording")) == [
+        ("Attendance plan", Outcome.APPROVED, "RESOLVED that the plan be agreed.")
+    ]
+    assert [line[:6] for line in messages if "not clear" in line] == ["Item 3"]
+    assert [line[:6] for line in messages if "no resolution" in line] == ["Item 2", "Item 4"]
+
+
+def test_escaped_html_is_published_as_text(elsewhere):
+    run_import(elsewhere, (FILES / "meeting-escaped.xml").read_bytes())
+
+    assert Decision.objects.get().wording == "RESOLVED that the grants be approved."
+
+
+@pytest.mark.parametrize("encode", [escape, str, "<![CDATA[{}]]>".format])
+def test_html_is_unescaped_once_and_only_blocks_break_lines(encode):
+    html = "<p><b>RESOLVED</b>:</p><p>That R&amp;D for\n&lt;b&gt; be ap<span>proved</span>.</p>"
+
+    item = moderngov.read(with_items(minute(encode(html)))).items[0]
+
+    assert item.resolution == "RESOLVED:\nThat R&D for <b> be approved."
+
+
+def test_cancelled_meeting_is_imported_as_cancelled(elsewhere, client):
+    meeting = run_import(elsewhere, (FILES / "meeting-status.xml").read_bytes()).meeting
+
+    assert meeting.state == MeetingState.CANCELLED
+    assert "Cancelled" in public_page(client, meeting)
+    assert not integrity.verify().problems
+
+
 @pytest.mark.parametrize(
-    ("resolution", "outcome"),
-    [
-        ("RESOLVED that the strategy be approved.", Outcome.APPROVED),
-        ("The Board endorsed the plan", Outcome.ENDORSED),
-        ("That the report be noted", Outcome.NOTED),
-        ("That the item be deferred to September", Outcome.DEFERRED),
-        ("that the proposal be rejected", Outcome.REJECTED),
-        ("approved, subject to finance sign-off", None),
-        ("approved in principle", None),
-        ("RESOLVED: That the plan be not approved.", None),
-        ("The Board declined to adopt it.", None),
-        ("The motion to approve the budget fell.", None),
-        ("that the report be noted and the plan approved", None),
-        ("The Chair thanked everyone.", None),
-        ("The officer will notify members.", None),
-    ],
+    ("old", "new", "state"),
+    [(b"Confirmed", b"POSTPONED", MeetingState.POSTPONED), (b"/2024", b"/2099", MeetingState.SCHEDULED)],
 )
-def test_outcome_is_parsed_only_when_unambiguous(resolution, outcome):
-    assert moderngov.outcome_of(resolution) == outcome
+def test_meeting_that_was_not_held_has_no_decisions(elsewhere, client, old, new, state):
+    result = run_import(elsewhere, GET_MEETING.replace(old, new))
+
+    assert (result.meeting.state, result.decisions) == (state, 0)
+    assert state.label in public_page(client, result.meeting)
+
+
+def test_provisional_meeting_is_refused(elsewhere):
+    with raises_code(ActionError, "provisional"):
+        run_import(elsewhere, (FILES / "meeting-status.xml").read_bytes().replace(b"CANCELLED", b"Provisional"))
+
+
+def test_published_item_numbers_are_shown(elsewhere, client):
+    title = "<agendaitemtitle>Grants</agendaitemtitle>"
+    text = with_items(
+        f"<agendaitemnumber>4a.</agendaitemnumber>{title}{minute('RESOLVED that they be approved.')}",
+        f"<agendaitemnumber>4</agendaitemnumber><agendaitemsubnumber>1</agendaitemsubnumber>{title}",
+    )
+
+    page = public_page(client, run_import(elsewhere, text).meeting)
+
+    assert ">4a. Grants<" in page
+    assert ">4.1. Grants<" in page
+    assert "item 4a" in client.get(Decision.objects.get(title="Grants").get_absolute_url()).text
+
+
+def test_restricted_item_is_not_stored(elsewhere, client):
+    messages = []
+    text = with_items(
+        "<agendaitemnumber>9</agendaitemnumber><agendaitemtitle>Oakfield</agendaitemtitle>"
+        f"<isrestricted>True</isrestricted>{minute('RESOLVED that Oakfield be approved.')}",
+        "<agendaitemtitle>Grants</agendaitemtitle><linkeddocuments><linkeddoc><isrestricted>True</isrestricted>"
+        "</linkeddoc></linkeddocuments><isrestricted>False</isrestricted>",
+    )
+
+    meeting = run_import(elsewhere, text, say=messages.append).meeting
+
+    page = public_page(client, meeting)
+    assert "9. An item taken in private" in page
+    assert "Grants" in page
+    assert "Oakfield" not in f"{page}{list(meeting.items.values())}{list(LedgerPayload.objects.values())}"
+    assert not Decision.objects.exists()
+    assert any(line.startswith("Item 9 is restricted") for line in messages)
+    assert "Linked documents are not imported. The file lists 1." in messages
 
 
 @pytest.mark.parametrize(
     ("text", "code"),
     [
         (b"not xml", "invalid_xml"),
+        ((FILES / "meeting-list.xml").read_bytes(), "meeting_list"),
+        (b"<meetings>" + with_items() + b"</meetings>", "meeting_list"),
+        (GET_MEETING.replace(b"Confirmed", b"Abandoned"), "unknown_status"),
         (b"<html><body>404</body></html>", "no_meeting"),
         (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "invalid_date"),
         (GET_MEETING.replace(b"2.00 pm", b"27.00"), "invalid_time"),
@@ -200,7 +288,7 @@ def test_command_prints_summary(elsewhere, tmp_path, capsys):
     call_command("import_meeting", str(file), body="health and wellbeing board")
 
     assert capsys.readouterr().out.splitlines()[-1] == (
-        "Took in the meeting of 18 June 2024: 3 items, 1 decision, 0 attendances."
+        "Imported the meeting of 18 June 2024: 3 items, 1 decision, 0 attendances."
     )
 
 
@@ -238,7 +326,7 @@ def test_oversized_meeting_is_rejected(elsewhere, part):
 
 @pytest.mark.parametrize("reference", [b"&#0;", b"&#xD800;", b"&#57343;"])
 def test_invalid_character_reference_is_replaced(elsewhere, reference):
-    run_import(elsewhere, GET_MEETING.replace(b"the report&nbsp;be", b"the report " + reference + b"be"))
+    run_import(elsewhere, GET_MEETING.replace(b"the report&amp;nbsp;be", b"the report " + reference + b"be"))
 
     assert "the report" in Decision.objects.get().wording
     assert "\N{REPLACEMENT CHARACTER}" in Decision.objects.get().wording

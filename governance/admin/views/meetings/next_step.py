@@ -46,7 +46,7 @@ def _after_start(
         is_waiting = line.is_for_decision and not line.decision and not line.item.is_withdrawn
         if is_waiting and not validate_recording(agenda_item=line.item, by=by):
             url = f"#item-{line.item.pk}" if line.panel else line.address
-            yield AvailableAction(f"Record decision for item {line.item.number}", [], url)
+            yield AvailableAction(f"Record decision for item {line.item.display_number}", [], url)
     if not schedule.validate_hold(meeting=meeting, by=by):
         yield AvailableAction(
             "Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held"
@@ -56,7 +56,7 @@ def _after_start(
             continue
         if not line.decision.is_settled and not confirm.validate_confirmation(decision=line.decision, by=by):
             url = reverse("governance_admin:decision-confirm", args=[line.decision.pk])
-            yield AvailableAction(f"Confirm decision for item {line.item.number}", [], url)
+            yield AvailableAction(f"Confirm decision for item {line.item.display_number}", [], url)
         names = ("sheet",) if line.decision.confirmation_links.exists() else ("link", "sheet")
         yield from action_registry.get_available(
             "decision", line.decision, by, names=() if line.decision.is_settled else names

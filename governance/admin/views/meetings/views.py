@@ -192,11 +192,11 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         item_forms = agenda_item_panel.build_forms(_item(pk), by, data=request.POST, presence_is_saved=True)
         if "record" in request.POST:
             agenda_item_panel.record(item_forms, by, replaces=request.POST.get("replaces", ""))
-            messages.success(request, f"Decision recorded for item {item.number}. {_describe_sign_off(item)}")
+            messages.success(request, f"Decision recorded for item {item.display_number}. {_describe_sign_off(item)}")
             return _redirect_to_item(item)
     except ActionError as error:
         return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms, action_errors=error.reasons))
-    messages.success(request, f"Attendance and interests saved for item {item.number}.")
+    messages.success(request, f"Attendance and interests saved for item {item.display_number}.")
     more = "add-condition" in request.POST
     return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(more=more)))
 

@@ -1,0 +1,101 @@
+"""Find the resolution in a minute, and read its outcome.
+
+A wrong outcome would be published, so only a plain resolution is read. Anything else is left for the clerk.
+"""
+
+import re
+
+from governance.states import Outcome
+
+_VERBS = {
+    Outcome.APPROVED: r"approve[ds]?|adopt(?:ed|s)?|agree[ds]?",
+    Outcome.ENDORSED: r"endorse[ds]?",
+    Outcome.NOTED: r"(?:receive[ds]? and )?note[ds]?",
+    Outcome.DEFERRED: r"defer(?:red|s)?",
+    Outcome.REFERRED_BACK: r"refer(?:red|s)? back",
+    Outcome.REJECTED: r"reject(?:ed|s)?|refuse[ds]?",
+    Outcome.WITHDRAWN: r"withdraw[ns]?",
+}
+_VERB = rf"(?:{'|'.join(_VERBS.values())})\b"
+_ADVERBS = r"(?:(?:hereby|formally|unanimously|duly|therefore|then|further|also) )*"
+_BODY = r"(?:(?:the|this) (?:[\w&’'-]+ ){0,5})?(?:board|committee|forum|panel|partnership|cabinet|council|members)"
+
+# “RESOLVED”, with any note of the vote.
+_MARKER = re.compile(
+    r"\bresolved\b(?:[ ,]*(?:\([^()\n]{3,80}\)|unanimously|by a majority))?(?P<colon> ?[:;–—-]+)?[ ,]*", re.IGNORECASE
+)
+# The words before “resolved” when the meeting itself resolves.
+_INTRODUCTION = re.compile(
+    rf"(?:^[\W\d]*|\bit (?:was|is) |\band |(?:^|, ){_BODY} ){_ADVERBS}$|[,:–—-] ?$",
+    re.IGNORECASE,
+)
+# Signs that a resolution was only proposed, had a condition, or was passed at another meeting.
+_REPORTED = re.compile(
+    r"\b(had|not|previous\w*|earlier|last|meeting (?:of|on|in|held)|(?:19|20)\d\d|recalled|reminded|reported|heard"
+    r"|subject to|if|unless|provided|be|noted|told|informed|advised|(?:cabinet|council)(?= \w* ?$))\b",
+    re.IGNORECASE,
+)
+# Headings and closing words that follow a resolution and are no part of it.
+_END = re.compile(
+    r"(?:^|(?<=\. ))(?:reasons?(?: for [\w ()]{1,40})? ?(?::|$)|(?:alternative|other) options\b|options considered\b"
+    r"|\(?the meeting (?:closed|ended)\b)",
+    re.IGNORECASE | re.MULTILINE,
+)
+_CLAUSE_BREAK = re.compile(r"\n|;|(?<=[a-z)]{2})\. (?=[A-Z(\d])")
+_CLAUSE_START = re.compile(r"^(?:\W+|(?:\d[\d.]*|[a-z]|[ivx]+)[.)]|\d[\d.]* |(?:and|that|decision:)(?!\w))+")
+_LEAD_IN = re.compile(rf"(?:{_BODY}|it (?:was|is)|to|as follows)? ?{_ADVERBS}\W*")
+# “The plan be approved”, “to approve the plan” and “the Board approved the plan”.
+_OPERATIVE = re.compile(
+    rf"(?:^(?:{_BODY} )?{_ADVERBS}(?:to )?|\bbe |^(?:(?! (?:which|that|who) ).)*? (?:is|are) ){_ADVERBS}({_VERB})"
+)
+_FURTHER_VERB = re.compile(rf"(?:\b(?:and|or|to|be)|[,)]) {_ADVERBS}({_VERB})")
+# The second half of “the report be noted and the plan approved”.
+_FINAL_VERB = re.compile(rf"\b({_VERB})\W*$")
+_OTHER_ACTION = re.compile(rf"\bbe (?!{_ADVERBS}{_VERB})")
+_QUALIFIED = re.compile(
+    # Negations
+    r"\b(?:not|no|none|nothing|never|nor|neither|cannot|declin\w+|unable|fail(?:ed|s)?|fell|lost|defeated"
+    # Conditions and exceptions
+    r"|subject(?:,[^,]*,)? to|in principle|condition\w*|provisional\w*|provid(?:ed|ing) that|proviso|if|unless|once"
+    r"|when|whether|as long as|so long as|on the (?:basis|understanding)|dependent|contingent|minded|should|would"
+    r"|could|(?:may|might|will|can|to) be|but|except\w*|save|apart from|other than|in part|partly|partially"
+    # Recommendations and delegations
+    r"|(?:re)?commend(?:s|ed|ing)?|recommendations? to|(?:submission|referral|onward \w+) to|for (?:approval|adoption)"
+    r"|delegat\w+)\b|n[’']t\b"
+    # Someone else decides, or the verb only introduces what was decided.
+    rf"|\b{_VERB} by\b|\bagree[ds]? (?:to|that)\b"
+)
+_POSTPONEMENT = re.compile(r"\b(?:until|pending)\b")
+
+
+def find_resolution(minute: str) -> str:
+    """Return the minute from “RESOLVED” onwards, or "" if the meeting itself did not clearly resolve anything."""
+    for marker in _MARKER.finditer(minute):
+        before = re.split(r"\n|[.!?] ", minute[max(0, marker.start() - 300) : marker.start()])[-1]
+        is_formal = marker[0].startswith("RESOLVED") or marker["colon"]
+        continues = re.match(r"that\b|to\b|\n", minute[marker.end() : marker.end() + 5], re.IGNORECASE)
+        if (is_formal or continues) and _INTRODUCTION.search(before) and not _REPORTED.search(before):
+            return minute[marker.start() :]
+    return ""
+
+
+def outcome_of(resolution: str) -> Outcome | None:
+    """Return the outcome that every clause of the resolution has, or None if there is no such outcome."""
+    text, *rest = _END.split(resolution, maxsplit=1)
+    if rest and find_resolution(rest[0]):
+        return None
+    text = _MARKER.sub("", text)
+    clauses = (_CLAUSE_START.sub("", clause.casefold()).strip() for clause in _CLAUSE_BREAK.split(text))
+    outcomes = {_read_clause(clause) for clause in clauses if not _LEAD_IN.fullmatch(clause)}
+    return outcomes.pop() if len(outcomes) == 1 else None
+
+
+def _read_clause(clause: str) -> Outcome | None:
+    verbs = _OPERATIVE.findall(clause)
+    if not verbs or _QUALIFIED.search(clause) or _OTHER_ACTION.search(clause):
+        return None
+    verbs += _FURTHER_VERB.findall(clause) + _FINAL_VERB.findall(clause)
+    outcomes = {outcome for outcome, pattern in _VERBS.items() for verb in verbs if re.fullmatch(pattern, verb)}
+    if len(outcomes) != 1 or (_POSTPONEMENT.search(clause) and outcomes != {Outcome.DEFERRED}):
+        return None
+    return outcomes.pop()
