@@ -1,0 +1,1 @@
+"""Parsers for the values in spreadsheet cells. Each returns nothing unless it understands the whole cell."""

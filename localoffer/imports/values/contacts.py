@@ -1,0 +1,132 @@
+"""Split a “Contact”, “Phone” or “Email” cell into phone numbers, email addresses, URLs and a name."""
+
+import re
+from dataclasses import dataclass, field
+
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+
+from localoffer.imports.values.phones import correct_phones, find_phones
+
+MAX_LENGTH = 2_000
+PLACEHOLDERS = {"", "n/a", "na", "none", "nil", "tbc", "tba", "unknown", "not known", "not applicable", "-", "0"}
+EMAIL_OR_URL = re.compile(
+    r"(?P<url>(?:https?://|www\.)[^\s;|<>]+)"
+    r"|(?:mailto:)?(?P<email>[^\s,;|/:<>()\[\]\"@]*@[^\s,;|/:<>()\[\]\"]*)"
+    r"|(?P<domain>\b(?:[a-z0-9-]+\.)+(?:uk|org|com|net|info)\b(?![\w.-]*@)(?:/[^\s;|<>]*)?)",
+    re.IGNORECASE,
+)
+SEPARATOR = re.compile(r"[;|\n,]|\s/\s|(?<=\d)/(?=[\d+(]{3})|\s(?:or|and)\s", re.IGNORECASE)
+WORD = re.compile(r"[^\W\d_]+")
+PUNCTUATION = " \t\n,;:|/&.-–—<>[]\"'"
+# Words that only introduce a contact detail.
+LABELS = frozenset(
+    ["t", "e", "w", "m", "tel", "telephone", "phone", "ph", "call", "ring", "mob", "mobile", "landline", "email", "mail", "web", "website", "contact", "number", "no", "please", "us", "on", "at", "or", "and", "via", "by", "ask", "for"]
+)
+LEADING_LABELS = re.compile(
+    r"^(?:(?:please|call|ring|phone|contact|email|ask for|speak to|name|or|and)\b[\s:]*)+", re.IGNORECASE
+)
+TRAILING_LABELS = re.compile(
+    r"(?:[\s,.(\-–]+(?:(?:tel|telephone|phone|call|mob|mobile|e-?mail|web|website|on|at|or|and|via|by)\b[.:]?|[tewm]:))+$",
+    re.IGNORECASE,
+)
+# Words that say how or when to use a number, and so are published with it. Any other word may be someone's name.
+NOTE_WORDS = LABELS | frozenset(
+    ["text", "texts", "sms", "only", "whatsapp", "fax", "minicom", "textphone", "relay", "uk", "nhs", "office", "main", "switchboard", "reception", "helpline", "advice", "line", "freephone", "free", "booking", "bookings", "enquiries", "general", "emergency", "emergencies", "out", "of", "hours", "hour", "option", "opt", "press", "then", "select", "voicemail", "answerphone", "leave", "a", "message", "daytime", "day", "days", "evening", "evenings", "weekdays", "weekends", "week", "am", "pm", "noon", "to", "from", "after", "before", "until", "open", "term", "time", "in", "an", "mon", "tue", "tues", "wed", "thu", "thurs", "fri", "sat", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
+)
+TEXT_KEYWORD = re.compile(r"\b[Tt]ext\W+\w+\W+to\b")
+INSTRUCTION = re.compile(r"(?:see|visit|via|use|through|online|not?)\s", re.IGNORECASE)
+
+
+@dataclass(slots=True)
+class Contacts:
+    """The contents of a cell. `rejected` has the parts that could not be used, for the caller to report."""
+
+    phones: list[str] = field(default_factory=list)
+    emails: list[str] = field(default_factory=list)
+    urls: list[str] = field(default_factory=list)
+    name: str = ""
+    rejected: list[str] = field(default_factory=list)
+
+
+def clean_phone(text: str) -> str | None:
+    """Return a phone number with any dropped leading zero restored, or None if it cannot be dialled.
+
+    The source's spacing and any words around the number, such as “option 2”, are unchanged.
+    """
+    number, rejected = correct_phones(text.strip())
+    return None if rejected else number
+
+
+def parse_contacts(text: str) -> Contacts:
+    """Parse a cell such as “Jo Bloggs, 01632 960114/960115 or jo@example.org”."""
+    text = text.strip()
+    if text.casefold() in PLACEHOLDERS:
+        return Contacts()
+    if len(text) > MAX_LENGTH:
+        return Contacts(rejected=[text])
+    contacts = Contacts()
+    rest = EMAIL_OR_URL.sub(lambda match: _take_address(match, contacts), text)
+    leftovers = _take_phones(rest, contacts)
+    names = [text] if leftovers == [text] else [_strip_labels(leftover) for leftover in leftovers]
+    for name in filter(None, names):
+        if INSTRUCTION.match(name) or not WORD.search(name):
+            contacts.rejected.append(name)
+        else:
+            contacts.name = f"{contacts.name}, {name}" if contacts.name else name
+    for values in (contacts.phones, contacts.emails, contacts.urls):
+        values[:] = dict.fromkeys(values)
+    return contacts
+
+
+def _take_address(match: re.Match[str], contacts: Contacts) -> str:
+    """Add an email address or URL to `contacts`, and return a separator to replace it."""
+    if match["email"] is None:
+        url = match[0].rstrip(".," if "(" in match[0] else ".,)")
+        contacts.urls.append(url if "://" in url else f"https://{url}")
+        return "\n"
+    email = match["email"].strip(".'")
+    try:
+        validate_email(email)
+    except ValidationError:
+        contacts.rejected.append(email)
+    else:
+        contacts.emails.append(email)
+    return "\n"
+
+
+def _take_phones(text: str, contacts: Contacts) -> list[str]:
+    """Add each number to `contacts` with the notes next to it, and return the remaining pieces of text."""
+    matches = list(find_phones(text))
+    edges = [0, *(edge for match in matches for edge in (match.start, match.end)), len(text)]
+    gaps = [text[start:end] for start, end in zip(edges[::2], edges[1::2], strict=True)]
+    for index, match in enumerate(matches):
+        if match.number is None:
+            contacts.rejected.append(text[match.start : match.end])
+            continue
+        before, after = SEPARATOR.split(gaps[index])[-1], SEPARATOR.split(gaps[index + 1])[0]
+        if after == gaps[index + 1] and index + 1 < len(matches):
+            # In “Office 01632 960111 Text 07700 900123”, unbracketed words introduce the next number.
+            after = after[: after.rfind(")") + 1]
+        elif not after and index + 1 == len(matches) and gaps[-1].startswith(","):
+            after = gaps[-1].partition("\n")[0]
+        before, after = (words if _is_note(words) else "" for words in (before, after))
+        gaps[index], gaps[index + 1] = gaps[index].removesuffix(before), gaps[index + 1].removeprefix(after)
+        after = TRAILING_LABELS.sub("", after.rstrip())
+        contacts.phones.append(f"{before}{match.number}{after}".strip(PUNCTUATION))
+    return [piece for gap in gaps for piece in gap.split("\n")] if gaps != [text] or "\n" in text else gaps
+
+
+def _is_note(text: str) -> bool:
+    words = set(WORD.findall(TEXT_KEYWORD.sub("text", text).casefold()))
+    return words <= NOTE_WORDS and bool(words - LABELS or re.search(r"\d", text))
+
+
+def _strip_labels(text: str) -> str:
+    """Remove the labels and punctuation around a name."""
+    if set(WORD.findall(text.casefold())) <= LABELS and not re.search(r"\d", text):
+        return ""
+    text = TRAILING_LABELS.sub("", text.rstrip(" <(")).strip(PUNCTUATION).lstrip(") ")
+    if text.startswith("(") and text.count("(") == 1:
+        text = text[1:].replace(")", "", 1)
+    return LEADING_LABELS.sub("", text).strip(PUNCTUATION)

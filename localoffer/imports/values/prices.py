@@ -1,0 +1,18 @@
+"""Parse a cell that holds a single price."""
+
+import re
+from decimal import Decimal
+
+POUNDS = re.compile(r"£?\s*(\d{1,5}|\d{1,2},\d{3})(?:[.,](\d{1,2}))?")
+PENCE = re.compile(r"(\d{1,2})p")
+FREE = {"free", "free of charge", "no charge", "no cost"}
+
+
+def parse_price(text: str) -> Decimal | None:
+    """Return the pounds in “3.5”, “£3.50”, “50p” or “Free”. Return None for anything more, such as “£3 a term”."""
+    text = text.strip().casefold()
+    if match := POUNDS.fullmatch(text):
+        return Decimal(f"{match[1].replace(',', '')}.{match[2] or 0}")
+    if match := PENCE.fullmatch(text):
+        return Decimal(match[1]) / 100
+    return Decimal(0) if text in FREE else None
