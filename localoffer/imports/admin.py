@@ -37,6 +37,7 @@ from localoffer.imports.actions.plan import (
     store_remote_csv,
 )
 from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
+from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table
 from localoffer.imports.forms import ColumnsForm, NewImportForm
 from localoffer.imports.reader import parse_listing
@@ -49,6 +50,8 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 PAGE_SIZE = 25
+# The longest that a web request waits for a feed.
+FEED_TIME_LIMIT_SECONDS = 25
 # The tabs on a plan's page: label and row filter.
 TABS: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
     "add": ("To add", lambda rows: rows.filter(kind=RowKind.ADD, duplicates=[])),
@@ -86,8 +89,9 @@ class NewImportView(ImportScreen, FormView):
         place = file.name if file else source.feed
         plan = create_plan(source=source, place=place, by=self.user, file=file or "")
         remap = form.cleaned_data["asks_again"]
+        client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
         if remap:
-            store_remote_csv(plan)
+            store_remote_csv(plan, client)
         if (
             plan.file
             and str(plan.file.name).endswith(csv_table.EXTENSIONS)
@@ -96,7 +100,7 @@ class NewImportView(ImportScreen, FormView):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
-        return _redirect_to_plan(self.request, populate_plan(plan))
+        return _redirect_to_plan(self.request, populate_plan(plan, client=client))
 
 
 class BasePlanView(ImportScreen, SingleObjectMixin):
@@ -132,7 +136,8 @@ class ColumnsView(BasePlanView, FormView):
         source = self.object.source
         source.columns |= form.columns()
         source.save(update_fields=["columns"])
-        return _redirect_to_plan(self.request, populate_plan(self.object))
+        client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
+        return _redirect_to_plan(self.request, populate_plan(self.object, client=client))
 
 
 class PlanView(BasePlanView, TemplateView):

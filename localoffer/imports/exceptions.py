@@ -2,9 +2,33 @@
 
 from dataclasses import dataclass
 
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.limits import format_size
+
 
 @dataclass(frozen=True, slots=True)
 class BrokenRow:
-    """Placeholder for a row that could not be parsed."""
+    """Placeholder for a row that could not be fetched or parsed. `source_id` is its ID at the source, if known."""
 
     reason: str
+    source_id: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class SourceWarning:
+    """A warning about a whole file or feed, yielded after its rows. An incomplete source marks no listings as gone."""
+
+    message: str
+    is_incomplete: bool = False
+
+
+def check_total_size(size: int) -> None:
+    if size > limits.MAX_SERVICES_BYTES:
+        raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}", code="too_large")
+
+
+def describe_error(error: Exception) -> str:
+    if isinstance(error, ArithmeticError):
+        return "a number is out of range"
+    return " ".join(str(error).split())[:120] or type(error).__name__

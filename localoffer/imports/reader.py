@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import count, islice
 from typing import Any
 
-from localoffer.imports.exceptions import BrokenRow
+from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import oruk, oruk_v1, outpost
 from localoffer.imports.formats.csv_table import TableRow
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
@@ -42,7 +42,7 @@ class ListingReader:
 
     `refuse` is called with the name and error of each invalid row. `warn` is called with a line for each value that
     was not read, and finally with one that names the ignored fields. Afterwards, `lists()` returns whether the source
-    had an ID, even in an invalid row.
+    had an ID, even in an invalid row. An incomplete source may have any ID.
     """
 
     def __init__(
@@ -61,6 +61,7 @@ class ListingReader:
         self.warn = warn
         self.seen: set[str] = set()
         self.broken: set[str] = set()
+        self.is_incomplete = False
 
     def batches(self) -> Iterator[list[ParsedRow]]:
         read = self._read()
@@ -68,7 +69,7 @@ class ListingReader:
             yield batch
 
     def lists(self, source_id: str) -> bool:
-        return source_id in self.seen or source_id in self.broken
+        return self.is_incomplete or source_id in self.seen or source_id in self.broken
 
     def _read(self) -> Iterator[ParsedRow]:
         rows, warnings = iter(self.rows), ImportWarnings()
@@ -90,6 +91,12 @@ class ListingReader:
 
     def _parse(self, value: Any, number: int) -> ParsedRow | None:
         """Map one row, or refuse it and return None."""
+        if isinstance(value, SourceWarning):
+            self.is_incomplete |= value.is_incomplete
+            self.warn(f"warning source: {value.message}")
+            return None
+        if isinstance(value, BrokenRow) and value.source_id:
+            self.broken |= {value.source_id, value.source_id.lower()}
         try:
             row = _sanitize_row(value)
             parsed = parse_listing(row, terms=self.terms, source=self.source)
@@ -119,6 +126,8 @@ def _row_label(value: Any, number: int) -> str:
     """Return the row's ID for error messages if it is usable, otherwise its row number."""
     # For a CSV row, use the ID from the file rather than the generated UUID.
     key = value.get("id at the source", value.get("id")) if isinstance(value, dict) else None
+    if isinstance(value, BrokenRow):
+        key = value.source_id
     if isinstance(key, str) and 0 < len(key) <= 64 and key.isprintable() and ":" not in key and key == key.strip():
         return key
     if isinstance(key, int) and not isinstance(key, bool) and abs(key) < 10**12:

@@ -1,52 +1,51 @@
 """Stream rows from a file or feed. A malformed file is detected before its first row is yielded."""
 
 import codecs
-import hashlib
-import json
 import os
 import tempfile
 import urllib.parse
-from collections.abc import Iterable, Iterator, Mapping
-from io import BytesIO, TextIOWrapper
+from collections.abc import Iterator, Mapping
+from io import TextIOWrapper
 from pathlib import Path
 from typing import IO, Any
 
-from localoffer.imports.exceptions import BrokenRow
+from localoffer.imports.exceptions import BrokenRow, check_total_size, describe_error
+from localoffer.imports.feeds.client import FeedClient
+from localoffer.imports.feeds.download import SUMMARIES_WARNING, download_feed, incomplete_warning, is_summary
+from localoffer.imports.feeds.envelope import LIST_KEYS, read_envelope
 from localoffer.imports.formats import csv_table
-from localoffer.lib import safe_http
 from signpost.inputs import bounded_json, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
 
-USER_AGENT = "Signpost importer (Open Referral UK)"
-MAX_PAGES = 10_000
-# A page may repeat by mistake. Several repeats in a row mean that the feed has looped or is stuck.
-MAX_REPEATED_PAGES = 2
-PAGE_TIMEOUT_SECONDS = 120
-ENVELOPES = ("contents", "content", "services")
 NDJSON_EXTENSIONS = (".ndjson", ".jsonl")
 
 
-def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = None) -> Iterator[Any]:
+def rows(
+    place: str, *, source: str = "", columns: Mapping[str, str] | None = None, client: FeedClient | None = None
+) -> Iterator[Any]:
     """Yield the rows at a file path or feed URL. `columns` is the source's CSV column mapping.
 
+    A row that cannot be read is a BrokenRow, and the rows may be followed by SourceWarnings.
     Raises UnreadableInputError, or its subclass UnmappedColumnsError.
     """
     if place.lower().startswith(("http://", "https://")):
+        client = client or FeedClient()
         with tempfile.TemporaryFile() as buffer:
             if _is_csv(urllib.parse.urlsplit(place).path):
-                buffer.write(_fetch(place))
+                buffer.write(client.get(place))
                 buffer.seek(0)
                 yield from csv_table.rows(buffer, source=source, columns=columns or {})
             else:
-                _download_feed(place, buffer)
+                problems = download_feed(place, buffer, client)
                 buffer.seek(0)
                 yield from _read_ndjson(buffer)
+                yield from problems
         return
     path = Path(place)
     try:
         with path.open("rb") as file:
-            _check_total_size(os.fstat(file.fileno()).st_size)
+            check_total_size(os.fstat(file.fileno()).st_size)
             if _is_csv(place):
                 yield from csv_table.rows(file, source=source, columns=columns or {})
             else:
@@ -57,14 +56,14 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
         raise UnreadableInputError(f"{place}: {error.strerror or error}", code="cannot_open") from None
 
 
-def download_csv(address: str) -> bytes:
+def is_feed(place: str) -> bool:
+    """Return whether `place` is the URL of a JSON feed."""
+    return place.lower().startswith(("http://", "https://")) and not _is_csv(urllib.parse.urlsplit(place).path)
+
+
+def download_csv(address: str, client: FeedClient) -> bytes:
     """Return the CSV file at a URL, or empty bytes if the URL is not for one. Raises UnreadableInputError."""
-    return _fetch(address) if _is_csv(urllib.parse.urlsplit(address).path) else b""
-
-
-def _check_total_size(size: int) -> None:
-    if size > limits.MAX_SERVICES_BYTES:
-        raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}", code="too_large")
+    return client.get(address) if _is_csv(urllib.parse.urlsplit(address).path) else b""
 
 
 def _is_csv(path: str) -> bool:
@@ -99,7 +98,7 @@ def _parse_line(line: bytes) -> Any:
     except LimitError as error:
         return BrokenRow(str(error))
     except bounded_json.PARSE_ERRORS as error:
-        return BrokenRow(f"is not JSON: {_describe_error(error)}")
+        return BrokenRow(f"is not JSON: {describe_error(error)}")
 
 
 def _read_json(file: IO[bytes]) -> Iterator[Any]:
@@ -108,7 +107,25 @@ def _read_json(file: IO[bytes]) -> Iterator[Any]:
     start = file.tell()
     prefix = _find_prefix(file)
     file.seek(start)
-    yield from bounded_json.read_records(file, prefix)
+    yield from bounded_json.read_records(file, prefix) if prefix in ("", "item") else _read_saved_page(file, prefix)
+
+
+def _read_saved_page(file: IO[bytes], prefix: str) -> Iterator[Any]:
+    """Yield the rows of a page saved from a feed, then warnings about what it lacks."""
+    start = file.tell()
+    envelope = read_envelope(file)
+    file.seek(start)
+    count, has_only_summaries = 0, True
+    for row in bounded_json.read_records(file, prefix):
+        count += 1
+        has_only_summaries = has_only_summaries and is_summary(row)
+        yield row
+    if count and has_only_summaries:
+        yield SUMMARIES_WARNING
+    if envelope.total_items is not None and count < envelope.total_items:
+        yield incomplete_warning(f"This file has {count:,} of the feed's {envelope.total_items:,} services")
+    elif envelope.has_other_pages:
+        yield incomplete_warning("This file is one page of a longer feed")
 
 
 def _find_prefix(file: IO[bytes]) -> str:
@@ -118,7 +135,7 @@ def _find_prefix(file: IO[bytes]) -> str:
         raise UnreadableInputError("it is empty", code="empty")
     file.seek(start)
     try:
-        prefix = bounded_json.find_records(file, ENVELOPES)
+        prefix = bounded_json.find_records(file, LIST_KEYS)
     except LimitError as error:
         raise UnreadableInputError(f"it {error}", code=error.code) from None
     except bounded_json.PARSE_ERRORS as error:
@@ -126,7 +143,7 @@ def _find_prefix(file: IO[bytes]) -> str:
             raise UnreadableInputError(
                 "it has one JSON object per line; rename it to end in .ndjson", code="json_lines"
             ) from None
-        raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}", code="invalid_json") from None
+        raise UnreadableInputError(f"it is not JSON: {describe_error(error)}", code="invalid_json") from None
     if prefix is None:
         raise UnreadableInputError("it contains a single value, not services", code="no_services")
     return prefix
@@ -135,113 +152,3 @@ def _find_prefix(file: IO[bytes]) -> str:
 def _is_ndjson(file: IO[bytes], start: int) -> bool:
     file.seek(start)
     return not isinstance(next(_read_ndjson(file)), BrokenRow)
-
-
-def _describe_error(error: Exception) -> str:
-    if isinstance(error, ArithmeticError):
-        return "a number is out of range"
-    return " ".join(str(error).split())[:120] or type(error).__name__
-
-
-def _download_feed(base: str, buffer: IO[bytes]) -> None:
-    """Write a feed's rows to `buffer` as NDJSON.
-
-    The feed's own totals are not trusted. It ends at an empty or missing page, or when pages keep repeating.
-    """
-    seen: set[bytes] = set()
-    repeated = 0
-    for number in range(1, MAX_PAGES + 1):
-        page = _fetch_page(base, number)
-        if page is None:
-            return
-        records, has_pages = _rows_of(*page)
-        if records is None and number == 1:
-            # It may be an error page, which must not mark every listing as removed.
-            raise UnreadableInputError("its first page has no list of services", code="no_services")
-        lines = bytearray()
-        for row in records or ():
-            lines += _serialize_row(row) + b"\n"
-        digest = hashlib.sha256(lines).digest()
-        repeated = repeated + 1 if digest in seen else 0
-        if not lines or repeated > MAX_REPEATED_PAGES:
-            return
-        if not repeated:
-            seen.add(digest)
-            _check_total_size(buffer.tell() + len(lines))
-            buffer.write(lines)
-        if not has_pages:
-            return
-    raise UnreadableInputError(f"it has more than {MAX_PAGES} pages", code="too_many_pages")
-
-
-def _serialize_row(row: Any) -> bytes:
-    """Serialise a row as one line. If that fails, return a line that is later reported as invalid."""
-    try:
-        return json.dumps(row, default=float).encode()
-    except (RecursionError, ValueError, OverflowError) as error:
-        return f"unreadable: {_describe_error(error)}".encode()
-
-
-def _rows_of(body: bytes, prefix: str) -> tuple[Iterable[Any] | None, bool]:
-    """Return a page's rows (None if it has no place for any) and whether another page may follow.
-
-    A bare list or a single service has no further pages.
-    """
-    records = bounded_json.read_records(BytesIO(body), prefix)
-    if prefix:
-        return records, prefix != "item"
-    record = next(records)
-    return [record] if "id" in record and "name" in record else None, False
-
-
-def _fetch_page(base: str, number: int) -> tuple[bytes, str] | None:
-    """Fetch and check one page of a feed. Return its body and the prefix of its rows, or None if there is no such page."""
-    url = _page_url(base, number)
-    try:
-        body = _fetch(url)
-    except _HTTPStatusError as error:
-        if error.status in (400, 404, 410) and number > 1:
-            return None
-        raise
-    body = body.removeprefix(codecs.BOM_UTF8)
-    try:
-        prefix = bounded_json.find_records(BytesIO(body), ENVELOPES)
-    except LimitError as error:
-        raise UnreadableInputError(f"{url} {error}", code=error.code) from None
-    except bounded_json.PARSE_ERRORS as error:
-        raise UnreadableInputError(f"{url} is not JSON: {_describe_error(error)}", code="invalid_json") from None
-    if prefix is None:
-        raise UnreadableInputError("a page contains a single value, not services", code="no_services")
-    return body, prefix
-
-
-class _HTTPStatusError(UnreadableInputError):
-    def __init__(self, address: str, status: int) -> None:
-        super().__init__(f"{address} returned HTTP {status}", code="http_error")
-        self.status = status
-
-
-def _fetch(url: str) -> bytes:
-    headers = {"User-Agent": USER_AGENT, "Accept": "application/json, text/csv"}
-    try:
-        response = safe_http.get(
-            url, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=PAGE_TIMEOUT_SECONDS
-        )
-    except safe_http.RequestError as error:
-        raise UnreadableInputError(f"{url} cannot be read: {_describe_error(error)}", code=error.code) from None
-    if response.status >= 300:
-        raise _HTTPStatusError(url, response.status)
-    if len(response.body) > limits.MAX_FEED_PAGE_BYTES:
-        raise UnreadableInputError(f"{url} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}", code="too_large")
-    return response.body
-
-
-def _page_url(base: str, number: int) -> str:
-    """Return the URL of a page. `base` is the feed's root or its services endpoint."""
-    parts = urllib.parse.urlsplit(base)
-    path = parts.path.rstrip("/")
-    if not path.endswith("/services") and not path.endswith(".json"):
-        path += "/services"
-    query = [pair for pair in urllib.parse.parse_qsl(parts.query, keep_blank_values=True) if pair[0] != "page"]
-    query.append(("page", str(number)))
-    return urllib.parse.urlunsplit((parts.scheme, parts.netloc, path, urllib.parse.urlencode(query), ""))

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from localoffer.imports.diff import format_value
 from localoffer.imports.duplicates import DuplicateFinder
+from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
@@ -55,29 +56,34 @@ def delete_upload(plan: ImportPlan) -> None:
         plan.file.delete(save=False)
 
 
-def store_remote_csv(plan: ImportPlan) -> None:
+def store_remote_csv(plan: ImportPlan, client: FeedClient) -> None:
     """Download the plan's CSV URL and store it as an upload, so that its columns can be mapped."""
     with suppress(UnreadableInputError):
-        if not plan.file and (content := download_csv(plan.place)):
+        if not plan.file and (content := download_csv(plan.place, client)):
             plan.file.save("table.csv", ContentFile(content), save=False)
 
 
 def populate_plan(
-    plan: ImportPlan, source_rows: Iterable[Any] | None = None, *, terms: Terms | None = None
+    plan: ImportPlan,
+    source_rows: Iterable[Any] | None = None,
+    *,
+    terms: Terms | None = None,
+    client: FeedClient | None = None,
 ) -> ImportPlan:
     """Fill `plan` from its upload or URL, or from the rows in `source_rows`.
 
     Unreadable input and unmapped CSV columns are reported through the plan's state.
     """
     source = plan.source
+    client = client or FeedClient()
     try:
         if source_rows is None:
             place = plan.file.path if plan.file else plan.place
-            source_rows = rows(place, source=source.name, columns=source.columns)
+            source_rows = rows(place, source=source.name, columns=source.columns, client=client)
         _PlanBuilder(plan, terms or Terms(source=source.name)).build(source_rows)
     except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
-        store_remote_csv(plan)
+        store_remote_csv(plan, client)
     except UnreadableInputError as error:
         plan.state, plan.trouble = PlanState.UNREADABLE, str(error)
         delete_in_batches(plan.rows.all())

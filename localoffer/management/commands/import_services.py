@@ -1,5 +1,6 @@
 """Import services from a file or feed."""
 
+from itertools import chain, islice
 from pathlib import Path
 from typing import Any
 
@@ -7,7 +8,8 @@ from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
 from localoffer.imports.actions.run import ImportCounts, import_services
-from localoffer.imports.sources import rows
+from localoffer.imports.feeds.client import FeedClient
+from localoffer.imports.sources import is_feed, rows
 from localoffer.imports.term_mapping import InvalidMappingError, Terms, load_mapping
 from localoffer.models import Source
 from signpost.inputs.exceptions import UnreadableInputError
@@ -31,7 +33,10 @@ class Command(BaseCommand):
         columns = Source.objects.filter(name=source).values_list("columns", flat=True).first()
         try:
             mapping = load_mapping(options["mapping"]) if options["mapping"] else {}
-            source_rows = rows(place, source=source, columns=columns)
+            source_rows = rows(place, source=source, columns=columns, client=FeedClient(progress=self.stderr.write))
+            if is_feed(place):
+                # Download now, because a dry run holds a transaction open and a feed can make us wait for minutes.
+                source_rows = chain(list(islice(source_rows, 1)), source_rows)
             outcome = import_services(
                 tqdm(source_rows, unit=" services", delay=1, disable=None, leave=False),
                 source=source,

@@ -9,10 +9,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
 from localoffer.imports.actions.plan import create_plan, plan_scheduled_imports, populate_plan, purge_old_import_data
 from localoffer.imports.actions.run import import_services
+from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.forms import NewImportForm
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
 from search.models import KnownPlace
@@ -94,7 +94,7 @@ def test_columns_can_be_remapped(editor: Client, source: Source) -> None:
 
 
 def test_remote_csv_columns_can_be_mapped(editor: Client, source: Source, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sources, "_fetch", lambda address: b"What,Where from\nSunbeams,CV1 1AA\n")
+    monkeypatch.setattr(FeedClient, "get", lambda self, url: b"What,Where from\nSunbeams,CV1 1AA\n")
     Source.objects.update(feed="https://example.org/clubs.csv")
 
     page = editor.post(reverse("imports:read"), {"source": source.pk}, follow=True)

@@ -1,0 +1,1 @@
+"""Read services from Open Referral UK and Outpost feeds over HTTP."""
