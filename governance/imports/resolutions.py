@@ -18,11 +18,16 @@ _VERBS = {
 }
 _VERB = rf"(?:{'|'.join(_VERBS.values())})\b"
 _ADVERBS = r"(?:(?:hereby|formally|unanimously|duly|therefore|then|further|also) )*"
-_BODY = r"(?:(?:the|this) (?:[\w&’'-]+ ){0,5})?(?:board|committee|forum|panel|partnership|cabinet|council|members)"
+_BODY = (
+    rf"(?:(?:the|this) (?:(?!that |{_VERB})[\w&’'-]+ ){{0,5}})?"
+    r"(?:board|(?:sub-)?committee|forum|panel|partnership|cabinet|council|members)"
+)
 
 # “RESOLVED”, with any note of the vote.
 _MARKER = re.compile(
-    r"\bresolved\b(?:[ ,]*(?:\([^()\n]{3,80}\)|unanimously|by a majority))?(?P<colon> ?[:;–—-]+)?[ ,]*", re.IGNORECASE
+    r"\bresolved\b(?:[ ,]*(?:\((?![^()]{0,80}\b(?:subject|principle|if|recommend)\b)[^()\n]{3,80}\)"
+    r"|unanimously|by a majority))?(?P<colon> ?[:;–—-]+)?[ ,]*",
+    re.IGNORECASE,
 )
 # The words before “resolved” when the meeting itself resolves.
 _INTRODUCTION = re.compile(
@@ -46,11 +51,13 @@ _CLAUSE_START = re.compile(r"^(?:\W+|(?:\d[\d.]*|[a-z]|[ivx]+)[.)]|\d[\d.]* |(?:
 _LEAD_IN = re.compile(rf"(?:{_BODY}|it (?:was|is)|to|as follows)? ?{_ADVERBS}\W*")
 # “The plan be approved”, “to approve the plan” and “the Board approved the plan”.
 _OPERATIVE = re.compile(
-    rf"(?:^(?:{_BODY} )?{_ADVERBS}(?:to )?|\bbe |^(?:(?! (?:which|that|who) ).)*? (?:is|are) ){_ADVERBS}({_VERB})"
+    rf"(?:^{_BODY} (?:to )?|^to |\bbe |^(?:(?! (?:which|that|who) ).)*? (?:is|are) ){_ADVERBS}{_VERB}"
+    # A verb at the start needs an object or nothing after it, unlike “adopted children” and “refuse collections”.
+    rf"|^{_ADVERBS}{_VERB}(?=\W*$| (?:the|an?|this|these|its?|all|that|as|until|unanimously)\b)"
 )
-_FURTHER_VERB = re.compile(rf"(?:\b(?:and|or|to|be)|[,)]) {_ADVERBS}({_VERB})")
-# The second half of “the report be noted and the plan approved”.
-_FINAL_VERB = re.compile(rf"\b({_VERB})\W*$")
+_ANY_VERB = re.compile(rf"\b{_VERB}")
+# “The proposal to refuse the grant be approved” has two outcomes.
+_INFINITIVE = re.compile(rf"\bto ({_VERB})")
 _OTHER_ACTION = re.compile(rf"\bbe (?!{_ADVERBS}{_VERB})")
 _QUALIFIED = re.compile(
     # Negations
@@ -61,11 +68,11 @@ _QUALIFIED = re.compile(
     r"|could|(?:may|might|will|can|to) be|but|except\w*|save|apart from|other than|in part|partly|partially"
     # Recommendations and delegations
     r"|(?:re)?commend(?:s|ed|ing)?|recommendations? to|(?:submission|referral|onward \w+) to|for (?:approval|adoption)"
-    r"|delegat\w+)\b|n[’']t\b"
+    r"|(?:forwarded|submitted|referred|sent|presented) to|delegat\w+)\b|n[’']t\b"
     # Someone else decides, or the verb only introduces what was decided.
     rf"|\b{_VERB} by\b|\bagree[ds]? (?:to|that)\b"
 )
-_POSTPONEMENT = re.compile(r"\b(?:until|pending)\b")
+_POSTPONEMENT = re.compile(r"\b(?:until|pending|following|after|upon|prior to)\b")
 
 
 def find_resolution(minute: str) -> str:
@@ -91,10 +98,10 @@ def outcome_of(resolution: str) -> Outcome | None:
 
 
 def _read_clause(clause: str) -> Outcome | None:
-    verbs = _OPERATIVE.findall(clause)
-    if not verbs or _QUALIFIED.search(clause) or _OTHER_ACTION.search(clause):
+    operative = _OPERATIVE.search(clause)
+    if not operative or _QUALIFIED.search(clause) or _OTHER_ACTION.search(clause):
         return None
-    verbs += _FURTHER_VERB.findall(clause) + _FINAL_VERB.findall(clause)
+    verbs = _ANY_VERB.findall(clause, operative.start()) + _INFINITIVE.findall(clause)
     outcomes = {outcome for outcome, pattern in _VERBS.items() for verb in verbs if re.fullmatch(pattern, verb)}
     if len(outcomes) != 1 or (_POSTPONEMENT.search(clause) and outcomes != {Outcome.DEFERRED}):
         return None
