@@ -5,6 +5,7 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import IO, Any
 
 from django.utils.text import Truncator
@@ -14,7 +15,8 @@ from governance.plan import selectors, validators
 from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
-from signpost.tables.dates import parse_uk_date
+from signpost.tables.cells import CONTROL_CHARACTER, is_error_value
+from signpost.tables.dates import MONTH_FIRST_WARNING, DateParser, date_parser
 from signpost.tables.headings import normalise_heading
 from signpost.tables.reader import Row, Table, open_table
 
@@ -35,8 +37,6 @@ FIELD_BY_COLUMN = {
     for key in (column, column.replace("_", ""))
 }
 PRIORITY_NUMBER = re.compile(r"(?:priority |p)?(\d{1,4})(?:\.0+)?(?:[.:)]?|[.:)]? (?:[-–] )?(?P<title>.+))")
-CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f]")
-SPREADSHEET_ERROR = re.compile(r"#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|#+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,25 +80,21 @@ class Preview:
 def read_actions(file: IO[bytes], year: PlanYear) -> Preview:
     """Match rows to existing actions by priority and title. Raises UnreadableInputError if no row can be trusted."""
     with open_table(file, expected=FIELD_BY_COLUMN) as table:
-        reader = _RowReader(year, _find_columns(table))
-        ignored = [
-            f"“{heading}”" if heading else f"column {position + 1} (no heading)"
-            for position, heading in enumerate(table.headings)
-            if table.columns[position] not in FIELD_BY_COLUMN
-        ]
-        if ignored:
-            reader.preview.warnings.append(f"These columns are ignored: {', '.join(ignored)}.")
-        if table.skipped_lines:
-            lines = ", ".join(map(str, table.skipped_lines))
-            reader.preview.warnings.append(f"These lines are above the headings and are ignored: {lines}.")
-        for count, row in enumerate(table, start=1):
-            if count > limits.MAX_PLAN_IMPORT_ROWS:
-                raise UnreadableInputError(
-                    f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.", code="too_many_rows"
-                )
-            reader.read(row)
-    if not (reader.preview.actions or reader.preview.errors):
+        positions = _find_columns(table)
+        rows = list(islice(table, limits.MAX_PLAN_IMPORT_ROWS + 1))
+    if len(rows) > limits.MAX_PLAN_IMPORT_ROWS:
+        raise UnreadableInputError(
+            f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.", code="too_many_rows"
+        )
+    if not rows:
         raise UnreadableInputError("The file has headings but no actions.", code="no_rows")
+    dates = [(row.line, row.cells[positions["due_on"]]) for row in rows]
+    reader = _RowReader(year, positions, date_parser(dates, from_workbook=table.is_workbook))
+    reader.preview.warnings += table.describe_ignored(positions.values())
+    if reader.parse_date.month_first:
+        reader.preview.warnings.append(MONTH_FIRST_WARNING)
+    for row in rows:
+        reader.read(row)
     return reader.preview
 
 
@@ -139,7 +135,8 @@ def _index_people(people: Iterable[Person]) -> dict[str, list[Person]]:
 
 
 class _RowReader:
-    def __init__(self, year: PlanYear, positions: dict[str, int]) -> None:
+    def __init__(self, year: PlanYear, positions: dict[str, int], parse_date: DateParser) -> None:
+        self.parse_date = parse_date
         self.year, self.positions, self.preview = year, positions, Preview()
         self.priorities = list(selectors.priorities(year))
         self.people = _index_people(Person.objects.select_related("user"))
@@ -185,7 +182,7 @@ class _RowReader:
             if name in REQUIRED:
                 raise ValueError("Enter a value.")
             return None
-        if SPREADSHEET_ERROR.fullmatch(text):
+        if is_error_value(text):
             raise ValueError(f"{_quote(text)} is a spreadsheet error. Enter the value.")
         if CONTROL_CHARACTER.search(text):
             raise ValueError("The cell contains control characters. Type it again.")
@@ -195,7 +192,7 @@ class _RowReader:
             case "owner":
                 return self._find_owner(text, line)
             case "due_on":
-                due_on = parse_uk_date(text)
+                due_on = self.parse_date(text)
                 if errors := validators.validate_due_date(due_on, self.year):
                     raise ValueError(f"{_quote(text)} is outside the plan’s year. {errors[0]}")
                 return due_on

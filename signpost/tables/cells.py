@@ -8,6 +8,7 @@ ERROR_VALUE = re.compile(
     r"|Err:\d{3}",
     re.IGNORECASE,
 )
+CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f]")
 
 
 def is_error_value(text: str) -> bool:

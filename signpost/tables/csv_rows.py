@@ -15,6 +15,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
 
 DELIMITERS = ",;\t|"
+SAMPLE_CHARACTERS = 10_000
 CHUNK_BYTES = 256 * 1024
 SAVE_AS_CSV = "Save it as “CSV UTF-8” or as an Excel workbook (.xlsx) and try again."
 # Excel reads the delimiter from a first line such as "sep=;".
@@ -166,7 +167,7 @@ def _detect_encoding(file: IO[bytes]) -> str:
 def _detect_delimiter(lines: list[str], expected: Collection[str]) -> str:
     """Choose the delimiter that reveals the most expected headings, or else the most cells in the first row."""
 
-    lines = [line for line in lines if line.strip(DELIMITERS + " \r\n")]
+    lines = [line[:SAMPLE_CHARACTERS] for line in lines if line.strip(DELIMITERS + " \r\n")]
 
     def score(delimiter: str) -> tuple[int, int]:
         rows = [cells for line in lines for cells in read_csv([line], delimiter=delimiter)]

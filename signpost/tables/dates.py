@@ -28,6 +28,8 @@ COMPACT_ISO = re.compile(r"^((?:19|20)\d\d)([01]\d)([0-3]\d)$")
 EXCEL_SERIAL = re.compile(r"([345]\d{4})(\.\d+)?")
 EXCEL_EPOCH = date(1899, 12, 30)
 UK_TIME = ZoneInfo("Europe/London")
+WORKBOOK_DATE = re.compile(r"\d{4}-(0[1-9]|1[0-2])-(?!\1)(0[1-9]|1[0-2])\b")
+MONTH_FIRST_WARNING = "Some dates only make sense with the month first, so all are read that way: 3/4 is 4 March."
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,11 +53,12 @@ class DateParser:
         return day
 
 
-def date_parser(values: Iterable[str | tuple[int, str]]) -> DateParser:
+def date_parser(values: Iterable[str | tuple[int, str]], *, from_workbook: bool = False) -> DateParser:
     """Return the parser for a column, given all its cells as text or as (line, text).
 
     3/4/2024 is 3 April, unless another cell, such as 6/18/2024, can only be read with the month first.
-    Raises UnreadableInputError if the column has dates in both orders.
+    Raises UnreadableInputError if the column has dates in both orders. In a workbook, that includes date cells beside
+    month-first text: Excel in the UK converts 3/4/2024 to 3 April, and leaves 6/18/2024 as text.
     """
     examples: dict[str, str] = {}
     seen = set()
@@ -65,12 +68,12 @@ def date_parser(values: Iterable[str | tuple[int, str]]) -> DateParser:
             continue
         seen.add(text)
         day_first, month_first = _parse(text, DAY_FIRST), _parse(text, MONTH_FIRST)
-        if bool(day_first) != bool(month_first):
-            examples.setdefault("day" if day_first else "month", _quote(text) + (f" on line {line}" if line else ""))
+        if bool(day_first) != bool(month_first) or (from_workbook and WORKBOOK_DATE.match(text)):
+            examples.setdefault("month" if month_first else "day", _quote(text) + (f" on line {line}" if line else ""))
     if len(examples) > 1:
         raise UnreadableInputError(
-            f"The dates are in two orders: {examples['day']} has the day first and {examples['month']} has the month "
-            "first. Write them all in the same order.",
+            f"The dates are in two orders: {examples['month']} has the month first, but {examples['day']} does "
+            "not. Write them all in the same order.",
             code="mixed_date_orders",
         )
     return DateParser(month_first="month" in examples)

@@ -1,5 +1,6 @@
 """Read the rows of an Excel workbook (.xlsx) as text."""
 
+import re
 import warnings
 import zipfile
 from collections.abc import Collection, Generator, Iterator
@@ -16,6 +17,7 @@ from signpost.inputs.limits import LimitError, format_size
 from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
 
 MAX_EXCEL_ROWS = 1_048_576
+FIXED_DECIMALS = re.compile(r"0\.(0+)")
 
 
 def read_excel_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tuple[int, list[str]], None, None]:
@@ -94,6 +96,12 @@ def _format_cell(cell: Any) -> str:
     if isinstance(value, datetime):
         return value.date().isoformat() if value.time() == time.min else value.isoformat(sep=" ")
     if isinstance(value, int | float) and not isinstance(value, bool):
+        # Minute 4.10 is stored as 4.1, and only its format shows the zero.
+        if (decimals := FIXED_DECIMALS.fullmatch(cell.number_format)) and value % 1:
+            shown = f"{value:.{len(decimals[1])}f}"
+            if float(shown) == value:
+                return shown
         # Excel works to 15 significant digits.
         return f"{value * 100:.15g}%" if cell.number_format.endswith("%") else f"{value:.15g}"
-    return str(value)
+    # openpyxl leaves Excel's escape for a carriage return in the text.
+    return str(value).replace("_x000D_", "")

@@ -95,6 +95,21 @@ class Table:
             else:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions)
 
+    def describe_ignored(self, used_positions: Collection[int]) -> list[str]:
+        """Return warnings that name the columns that the caller does not use, and any lines above the headings."""
+        warnings = []
+        ignored = [
+            f"“{heading}”" if heading else f"column {position + 1} (no heading)"
+            for position, heading in enumerate(self.headings)
+            if position not in used_positions
+        ]
+        if ignored:
+            warnings.append(f"These columns are ignored: {', '.join(ignored)}.")
+        if self.skipped_lines:
+            lines = ", ".join(map(str, self.skipped_lines))
+            warnings.append(f"These lines are above the headings and are ignored: {lines}.")
+        return warnings
+
     def _reject_row(self, line: int, error: UnreadableInputError) -> None:
         if self._on_bad_row is None:
             raise error

@@ -17,8 +17,7 @@ from governance.admin.forms.imports import ImportForm
 from governance.admin.forms.meeting_actions import build_file_field
 from governance.bodies.actions import registers
 from governance.files import actions as file_actions
-from governance.imports import moderngov
-from governance.imports.actions import decisions_csv
+from governance.imports import decisions_table, moderngov
 from localoffer.guides import importer
 from localoffer.imports import sources
 from localoffer.imports.formats.row import InvalidRowError
@@ -105,7 +104,7 @@ def test_an_oversized_decisions_file_is_rejected(tmp_path, size, message):
     file = write(tmp_path / "decisions.csv", b"body,outcome,source\nBoard,approved," + b"x" * size * MB)
 
     with pytest.raises(UnreadableInputError, match=message):
-        list(decisions_csv.read_file(file))
+        decisions_table.read_file(file)
 
 
 @pytest.mark.parametrize(

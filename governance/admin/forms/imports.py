@@ -1,5 +1,6 @@
 """Upload forms for imports, which are previewed with a dry run and then confirmed."""
 
+import base64
 from collections.abc import Mapping
 from typing import Any
 
@@ -57,6 +58,26 @@ class ImportForm(forms.Form):
 
     def copy_unbound(self, initial: Mapping[str, Any]) -> "ImportForm":
         return ImportForm(initial=dict(initial))
+
+
+class ImportTableForm(ImportForm):
+    """Reads an uploaded table as bytes, into `content`. The hidden field carries them in Base64."""
+
+    text = forms.CharField(
+        required=False, max_length=limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES * 2, widget=forms.HiddenInput()
+    )
+
+    def clean(self) -> dict[str, Any]:
+        try:
+            return {"content": base64.b64decode(super().clean().get("text", ""), validate=True)}
+        except ValueError as error:
+            raise forms.ValidationError("Select the file again.", code="invalid_content") from error
+
+    def _read(self, file: Any) -> str:
+        return base64.b64encode(file.read()).decode()
+
+    def copy_unbound(self, initial: Mapping[str, Any]) -> ImportForm:
+        return ImportTableForm(initial={"text": base64.b64encode(initial["content"]).decode()})
 
 
 class ImportMeetingForm(ImportForm):

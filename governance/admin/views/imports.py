@@ -1,4 +1,4 @@
-"""Views that import a meeting from Modern.gov or past decisions from CSV. Each previews a dry run first."""
+"""Views that import a meeting from Modern.gov or past decisions from a table. Each previews a dry run first."""
 
 import io
 from collections.abc import Callable, Sequence
@@ -12,11 +12,11 @@ from django.utils.formats import date_format
 from wagtail.admin import messages
 
 from governance.admin.base import READ_ONLY_MESSAGE, form_view, render_admin
-from governance.admin.forms.imports import ImportForm, ImportMeetingForm
+from governance.admin.forms.imports import ImportForm, ImportMeetingForm, ImportTableForm
 from governance.admin.views.meetings.context import crumb
 from governance.admin.views.meetings.views import get_clerked_bodies
 from governance.exceptions import ActionError
-from governance.imports import moderngov
+from governance.imports import decisions_table, moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import Body, Person
 from signpost.inputs.exceptions import UnreadableInputError
@@ -46,13 +46,13 @@ def meeting(request: HttpRequest, by: Person | None) -> HttpResponse:
 
 @form_view
 def decisions(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """Import past decisions from a CSV file."""
+    """Import past decisions from a CSV file or Excel workbook."""
     errors = (
         [] if get_clerked_bodies(by) else ["You must be the clerk of a committee or board to import its decisions."]
     )
-    about = f"Upload a CSV file (UTF-8) with these column headings: {', '.join(decisions_csv.HEADINGS)}."
+    about = f"Upload a CSV file or Excel workbook with these column headings: {', '.join(decisions_table.HEADINGS)}."
     return _import(
-        request, by, ImportForm(*_form_args(request)), _import_decisions, "Import past decisions", about, errors
+        request, by, ImportTableForm(*_form_args(request)), _import_decisions, "Import past decisions", about, errors
     )
 
 
@@ -69,8 +69,8 @@ def _import_meeting(*, text: str, body: Body, **options: Any) -> ImportResult:
     )
 
 
-def _import_decisions(*, text: str, **options: Any) -> ImportResult:
-    table = decisions_csv.read(io.StringIO(text, newline=""))
+def _import_decisions(*, content: bytes, **options: Any) -> ImportResult:
+    table = decisions_table.read(io.BytesIO(content), warn=options["say"])
     result = decisions_csv.import_decisions(table=table, **options)
     return ImportResult(f"{result}.", reverse("governance_decisions_modeladmin_index"), result.new)
 

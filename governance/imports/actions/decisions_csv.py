@@ -1,15 +1,12 @@
-"""Import past decisions from a CSV file, one per row. Invalid rows are reported and skipped. Existing decisions
-never change.
+"""Import past decisions, one for each row from `decisions_table`. Invalid rows are reported and skipped. Existing
+decisions never change.
 """
 
-import csv
-import io
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
+import re
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import date, datetime
-from itertools import chain, islice
-from pathlib import Path
+from datetime import date
+from itertools import islice
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
@@ -20,44 +17,22 @@ from django.utils.formats import date_format
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError, raise_if_errors
 from governance.imports.actions.historic import record_imported_decision
+from governance.imports.decisions_table import DATE_HEADINGS, ERROR, HEADINGS, LINE, MONTH_FIRST
 from governance.ledger import chain as ledger_chain
 from governance.ledger.actors import Actor
 from governance.models import Basis, Body, Decision, Edition, Meeting
 from governance.states import RESOLVABLE, Outcome
 from signpost.errors import ErrorDetail
-from signpost.inputs import bounded_readers, limits
-from signpost.inputs.exceptions import UnreadableInputError
-from signpost.inputs.limits import LimitError
+from signpost.tables.cells import CONTROL_CHARACTER, is_error_value
+from signpost.tables.dates import DateParser
+from signpost.tables.headings import normalise_heading
 from signpost.transactions import batch_transaction
-
-REQUIRED_HEADINGS = ("body", "outcome", "source")
-HEADINGS = (
-    *REQUIRED_HEADINGS,
-    "document",
-    "edition",
-    "title",
-    "wording",
-    "decided_on",
-    "date_stated",
-    "meeting_on",
-    "minute_number",
-)
-
-# Extra keys in each row: its line number (the headings are line 1), and any cells that have no heading.
-LINE, EXTRA_CELLS = "line of the table", "beyond the headings"
 
 # Rows per transaction.
 BATCH_SIZE = 25
 
-SEPARATORS = ",;\t"
-DATE_FORMATS = ("%Y-%m-%d", "%d/%m/%Y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%d-%b-%Y")
-
-# In characters. A 50-page resolution fits, so a longer cell means an unclosed quotation mark.
-MAX_CELL_LENGTH = 100_000
-
-_INVALID_CHARACTER_MESSAGE = (
-    "contains an invalid character, such as a null byte. Remove it and save the table as “CSV UTF-8” again."
-)
+# Some programs write the whole number 14 as 14.0.
+WHOLE_NUMBER = re.compile(r"^(\d+)\.0+$")
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,67 +73,6 @@ class ImportResult:
         return f"{self.added} added, 0 changed, {self.unchanged} unchanged, 0 gone, {self.refused} refused"
 
 
-def read_file(file: Path) -> Iterator[dict[str, str]]:
-    """Yield each row of a CSV file as a dict. Raises UnreadableInputError."""
-    try:
-        text = bounded_readers.read_file(file, limits.MAX_GOVERNANCE_IMPORT_BYTES).decode("utf-8-sig")
-        yield from read(io.StringIO(text, newline=""))
-    except LimitError as error:
-        raise UnreadableInputError(f"The file {error}. Split it and import each part.", code=error.code) from error
-    except UnicodeDecodeError as error:
-        raise UnreadableInputError(
-            "The file is not in UTF-8. Save it as “CSV UTF-8” and try again.", code="bad_encoding"
-        ) from error
-
-
-def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
-    """Yield each row of CSV text as a dict. Raises UnreadableInputError."""
-    number = 0
-    try:
-        lines = iter(lines)
-        first = next(lines, "")
-        reader = bounded_readers.read_csv(
-            chain([first], lines), strict=True, delimiter=max(SEPARATORS, key=first.count)
-        )
-        headings = ["_".join(name.lower().replace("_", " ").split()) for name in next(reader, [])]
-        number = 1
-        if missing := [name for name in REQUIRED_HEADINGS if name not in headings]:
-            raise UnreadableInputError(
-                f"The first line must name the columns; missing: {', '.join(missing)}. "
-                f"The columns are: {', '.join(HEADINGS)}.",
-                code="missing_columns",
-            )
-        if not _is_text("".join(headings)):
-            raise UnreadableInputError(f"The first line {_INVALID_CHARACTER_MESSAGE}", code="invalid_character")
-        for number, cells in enumerate(reader, start=2):
-            if not _is_text("".join(cells)):
-                raise UnreadableInputError(f"Line {number} {_INVALID_CHARACTER_MESSAGE}", code="invalid_character")
-            if any(len(cell) > MAX_CELL_LENGTH for cell in cells):
-                raise UnreadableInputError(
-                    f"Line {number} has a cell with more than {MAX_CELL_LENGTH:,} characters.", code="cell_too_long"
-                )
-            if any(map(str.strip, cells)):
-                by_heading = dict(zip(headings, map(str.strip, cells), strict=False))
-                values = {name: by_heading.get(name, "") for name in headings if name in HEADINGS}
-                yield values | {
-                    LINE: str(number),
-                    EXTRA_CELLS: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
-                }
-    except LimitError as error:
-        raise UnreadableInputError(f"The file {error}.", code=error.code) from error
-    except csv.Error as error:
-        raise UnreadableInputError(
-            f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or unmatched. "
-            "Save it from your spreadsheet as “CSV UTF-8” and try again.",
-            code="invalid_csv",
-        ) from error
-
-
-def _is_text(value: str) -> bool:
-    """Return whether the value can be stored as UTF-8 in the database: no null bytes or surrogates."""
-    return "\x00" not in value and not any("\ud800" <= char <= "\udfff" for char in value)
-
-
 def import_decisions(
     *,
     table: Iterable[dict[str, str]],
@@ -169,9 +83,8 @@ def import_decisions(
 ) -> ImportResult:
     """Import the rows in batches, so that other writers are not blocked.
 
-    The whole table is read before anything is saved. An interrupted import keeps its finished batches, and running
-    it again imports the rest. `say` is called with one line for each rejected row, and `progress` wraps the row
-    iterator. A `dry_run` saves nothing. Raises UnreadableInputError as `read` does.
+    An interrupted import keeps its finished batches, and running it again imports the rest. `say` is called with one
+    line for each rejected row, and `progress` wraps the row iterator. A `dry_run` saves nothing.
     """
     result, seen = ImportResult(), dict[tuple[Any, ...], tuple[int, Row]]()
     numbered = (
@@ -223,15 +136,8 @@ def _is_duplicate(row: Row, number: int, before: Row) -> bool:
 
 def parse_row(values: dict[str, str]) -> Row:
     """Parse and validate a row. Raises ActionError."""
+    raise_if_errors(_validate_cells(values))
     reasons: list[str] = []
-    if extra_cells := values.get(EXTRA_CELLS, ""):
-        reasons.append(
-            ErrorDetail(
-                f"The row has more cells than headings: “{extra_cells}” has no heading. Give the column a heading, "
-                "or put a cell that holds a comma in quotation marks.",
-                code="extra_cells",
-            )
-        )
     if values.get("decided_on") and values.get("date_stated"):
         reasons.append(
             ErrorDetail(
@@ -239,7 +145,7 @@ def parse_row(values: dict[str, str]) -> Row:
                 code="both_dates",
             )
         )
-    body = registers.find_body(values["body"])
+    body = _find_body(values["body"])
     if body is None:
         reasons.append(
             ErrorDetail(
@@ -256,17 +162,13 @@ def parse_row(values: dict[str, str]) -> Row:
             )
         )
     edition = None
-    dates: dict[str, date | None] = {"decided_on": None, "meeting_on": None}
-    for name in dates:
+    dates: dict[str, date] = {}
+    parse_date = DateParser(month_first=MONTH_FIRST in values)
+    for name in filter(values.get, DATE_HEADINGS):
         try:
-            dates[name] = parse_date(values.get(name, ""))
-        except ValueError:
-            reasons.append(
-                ErrorDetail(
-                    f"{name}: “{values[name]}” is not a date. Use a 4-digit year, like 2024-06-18 or 18/06/2024.",
-                    code="invalid_date",
-                )
-            )
+            dates[name] = parse_date(values[name])
+        except ValueError as error:
+            reasons.append(ErrorDetail(f"{name}: {error}", code="invalid_date"))
     if values.get("edition") or values.get("document"):
         edition = _find_edition(values.get("document", ""), values.get("edition", ""))
         if edition is None:
@@ -285,12 +187,26 @@ def parse_row(values: dict[str, str]) -> Row:
         title=values.get("title", "") or (edition.title if edition else ""),
         outcome=outcome,
         wording=values.get("wording", ""),
-        decided_on=dates["decided_on"],
+        decided_on=dates.get("decided_on"),
         date_stated=values.get("date_stated", ""),
-        meeting_on=dates["meeting_on"] or _get_meeting_date(values["source"]),
-        minute_number=values.get("minute_number", ""),
+        meeting_on=dates.get("meeting_on") or _get_meeting_date(values["source"]),
+        minute_number=WHOLE_NUMBER.sub(r"\1", values.get("minute_number", "")),
         source=values["source"],
     )
+
+
+def _validate_cells(values: dict[str, str]) -> list[str]:
+    errors = [values[ERROR]] if ERROR in values else []
+    for name in filter(values.get, HEADINGS):
+        if is_error_value(values[name]):
+            errors.append(
+                ErrorDetail(f"{name}: “{values[name]}” is a spreadsheet error. Enter the value.", code="error_value")
+            )
+        elif CONTROL_CHARACTER.search(values[name]):
+            errors.append(
+                ErrorDetail(f"{name}: The cell contains control characters. Type it again.", code="invalid_character")
+            )
+    return errors
 
 
 def _save_row(row: Row, *, by: Actor) -> bool:
@@ -299,7 +215,7 @@ def _save_row(row: Row, *, by: Actor) -> bool:
         basis=Basis.IMPORTED, body=row.body, title=row.title, source=row.source
     )
     for decision in existing.filter(decided_on=row.decided_on, minute_number=row.minute_number):
-        if (decision.outcome, decision.wording) == (row.outcome, row.wording):
+        if (decision.outcome, decision.wording.splitlines()) == (row.outcome, row.wording.splitlines()):
             return False
         raise_if_errors(
             [
@@ -333,23 +249,36 @@ def _get_meeting_date(source: str) -> date | None:
     return timezone.localdate(meeting.starts_at) if meeting else None
 
 
+def _match_key(name: str) -> str:
+    """Ignore case, spacing and punctuation, which change when a name is retyped or pasted."""
+    return normalise_heading(re.sub("['‘’`]", "", name).replace("&", " and "))
+
+
+def _find_body(name: str) -> Body | None:
+    if body := registers.find_body(name):
+        return body
+    key, bodies = _match_key(name), list(Body.objects.all())
+    matches = [body for body in bodies if _match_key(body.name) == key] or [
+        body for body in bodies if key in map(_match_key, body.folded_former_names)
+    ]
+    return matches[0] if len(matches) == 1 else None
+
+
 def _parse_outcome(text: str) -> Outcome | None:
-    folded = text.casefold()
-    return next((outcome for outcome in RESOLVABLE if folded in (outcome.value, outcome.label.casefold())), None)
+    # "Approved?" is not an outcome, so only a full stop is ignored.
+    folded = " ".join(re.split(r"[\s_-]+", text.casefold().removesuffix(".")))
+    return next((outcome for outcome in RESOLVABLE if folded == outcome.label.casefold()), None)
 
 
 def _find_edition(document: str, edition: str) -> Edition | None:
     editions = Edition.objects.filter(document__title__iexact=document) | Edition.objects.filter(
         document__slug=document
     )
-    return (editions.filter(title__iexact=edition) | editions.filter(slug=edition)).first()
-
-
-def parse_date(text: str) -> date | None:
-    """Parse a date in any of `DATE_FORMATS`, or return None for an empty cell. Raises ValueError."""
-    if not text:
-        return None
-    for pattern in DATE_FORMATS:
-        with suppress(ValueError):
-            return datetime.strptime(text, pattern).date()  # noqa: DTZ007 (a date has no time zone)
-    raise ValueError(text)
+    if exact := (editions.filter(title__iexact=edition) | editions.filter(slug=edition)).first():
+        return exact
+    matches = [
+        each
+        for each in Edition.objects.select_related("document")
+        if (_match_key(each.document.title), _match_key(each.title)) == (_match_key(document), _match_key(edition))
+    ]
+    return matches[0] if len(matches) == 1 else None

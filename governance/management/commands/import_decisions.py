@@ -1,4 +1,4 @@
-"""Import past decisions from a CSV file."""
+"""Import past decisions from a CSV file or Excel workbook."""
 
 from functools import partial
 from pathlib import Path
@@ -7,13 +7,14 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from governance.imports.actions.decisions_csv import HEADINGS, ImportResult, import_decisions, read_file
+from governance.imports.actions.decisions_csv import ImportResult, import_decisions
+from governance.imports.decisions_table import HEADINGS, read_file
 from governance.ledger.actors import Command as ByCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Command(BaseCommand):
-    help = f"Import past decisions from a CSV file with the columns {', '.join(HEADINGS)}."
+    help = f"Import past decisions from a CSV file or Excel workbook with the columns {', '.join(HEADINGS)}."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("file", type=Path)
@@ -22,7 +23,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:
             result = import_decisions(
-                table=read_file(file),
+                table=read_file(file, warn=self.stdout.write),
                 by=ByCommand("import_decisions"),
                 dry_run=dry_run,
                 say=self.stdout.write,

@@ -564,7 +564,7 @@ def test_decision_import_preview_lists_rejected_rows(cast, clerk):
     table = "body,outcome,source,title\nSEND Board,approved,A paper,The plan\nNobody,approved,A paper,The plan\n"
     url = reverse("governance_admin:import-decisions")
 
-    tried = clerk.post(url, {"file": SimpleUploadedFile("past.csv", table.encode())})
+    tried = clerk.post(url, {"file": SimpleUploadedFile("past.csv", table.encode("utf-16"))})
     assert "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused" in officers.text(tried)
     assert "refused line 3: body: “Nobody” was not found." in officers.text(tried)
     assert "<li>SEND Board, date not stated: approved, The plan</li>" in officers.text(tried)
@@ -583,7 +583,7 @@ def test_unreadable_csv_is_rejected_at_preview(cast, clerk):
     )
 
     assert tried.status_code == 422
-    assert "Line 2 contains an invalid character" in officers.text(tried)
+    assert "Line 2 is not text" in officers.text(tried)
 
 
 def test_only_clerks_can_import(cast):

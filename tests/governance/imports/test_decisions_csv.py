@@ -2,16 +2,19 @@
 
 import io
 from datetime import date
+from pathlib import Path
 
 import pytest
 from django.core.management import call_command
 from django.utils import timezone
+from openpyxl import Workbook
 
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.imports.actions import decisions_csv
-from governance.imports.actions.decisions_csv import ImportResult, import_decisions, parse_row, read, read_file
+from governance.imports.actions.decisions_csv import ImportResult, import_decisions, parse_row
+from governance.imports.decisions_table import read, read_file
 from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
@@ -52,12 +55,53 @@ def test_import_stores_source_and_actual_recording_date(send_board, table):
     assert not integrity.verify().problems
 
 
-def test_spreadsheet_separators_and_date_formats_are_accepted(table):
-    written = "Body;Outcome;Source;Decided on\n; ;;\nSEND Board;Approved;a paper;{}\n"
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("date-column", [(date(2024, 3, 4), "12", "That it be approved")]),
+        ("from-excel", [(date(2024, 3, 4), "", "That £500 be given")]),
+        ("month-first", [(date(2024, 3, 4), "", "That it be approved"), (date(2024, 6, 18), "", "That it be noted")]),
+    ],
+)
+def test_tables_as_clerks_save_them(send_board, name, expected):
+    registers.get_or_create_body(name="Schools Forum", by=BY)
 
-    for day in ("18 June 2019", "18.06.2019", "18-Jun-2019", "2019-06-18"):
-        (row,) = read_file(table(written.format(day)))
-        assert (row["body"], decisions_csv.parse_date(row["decided_on"])) == ("SEND Board", date(2019, 6, 18))
+    call_command("import_decisions", str(Path(__file__).parent / "data" / f"decisions-{name}.csv"))
+
+    assert list(Decision.objects.order_by("pk").values_list("decided_on", "minute_number", "wording")) == expected
+
+
+def test_a_workbook_is_read():
+    workbook, file = Workbook(), io.BytesIO()
+    workbook.active.append(["COMMITTEE", "Outcome", "Source", "Date", "Minute No."])
+    workbook.active.append(["SEND Board", "Noted", "paper", date(2024, 3, 4), 4.1])
+    workbook.active["E2"].number_format = "0.00"
+    workbook.save(file)
+
+    [row] = read(file)
+
+    assert (row["body"], row["decided_on"], row["minute_number"]) == ("SEND Board", "2024-03-04", "4.10")
+
+
+def test_command_names_ignored_columns(send_board, table, capsys):
+    text = "Body,Outcome,Source,Title,Subject,Officer\nSEND Board,noted,paper,Budget,Money,Sam\n"
+
+    call_command("import_decisions", str(table(text)))
+
+    assert capsys.readouterr().out.splitlines() == [
+        "These columns are ignored: “Subject”, “Officer”.",
+        "1 added, 0 changed, 0 unchanged, 0 gone, 0 refused",
+    ]
+
+
+def test_retyped_values_are_matched(send_board):
+    body = registers.get_or_create_body(name="Children’s Health and Care Board", by=BY)
+
+    row = parse_row(
+        {"body": "children's  health & care board", "outcome": "NOTED.", "source": "paper", "minute_number": "14.0"}
+    )
+
+    assert (row.body, row.outcome, row.minute_number) == (body, Outcome.NOTED, "14")
 
 
 def test_import_is_idempotent(send_board, table):
@@ -153,9 +197,11 @@ def test_edition_is_found_by_title_or_slug(send_board, edition):
     ("text", "because"),
     [
         (b"name,date\n", "missing: body, outcome, source"),
-        (b"", "missing: body, outcome, source"),
-        ("body,outcome,source\nBoard,approved,café\n".encode("latin-1"), "not in UTF-8"),
-        (b'body,outcome,source\n"Board,approved,paper\n', "in line 2 a quotation mark is missing"),
+        (b"", "is empty"),
+        (b"body,outcome,source\n", "headings but no decisions"),
+        (b"body,outcome,source,Date,Decision date\n", "“Date” and “Decision date” mean the same"),
+        (b"body,outcome,source,date\nA,noted,paper,18/6/2024\nA,noted,paper,6/18/2024\n", "two orders"),
+        (b"body,outcome,source\nBoard,noted,pa\0per\n", "Line 2 is not text"),
         (b'body,outcome,source\nBoard,approved,"' + b"x" * 100_001 + b'"\n', "Line 2 has a cell with more than"),
     ],
 )
@@ -164,7 +210,7 @@ def test_unreadable_file_is_rejected(tmp_path, text, because):
     file.write_bytes(text)
 
     with pytest.raises(UnreadableInputError, match=because):
-        list(read_file(file))
+        read_file(file)
 
 
 def test_command_prints_counts_and_exits_with_1(send_board, table, capsys):
@@ -195,7 +241,10 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
         ),
         ("SEND Board,Budget,Approved,2019-06-18,123456789012345678901,,paper", "The minute number has 21 characters"),
         ("SEND Board,Budget,Approved,0001-01-01,3,,paper", "is before 1900. Use a 4-digit year"),
-        ("SEND Board,Budget,Approved,18/06/19,3,,paper", "is not a date. Use a 4-digit year"),
+        ("SEND Board,Budget,Approved,June 2019,3,,paper", "is not a UK date"),
+        ("SEND Board,#REF!,Approved,2019-06-18,3,,paper", "title: “#REF!” is a spreadsheet error"),
+        ("SEND Board,\x1b[32mBudget,Approved,2019-06-18,3,,paper", "control characters"),
+        ('SEND Board,"Budget,Approved,2019-06-18,3,,paper', "quotation mark that is not closed"),
         ("SEND Board,Budget,Approved,9999-12-31,3,,paper", "The date cannot be in the future."),
         ("SEND Board,Budget,Approved,2019-06-18,3,,javascript:alert(1)", "a URL that starts with https://"),
     ],
@@ -217,25 +266,14 @@ def test_extra_cells_and_two_dates_are_rejected(send_board, table):
         "SEND Board,noted,paper,Budget,2019-06-18,,to save, and more\n"
         "\n"
         "SEND Board,noted,paper,Visit,2019-06-18,June 2019\n"
-        "SEND Board,noted,paper,Report,,June 2019,,\n"
+        "SEND Board,noted,paper,Report,,June 2019\n"
     )
 
     result = import_decisions(table=read_file(table(lines)), by=BY, say=messages.append)
 
     assert (result.added, result.refused) == (1, 2)
-    assert messages[0].startswith("refused line 2: The row has more cells than headings: “to save, and more”")
+    assert messages[0].startswith("refused line 2: The row has 8 cells but there are 6 headings")
     assert messages[1].startswith("refused line 4: decided_on and date_stated are both filled in")
-
-
-@pytest.mark.parametrize("broken", ["\x00", "\ud800"])
-@pytest.mark.parametrize("column", ["Wording", "A column of our own"])
-def test_invalid_character_rejects_the_file(send_board, broken, column):
-    lines = f"Body,Outcome,Source,Title,{column}\nSEND Board,noted,paper,One,\nSEND Board,noted,paper,Two,a{broken}b\n"
-
-    with pytest.raises(UnreadableInputError, match="Line 3 contains an invalid character"):
-        import_decisions(table=read(io.StringIO(lines)), by=BY, dry_run=True)
-
-    assert not Decision.objects.exists()
 
 
 def make_rows(count):
@@ -243,7 +281,7 @@ def make_rows(count):
     lines = [f"SEND Board,Item {number},Approved,2019-06-18,{number},,paper" for number in range(1, count + 1)]
     if count > 2:
         lines[2] = lines[2].replace("SEND", "No Such")
-    return list(read(io.StringIO("Body,Title,Outcome,Decided_on,Minute_number,Wording,Source\n" + "\n".join(lines))))
+    return read(io.BytesIO("\n".join(["Body,Title,Outcome,Decided_on,Minute_number,Wording,Source", *lines]).encode()))
 
 
 def test_interrupted_import_can_be_resumed(send_board, monkeypatch):

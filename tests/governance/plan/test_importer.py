@@ -41,6 +41,12 @@ def csv_file(rows, headings=HEADINGS):
     return BytesIO((headings + rows).encode())
 
 
+def test_one_month_first_date_decides_the_column(year):
+    preview = read_actions(csv_file("2,Train staff,01/02/2027\n2,Open a hub,02/13/2027"), year)
+    assert [action.values["due_on"] for action in preview.actions] == [date(2027, 1, 2), date(2027, 2, 13)]
+    assert "month first" in preview.warnings[0]
+
+
 @pytest.mark.parametrize("cell", ["2", "Priority 2", "workforce strategy", "2. Workforce strategy"])
 def test_finds_a_priority_by_number_or_title(year, cell):
     [action] = read_actions(csv_file(f"{cell},Train staff,01/02/2027"), year).actions
@@ -57,7 +63,7 @@ def test_finds_a_priority_by_number_or_title(year, cell):
         ("2,\x1b[32mTrain staff,01/02/2027", "Line 3, Action"),
         ("2,#REF!,01/02/2027", "Line 3, Action"),
         pytest.param(f"2,{'x' * 256},01/02/2027", "Line 3, Action", id="long"),
-        ("2,Train staff,02/13/2027", "Line 3, Due date"),
+        ("2,Train staff,13/13/2027", "Line 3, Due date"),
         ("2,Train staff,01/09/2027", "Line 3, Due date"),
         ("1,open a HUB,01/03/2027", "Line 3 repeats the action on line 2"),
     ],

@@ -46,5 +46,10 @@ def test_the_whole_column_decides_the_order(other, expected):
 
 
 def test_rejects_a_column_in_both_orders():
-    with pytest.raises(UnreadableInputError, match=r"“18/6/2024” on line 5 .* “6/18/24” on line 2"):
+    with pytest.raises(UnreadableInputError, match=r"“6/18/24” on line 2 .* “18/6/2024” on line 5"):
         date_parser([(2, "6/18/24"), (5, "18/6/2024")])
+
+
+def test_rejects_month_first_text_beside_dates_that_excel_converted():
+    with pytest.raises(UnreadableInputError, match="two orders"):
+        date_parser(["2024-04-03", "6/18/2024"], from_workbook=True)
