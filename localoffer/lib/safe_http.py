@@ -8,12 +8,16 @@ import io
 import ipaddress
 import socket
 import ssl
+import string
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from typing import Any
-from urllib.parse import urljoin, urlsplit
+from urllib.parse import quote, unquote, urljoin, urlsplit
+
+import idna
+from django.utils.encoding import iri_to_uri
 
 SOCKET_TIMEOUT = 10
 TOTAL_TIMEOUT = 60.0
@@ -83,16 +87,16 @@ def send_request(
 
     At most `most` bytes of the body are read, and the whole response must arrive within `patience` seconds.
     """
-    parts = urlsplit(address)
     try:
+        parts = urlsplit(address.strip())
         port = parts.port or PORTS.get(parts.scheme, 0)
+        host = _encode_host(parts.hostname or "")
+        target = iri_to_uri((parts.path or "/") + (f"?{parts.query}" if parts.query else ""))
     except ValueError:
-        port = 0
-    if parts.scheme not in PORTS or not parts.hostname or not port or parts.username is not None:
+        raise ForbiddenURLError("it is not an HTTP or HTTPS URL", code="invalid_url") from None
+    if parts.scheme not in PORTS or not host or not port or parts.username is not None:
         raise ForbiddenURLError("it is not an HTTP or HTTPS URL", code="invalid_url")
-    ip = _resolve_public_ip(parts.hostname, port)
-    target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
-    connection = _connection(parts.scheme, parts.hostname, port, ip)
+    connection = _connection(parts.scheme, host, port, _resolve_public_ip(host, port))
     deadline = time.monotonic() + patience
     connection.response_class = lambda *args, **kwargs: _with_deadline(HTTPResponse(*args, **kwargs), deadline)  # type: ignore[assignment]
     try:
@@ -126,10 +130,17 @@ def follow_redirects(address: str, asked: Callable[[str], Response]) -> tuple[st
         if response.status not in REDIRECT_STATUSES or "location" not in response.headers:
             return address, response
         try:
-            address = urljoin(address, response.headers["location"])
+            # http.client decodes headers as Latin-1, so this escapes the bytes that the server sent.
+            location = quote(response.headers["location"].strip(), safe=string.punctuation, encoding="latin-1")
+            address = urljoin(address, location)
         except ValueError:
             raise RedirectError("it redirects to an invalid URL", code="invalid_redirect") from None
     raise RedirectError(f"it redirects more than {MAX_REDIRECTS} times", code="too_many_redirects")
+
+
+def _encode_host(host: str) -> str:
+    """Return the ASCII form of a host name. Raises ValueError."""
+    return host if unquote(host).isascii() else idna.encode(unquote(host), uts46=True).decode()
 
 
 def _read_body(response: HTTPResponse, max_bytes: int) -> bytes:

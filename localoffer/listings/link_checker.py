@@ -1,9 +1,10 @@
 """Check external links in listings and guides.
 
-The checker obeys robots.txt, sends one request at a time with a pause per host, and tries HEAD before GET. Working
-links are rechecked weekly with a conditional request. A link blocked by robots.txt is not reported as broken.
+The checker obeys robots.txt (RFC 9309), sends one request at a time with a pause per host, and tries HEAD before GET.
+Working links are rechecked weekly with a conditional request. A link blocked by robots.txt is not reported as broken.
 """
 
+import logging
 import re
 import time
 from collections.abc import Callable, Iterable, Mapping
@@ -11,19 +12,24 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from html import unescape
 from urllib.parse import urlsplit
-from urllib.robotparser import RobotFileParser
 
 from django.conf import settings
 from django.db.models import F, Q, QuerySet
+from protego import Protego
 
 from localoffer.lib import safe_http
+from localoffer.lib.text import strip_control_characters
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import GuidePage, Service, WebLink
+
+logger = logging.getLogger(__name__)
 
 RECHECK_DAYS = 7
 MAX_LINKS_PER_RUN = 3_000
 PAUSE, MAX_PAUSE = 1.0, 10.0
 AGENT = "SignpostLinkChecker"
+# RFC 9309, 2.5.
+MAX_ROBOTS_BYTES = 500 * 1024
 # Some servers reject HEAD requests.
 _RETRY_WITH_GET = frozenset({400, 401, 403, 404, 405, 406, 429, 500, 501, 503})
 # The page exists, but is unchanged or closed to bots.
@@ -38,7 +44,14 @@ _URL_FIELDS: Mapping[str, Q] = {
     # An answer is rendered as a link only if it is just a URL.
     "answers__answer": Q(answers__question=SEN_REPORT_QUESTION, answers__answer__regex=r"^https?://\S+$"),
 }
-_URL_PATTERN = re.compile(r"https?://[^\s<>()\"'\]]+")
+# In text, a bracket is part of a URL only if it is one of a pair.
+_URL_CHARACTER = r'[^\s<>"()\[\]]'
+_BRACKETED = rf"[(\[](?:{_URL_CHARACTER}|[(\[]{_URL_CHARACTER}*[)\]])*[)\]]"
+_URL_PATTERN = re.compile(rf"https?://(?:{_URL_CHARACTER}|{_BRACKETED})+")
+_WHOLE_URL = re.compile(r"https?://[^\s<>]+")
+_HREF = re.compile(r'\bhref="(https?://[^"]*)"')
+# Without the semicolon, the "&reg" of "&region=" would be read as an entity.
+_ENTITY = re.compile(r"&#?\w+;")
 
 
 @dataclass
@@ -48,16 +61,18 @@ class CheckSummary:
     good: int = 0
     failing: int = 0
     left: int = 0
+    errors: int = 0
 
     def __str__(self) -> str:
-        return f"{self.good} links working, {self.failing} failing, {self.left} skipped because of robots.txt"
+        text = f"{self.good} links working, {self.failing} failing, {self.left} skipped because of robots.txt"
+        return f"{text}, {self.errors} not checked because of an error (see the log)" if self.errors else text
 
 
 @dataclass
 class _Host:
-    """A host's robots.txt rules and the time of the last request to it."""
+    """A host's robots.txt rules, or None if they are unavailable, and the time of the last request to it."""
 
-    robots: RobotFileParser
+    robots: Protego | None
     pause: float = PAUSE
     asked_at: float = field(default=float("-inf"))
 
@@ -86,15 +101,21 @@ def _is_checkable(url: str) -> bool:
 
 
 def links_in(text: str) -> set[str]:
-    return {url.rstrip(".,;:!?*_") for url in _URL_PATTERN.findall(text)}
+    return {url.rstrip(".,;:!?*_'’”") for url in _URL_PATTERN.findall(text)}
 
 
 def links_in_blocks(data: object) -> set[str]:
     """Return the URLs anywhere in raw StreamField data."""
     if isinstance(data, str):
-        return links_in(unescape(data))
+        if _WHOLE_URL.fullmatch(data):
+            return {data}
+        return set(map(_unescape, _HREF.findall(data))) | links_in(_unescape(_HREF.sub(" ", data)))
     children = data.values() if isinstance(data, dict) else data if isinstance(data, list) else ()
     return {link for child in children for link in links_in_blocks(child)}
+
+
+def _unescape(html: str) -> str:
+    return _ENTITY.sub(lambda entity: unescape(entity[0]), html)
 
 
 def check_links(*, today: date, sleep: Callable[[float], None] = time.sleep) -> CheckSummary:
@@ -111,7 +132,16 @@ def check_links(*, today: date, sleep: Callable[[float], None] = time.sleep) -> 
     links = WebLink.objects.filter(due).order_by(F("checked_on").asc(nulls_first=True), "pk")[:MAX_LINKS_PER_RUN]
     checker, summary = _Checker(sleep), CheckSummary()
     for link in _interleave_by_host(links):
-        _save_result(link, checker.check_link(link), today, summary)
+        try:
+            result = checker.check_link(link)
+        except _RobotsUnavailableError:
+            summary.left += 1  # the link keeps its last result and is still due tomorrow
+        except Exception:
+            # Other people's servers can send anything, and the remaining links still need checking.
+            logger.exception("Could not check %s", link.address)
+            summary.errors += 1
+        else:
+            _save_result(link, result, today, summary)
     return summary
 
 
@@ -147,6 +177,10 @@ class _RobotsDisallowedError(Exception):
     """robots.txt disallows the URL. Only used to stop following redirects."""
 
 
+class _RobotsUnavailableError(Exception):
+    """robots.txt cannot be read at present, which disallows the whole host (RFC 9309, 2.3.1.4)."""
+
+
 class _Checker:
     """Send requests, rate-limited per host."""
 
@@ -167,7 +201,9 @@ class _Checker:
     def _fetch(self, url: str, link: WebLink) -> safe_http.Response:
         """Request one URL in the redirect chain of `link`. Raises an error if it is disallowed or unreachable."""
         host = self._host(url)
-        if not host.robots.can_fetch(AGENT, url):
+        if host.robots is None:
+            raise _RobotsUnavailableError
+        if not host.robots.can_fetch(url, AGENT):
             raise _RobotsDisallowedError
         response = self._ask(host, "HEAD", url, link)
         if response.status in _RETRY_WITH_GET:
@@ -192,23 +228,34 @@ class _Checker:
         parts = urlsplit(address)
         key = f"{parts.scheme}://{parts.netloc}"
         if key not in self.hosts:
-            robots = RobotFileParser()
-            robots.parse(self._robots(f"{key}/robots.txt"))
-            delay = robots.crawl_delay(AGENT)
-            self.hosts[key] = _Host(robots, min(float(delay or PAUSE), MAX_PAUSE), time.monotonic())
+            robots = _fetch_robots(f"{key}/robots.txt")
+            delay = robots.crawl_delay(AGENT) if robots else None
+            self.hosts[key] = _Host(robots, min(delay or PAUSE, MAX_PAUSE), time.monotonic())
         return self.hosts[key]
 
-    def _robots(self, url: str) -> list[str]:
-        """Return the lines of robots.txt. A missing file or redirect loop allows everything (RFC 9309, 2.3.1.2 and
-        2.3.1.3).
-        """
-        try:
-            response = safe_http.get(url, headers={"User-Agent": AGENT})
-        except safe_http.RedirectError:
-            return []
-        if response.status >= 500:
-            return ["User-agent: *", "Disallow: /"]
-        return response.body.decode("utf-8", "replace").splitlines() if response.status == 200 else []
+
+def _fetch_robots(url: str) -> Protego | None:
+    """Return a host's rules, or None if they are unavailable. Raises RequestError if the host itself does not respond.
+
+    A 4xx status or a redirect loop allows everything (RFC 9309, 2.3.1.2 and 2.3.1.3).
+    """
+    requested = []
+
+    def fetch(address: str) -> safe_http.Response:
+        requested.append(address)
+        return safe_http.send_request("GET", address, headers={"User-Agent": AGENT}, most=MAX_ROBOTS_BYTES)
+
+    try:
+        _, response = safe_http.follow_redirects(url, fetch)
+    except safe_http.RedirectError:
+        return Protego.parse("")
+    except safe_http.RequestError:
+        if len(requested) == 1:
+            raise
+        return None
+    if response.status >= 500:
+        return None
+    return Protego.parse(response.body.decode("utf-8-sig", "replace") if response.status < 300 else "")
 
 
 def _interleave_by_host(links: Iterable[WebLink]) -> list[WebLink]:
@@ -221,7 +268,7 @@ def _interleave_by_host(links: Iterable[WebLink]) -> list[WebLink]:
 
 
 def _save_result(link: WebLink, result: _Result, today: date, summary: CheckSummary) -> None:
-    link.checked_on, link.answered = today, result.answered[:255]
+    link.checked_on, link.answered = today, strip_control_characters(result.answered)[:255]
     if result.leads is False:
         link.failures += 1
         summary.failing += 1
@@ -229,6 +276,8 @@ def _save_result(link: WebLink, result: _Result, today: date, summary: CheckSumm
         link.failures = 0
         summary.good += bool(result.leads)
         summary.left += result.leads is None
-        link.etag = result.headers.get("etag", link.etag)[:255]
-        link.last_modified = result.headers.get("last-modified", link.last_modified)[:100]
+        # A value with control characters could not be sent back, or stored in PostgreSQL.
+        headers = {name: value for name, value in result.headers.items() if value.isprintable()}
+        link.etag = headers.get("etag", link.etag)[:255]
+        link.last_modified = headers.get("last-modified", link.last_modified)[:100]
     link.save()

@@ -1,5 +1,6 @@
 """The nightly link checker."""
 
+import socket
 from collections.abc import Iterator
 from datetime import date, timedelta
 
@@ -8,7 +9,13 @@ from django.test import Client
 from django.urls import reverse
 
 from localoffer.lib import safe_http
-from localoffer.listings.link_checker import check_links, guides_with_broken_links, links_in, listings_with_broken_links
+from localoffer.listings.link_checker import (
+    check_links,
+    guides_with_broken_links,
+    links_in,
+    links_in_blocks,
+    listings_with_broken_links,
+)
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import (
     AccessFact,
@@ -160,3 +167,82 @@ def test_links_are_extracted_from_text() -> None:
         "https://b.example/y",
         "https://c.example",
     }
+
+
+@pytest.mark.parametrize(
+    ("text", "url"),
+    [
+        ("(See https://a.example/Portage_(education).)", "https://a.example/Portage_(education)"),
+        ("[It](https://a.example/form_(1).pdf)", "https://a.example/form_(1).pdf"),
+        ("See https://a.example/?need[]=1&region=2, today", "https://a.example/?need[]=1&region=2"),
+        ("Try 'https://a.example/children's-centre'.", "https://a.example/children's-centre"),
+        ('<p><a href="https://a.example/step 1)?a=1&amp;b=2.">It</a></p>', "https://a.example/step 1)?a=1&b=2."),
+        ("https://a.example/step-1)", "https://a.example/step-1)"),
+    ],
+)
+def test_urls_in_blocks_are_extracted_whole(text: str, url: str) -> None:
+    assert links_in_blocks([{"value": text}]) == {url}
+
+
+def test_non_ascii_paths_and_redirects_are_percent_encoded(server: Server) -> None:
+    set_listing_url(server, "/café menu?q=a%20é")
+    server.answers["/caf%C3%A9%20menu?q=a%20%C3%A9"] = (301, {"Location": "/crèche".encode().decode("latin-1")})
+
+    assert run_checker(server) == ["HEAD /caf%C3%A9%20menu?q=a%20%C3%A9", "HEAD /cr%C3%A8che"]
+    assert not WebLink.objects.filter(failures__gt=0).exists()
+
+
+def test_non_ascii_host_is_encoded_as_a_browser_would(server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
+    resolve = socket.getaddrinfo
+    monkeypatch.setattr(socket, "getaddrinfo", lambda host, *args, **kwargs: resolve("127.0.0.1", *args, **kwargs))
+    Service.objects.filter(name="Sleep clinic").update(url=server.address.replace("127.0.0.1", "Straße.example") + "/a")
+
+    assert run_checker(server) == ["HEAD /a"]
+    assert next(item for item in server.asked if item.path == "/a").headers["host"].startswith("xn--strae-oqa.example:")
+
+
+@pytest.mark.parametrize(
+    ("rules", "allowed"),
+    [
+        ("User-agent: *\nDisallow: /\nAllow: /files/", True),
+        ("User-agent: *\nDisallow: /*.pdf$", False),
+        ("\ufeffUser-agent: *\n\nDisallow: /files", False),
+        ("User-agent: *\nDisallow: //[odd\nCrawl-delay: ²\nDisallow: /files", False),
+        ("User-agent: *\nDisallow: /\nUser-agent: signpostlinkchecker\nDisallow:", True),
+        pytest.param("#" * 400_000 + "\nUser-agent: *\nDisallow: /files", False, id="long file"),
+    ],
+)
+def test_robots_txt_follows_rfc_9309(server: Server, rules: str, allowed: bool) -> None:
+    set_listing_url(server, "/files/form.pdf")
+    server.answers["/robots.txt"], server.bodies["/robots.txt"] = (200, {}), rules.encode()
+
+    assert run_checker(server) == (["HEAD /files/form.pdf"] if allowed else [])
+    assert not WebLink.objects.filter(checked_on=None).exists()
+
+
+@pytest.mark.parametrize("answer", [(503, {}), (302, {"Location": "mailto:webmaster"})])
+def test_unavailable_robots_txt_postpones_the_check_by_a_day(server: Server, answer) -> None:
+    set_listing_url(server, "/there")
+    server.answers["/robots.txt"] = answer
+    assert run_checker(server) == []
+    assert not WebLink.objects.filter(failures__gt=0).exists()
+
+    server.answers["/robots.txt"], server.bodies["/robots.txt"] = (403, {}), b"User-agent: *\nDisallow: /"
+    assert run_checker(server, 1) == ["HEAD /there"]
+
+
+def test_unexpected_error_does_not_stop_the_run(server: Server, monkeypatch: pytest.MonkeyPatch, caplog) -> None:
+    set_listing_url(server, "/a")
+    send = safe_http.send_request
+
+    def send_or_fail(method, url, **options):
+        if url.endswith("/a"):
+            raise OverflowError
+        return send(method, url, **options)
+
+    monkeypatch.setattr(safe_http, "send_request", send_or_fail)
+
+    summary = check_links(today=NIGHT, sleep=lambda seconds: None)
+
+    assert (summary.good, summary.failing, summary.errors) == (1, 0, 1)
+    assert f"{server.address}/a" in caplog.text
