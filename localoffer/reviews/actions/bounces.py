@@ -9,15 +9,16 @@ from localoffer.reviews.actions.call import record_bounce
 from signpost.inputs import bounded_readers
 
 _MESSAGE_ID = re.compile(r"<still-right\.([0-9a-f]{32})@")
+_FAILED = re.compile(r"\s*failed\b", re.IGNORECASE)
 
 
 def process_bounce(report: bytes) -> int:
-    """Put permanently failed requests on the call list and return the count.
+    """Put undelivered requests on the call list and return the count.
 
     Delays and other messages are ignored. Raises LimitError.
     """
     message = bounded_readers.parse_email(report)
-    if not any(_is_permanent_failure(part) for part in message.walk()):
+    if not any(_is_failure(part) for part in message.walk()):
         return 0
     keys = {key for part in message.walk() for key in _find_link_ids(part)}
     requests = ReviewRequest.objects.open().filter(links__pk__in=keys).distinct()
@@ -26,10 +27,9 @@ def process_bounce(report: bytes) -> int:
     return len(requests)
 
 
-def _is_permanent_failure(part: Message) -> bool:
-    """Return whether this part reports a failure with a 5.x.x status."""
-    action, status = str(part.get("Action", "")), str(part.get("Status", ""))
-    return action.strip().lower() == "failed" and status.strip().startswith("5")
+def _is_failure(part: Message) -> bool:
+    """Return whether the mail server gave up. It may do so after a temporary (4.x.x) error (RFC 3464, 2.3.3)."""
+    return "Status" in part and bool(_FAILED.match(str(part.get("Action", ""))))
 
 
 def _find_link_ids(part: Message) -> Iterator[str]:

@@ -249,9 +249,9 @@ def test_unanswered_call_moves_to_the_end_of_the_list(officer: User) -> None:
 
 
 @pytest.mark.parametrize(
-    ("action", "status", "taken"), [("failed", "5.1.1", 1), ("delayed", "4.4.1", 0), ("failed", "4.4.7", 0)]
+    ("action", "status", "taken"), [("failed", "5.1.1", 1), ("delayed", "4.4.1", 0), ("failed", "4.4.7", 1)]
 )
-def test_only_a_permanent_bounce_creates_a_task(action: str, status: str, taken: int) -> None:
+def test_only_a_failed_delivery_creates_a_task(action: str, status: str, taken: int) -> None:
     listing("One")
     send_review_requests(today=MONDAY)
     link = ReviewRequest.objects.get().links.get()
