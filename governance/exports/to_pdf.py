@@ -16,5 +16,6 @@ STYLE = package_path("governance.exports", "print.css")
 def render(outline: Outline, letterhead: Letterhead) -> bytes:
     """Return the bytes of a PDF. Only data URLs are allowed, so nothing is fetched."""
     html = render_to_string("governance/exports/standalone.html", {"outline": outline, "letterhead": letterhead})
-    page = HTML(string=html, url_fetcher=URLFetcher(allowed_protocols={"data"}))
-    return page.write_pdf(stylesheets=[CSS(string=STYLE.read_text())], pdf_variant="pdf/ua-1")
+    fetcher = URLFetcher(allowed_protocols={"data"})
+    page = HTML(string=html, url_fetcher=fetcher)
+    return page.write_pdf(stylesheets=[CSS(string=STYLE.read_text(), url_fetcher=fetcher)], pdf_variant="pdf/ua-1")

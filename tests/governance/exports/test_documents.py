@@ -1,6 +1,7 @@
 """The agenda, pack, minutes, notice and action sheet as HTML, PDF and Word."""
 
 import os
+from base64 import b64encode
 from datetime import timedelta
 from io import BytesIO
 from unittest.mock import Mock
@@ -9,6 +10,7 @@ import pytest
 from django.utils import timezone
 from django.utils.formats import date_format
 from docx import Document as WordFile
+from PIL import Image
 from pypdf import PdfReader
 
 from governance.exports import registry as export_registry
@@ -26,6 +28,7 @@ from governance.scrutiny.actions import recommendations
 from governance.states import Outcome
 from tests.factories import governance as making
 from tests.factories.governance import BY
+from tests.localoffer.support.local_server import serving
 
 pytestmark = pytest.mark.django_db
 
@@ -163,6 +166,20 @@ def test_pdf_is_tagged_with_language_and_title(pdf):
     text = file.pages[0].extract_text()
     assert "Every child is heard." in text
     assert "Demonstration. Nothing here is real." in text
+
+
+def test_pdf_shows_embedded_images_and_fetches_nothing(pdf, tmp_path):
+    embedded, on_disk = tmp_path / "embedded.png", tmp_path / "on-disk.png"
+    Image.new("RGB", (20, 10)).save(embedded)
+    Image.new("RGB", (30, 10)).save(on_disk)
+    data_url = f"data:image/png;base64,{b64encode(embedded.read_bytes()).decode()}"
+
+    with serving() as server:
+        html = "".join(f'<img src="{url}" alt="Chart">' for url in (data_url, on_disk.as_uri(), server.address))
+        content = pdf.render(Outline("Minutes", "SEND Board", (PinnedText(html),)), COUNCIL)
+
+    assert [each.image.size for each in PdfReader(BytesIO(content)).pages[0].images] == [(20, 10)]
+    assert server.asked == []
 
 
 def test_minutes_include_the_resolution_and_quorum(decided):
