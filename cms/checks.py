@@ -11,6 +11,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
 from cms.models.launch import SiteLaunch, has_launched
+from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
@@ -44,10 +45,13 @@ def _check_mail_sender() -> Iterator[str]:
 def check() -> None:
     """Record the first launch, or raise ImproperlyConfigured if it is blocked. On later starts, log any problems."""
     try:
+        sqlite_problem = get_sqlite_problem()
         if has_launched():
+            if sqlite_problem:
+                logger.error(sqlite_problem)
             if problems := _describe_problems():
                 logger.warning(problems)
-        elif problems := get_launch_blockers():
+        elif problems := sqlite_problem or get_launch_blockers():
             raise ImproperlyConfigured(problems)
         elif settings.IS_HTTPS:
             SiteLaunch.objects.get_or_create(pk=1)

@@ -1,6 +1,6 @@
 """Apply the area options of `set_up`."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from django.db import transaction
@@ -13,9 +13,15 @@ from search.models import CouncilArea
 
 
 @transaction.atomic
-def configure_area(*, codes: Sequence[str] = (), name: str = "", places: Path | None = None) -> None:
+def configure_area(
+    *,
+    codes: Sequence[str] = (),
+    name: str = "",
+    places: Path | None = None,
+    say: Callable[[str], None] = lambda line: None,
+) -> None:
     """Set whichever of the area, its name and its place names are given. Raises ValidationError and changes nothing."""
-    place_names = read_place_names(places) if places else None
+    place_names = read_place_names(places, say=say) if places else None
     site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
     previous = CouncilArea.objects.first()
     if codes and actions.set_area(codes):

@@ -1,5 +1,7 @@
 """Read a council's table of local place names."""
 
+import re
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -11,6 +13,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.reader import Row, open_table
 
 REQUIRED = ("name", "postcode")
+COLUMNS = (*REQUIRED, "other_names", "type")
 MAX_NAME_LENGTH = 100
 
 
@@ -30,12 +33,22 @@ class PlaceName:
         return [between.join(plain(name)) for name in (self.name, *self.other_names) for between in (" ", "")]
 
 
-def read_place_names(path: Path) -> list[PlaceName]:
-    """Read a CSV file or a workbook. Raises ValidationError with a message for each line that is wrong."""
+def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: None) -> list[PlaceName]:
+    """Read a CSV file or a workbook, and report ignored columns to `say`.
+
+    Raises ValidationError with a message for each line that is wrong.
+    """
     try:
         with path.open("rb") as file, open_table(file, expected=REQUIRED) as table:
             if missing := [column for column in REQUIRED if column not in table.columns]:
                 raise ValidationError(f"{path.name} has no “{missing[0]}” column.", code="missing_column")
+            if repeated := [column for column in COLUMNS if column in table.repeated]:
+                raise ValidationError(f"{path.name} has more than one “{repeated[0]}” column.", code="repeated_column")
+            ignored = [
+                f"“{heading}”"
+                for heading, column in zip(table.headings, table.columns, strict=True)
+                if heading and column not in COLUMNS
+            ]
             places = [_read_row(row) for row in table]
     except OSError as error:
         raise ValidationError(f"Cannot read {path}: {error.strerror}.", code="unreadable") from error
@@ -43,6 +56,10 @@ def read_place_names(path: Path) -> list[PlaceName]:
         raise ValidationError(f"{path.name}: {error}", code="unreadable") from error
     if errors := [problem for place in places if (problem := _find_error(place))]:
         raise ValidationError(errors)
+    if not places:
+        raise ValidationError(f"{path.name} has headings but no place names.", code="empty")
+    if ignored:
+        say(f"Ignored columns in {path.name}: {', '.join(ignored)}.")
     return places
 
 
@@ -52,8 +69,10 @@ def _read_row(row: Row) -> PlaceName:
         postcode = f"{postcode[:-3]} {postcode[-3:]}"
     return PlaceName(
         line=row.line,
-        name=row.get("name"),
-        other_names=tuple(name.strip() for name in row.get("other_names").split(";") if name.strip()),
+        name=" ".join(row.get("name").split()),
+        other_names=tuple(
+            " ".join(name.split()) for name in re.split(r"[;|\n]", row.get("other_names")) if name.strip()
+        ),
         kind=row.get("type").lower() or KnownPlace.Kind.DISTRICT,
         postcode=postcode,
     )

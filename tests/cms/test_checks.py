@@ -2,6 +2,7 @@
 
 import os
 import runpy
+import sqlite3
 import subprocess
 import sys
 from datetime import date, timedelta
@@ -12,12 +13,14 @@ import pytest
 from django.apps import apps
 from django.contrib.auth.models import Group
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.db import connection
 
 from cms import checks
+from cms.models.launch import SiteLaunch
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search import bootstrap
+from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis.checks import CONFIRMATION_PERIOD
 from search.lib import dates
 from search.models import CrisisContact
@@ -57,6 +60,31 @@ def test_first_launch_requires_a_mail_sender(settings, monkeypatch):
 
     settings.MAIL_FROM = "Local Offer <local-offer@council.example>"
     start()
+
+
+def test_old_sqlite_stops_set_up_and_first_start_and_is_logged_after_launch(settings, monkeypatch, caplog):
+    monkeypatch.setattr(sqlite3, "sqlite_version_info", (3, 34, 1))
+    message = r"needs SQLite 3\.35 .* has SQLite 3\.34\.1"
+
+    with pytest.raises(CommandError, match=message):
+        call_command("set_up")
+    with pytest.raises(ImproperlyConfigured, match=message):
+        checks.check()
+
+    settings.IS_HTTPS = True
+    SiteLaunch.objects.create(pk=1)
+    checks.check()
+    assert "needs SQLite 3.35" in caplog.text
+
+
+def test_sqlite_without_fts5_is_reported(monkeypatch):
+    class WithoutFts5(sqlite3.Connection):
+        def execute(self, sql):
+            return super().execute(sql.replace("fts5", "missing_module"))
+
+    assert get_sqlite_problem() == ""
+    monkeypatch.setattr(sqlite3, "connect", WithoutFts5)
+    assert "without FTS5" in get_sqlite_problem()
 
 
 def test_mail_from_sets_both_sender_settings(tmp_path):

@@ -16,6 +16,7 @@ from cms.bootstrap.administrator import create_first_administrator
 from cms.bootstrap.area import configure_area
 from cms.bootstrap.site import set_up
 from search.areas import current
+from search.backends.embedded.checks import get_sqlite_problem
 from search.models import CouncilArea, Postcode
 
 
@@ -44,6 +45,8 @@ class Command(BaseCommand):
     def handle(
         self, *args: Any, area: list[str], area_name: str, places: Path | None, admin_email: str | None, **options: Any
     ) -> None:
+        if problem := get_sqlite_problem():
+            raise CommandError(problem, returncode=2)
         try:
             if admin_email is not None:
                 validate_email(admin_email)
@@ -70,6 +73,6 @@ class Command(BaseCommand):
 
     def _configure_area(self, codes: list[str], name: str, places: Path | None) -> None:
         before = current.read_area()
-        configure_area(codes=codes, name=name, places=places)
+        configure_area(codes=codes, name=name, places=places, say=self.stdout.write)
         if current.read_area() != before:
             search.indexing.actions.rebuild()  # the index records which listings are outside the area

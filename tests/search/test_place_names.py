@@ -1,0 +1,29 @@
+"""Reading a table of place names as people save it."""
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from search.areas.place_names import read_place_names
+
+
+def test_names_are_tidied_and_ignored_columns_are_named(tmp_path):
+    path, output = tmp_path / "places.csv", []
+    path.write_text('Name,Postcode,Other names,Ward\nSpon\xa0End,cv1 3,"Spon\nThe  Butts",Sherbourne\n', "utf-8")
+
+    (place,) = read_place_names(path, say=output.append)
+
+    assert (place.name, place.other_names, place.postcode) == ("Spon End", ("Spon", "The Butts"), "CV1 3")
+    assert output == ["Ignored columns in places.csv: “Ward”."]
+
+
+@pytest.mark.parametrize(
+    ("text", "code"), [("name,postcode\n", "empty"), ("name,postcode,Name\nStoke,CV2,Ball Hill\n", "repeated_column")]
+)
+def test_table_that_would_lose_names_is_rejected(tmp_path, text, code):
+    path = tmp_path / "places.csv"
+    path.write_text(text)
+
+    with pytest.raises(ValidationError) as raised:
+        read_place_names(path)
+
+    assert raised.value.code == code
