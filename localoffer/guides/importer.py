@@ -1,6 +1,8 @@
 """Import guides from Markdown files with front matter, publishing each as a revision under the guide index page."""
 
+import codecs
 import re
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
@@ -23,13 +25,17 @@ from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuideIndexPage, GuideKind, GuidePage, GuideTerm
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
+from signpost.tables.dates import parse_uk_date
+from signpost.tables.headings import normalise_heading
 from signpost.transactions import batch_transaction
 
 FRONT_MATTER = re.compile(
-    r"\A\ufeff?---[ \t]*\r?\n(?P<front>.*?)^---[ \t]*(?:\r?\n|\Z)(?P<body>.*)\Z", re.DOTALL | re.MULTILINE
+    r"\A\ufeff?\s*---[ \t]*\r?\n(?P<front>.*?)^---[ \t]*(?:\r?\n|\Z)(?P<body>.*)\Z", re.DOTALL | re.MULTILINE
 )
 FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "statutory", "reviewed_on", "review_by", "owner")  # fmt: skip
 SLUG = re.compile(r"^[-a-z0-9_]+$")
+# Word processors put a no-break space after a heading or list marker, where Markdown needs an ordinary space.
+MARKER_WITH_NO_BREAK_SPACE = re.compile(r"^( *(?:#{1,6}|[-*+>]|\d{1,9}[.)]))\xa0", re.MULTILINE)
 # One more than the most commas in the name of a need or topic.
 MAX_NAME_PARTS = 4
 UNKNOWN_TERM_MESSAGE = (
@@ -39,11 +45,13 @@ UNKNOWN_TERM_MESSAGE = (
 
 
 class _Loader(yaml.SafeLoader):
-    """A YAML loader that leaves dates as strings, so that an invalid date is reported against its field."""
+    """A YAML loader that leaves values as they were typed. YAML would read 0300 as 192, 1.10 as 1.1 and No as false."""
 
 
 _Loader.yaml_implicit_resolvers = {
-    first: [(tag, pattern) for tag, pattern in resolvers if tag != "tag:yaml.org,2002:timestamp"]
+    first: [
+        (tag, pattern) for tag, pattern in resolvers if tag in ("tag:yaml.org,2002:null", "tag:yaml.org,2002:merge")
+    ]
     for first, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()
 }
 
@@ -106,7 +114,8 @@ def _list_files(folder: Path) -> list[Path]:
 
 def _read_text(path: Path) -> str:
     try:
-        text = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES).decode("utf-8")
+        content = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES)
+        text = content.decode("utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8")
         return text.replace("\r\n", "\n").replace("\r", "\n")
     except LimitError as error:
         raise InvalidRowError("file", str(error), code="limit_exceeded") from None
@@ -130,7 +139,10 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
         raise InvalidRowError("front matter", "must be between two lines of ---", code="no_front_matter")
     front = _parse_front_matter(match["front"])
     if unknown := [name for name in front if name not in FIELDS]:
-        raise InvalidRowError(str(unknown[0]), "is not a guide field", code="unknown_field")
+        # Ignoring a field such as "draft" could publish a guide that is not ready.
+        reason = "is not a guide field" if len(unknown) == 1 else "are not guide fields"
+        raise InvalidRowError(", ".join(unknown), reason, code="unknown_field")
+    body = MARKER_WITH_NO_BREAK_SPACE.sub(r"\1 ", match["body"].replace("\r\n", "\n").replace("\x00", ""))
     guide = Guide(
         slug,
         {
@@ -144,7 +156,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
             "reviewed_on": _parse_date(front, "reviewed_on"),
             "review_by": _parse_date(front, "review_by"),
             "looked_after_by": _parse_text(front, "owner", 200),
-            "body": match["body"].replace("\r\n", "\n").replace("\x00", "").strip() + "\n",
+            "body": body.strip() + "\n",
         },
         *_match_terms(front, terms),
     )
@@ -159,7 +171,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
 
 
 def _parse_front_matter(text: str) -> dict[Any, Any]:
-    text = text.replace("\x00", "")
+    text = text.replace("\x00", "").replace("\xa0", " ")
     try:
         bounded_readers.check_front_matter(text)
         front = yaml.load(text, Loader=_Loader)  # noqa: S506 (a SafeLoader, see above)
@@ -173,15 +185,31 @@ def _parse_front_matter(text: str) -> dict[Any, Any]:
         ) from None
     if not isinstance(front, dict):
         raise InvalidRowError("front matter", "must be a mapping, with one field per line", code="wrong_type")
-    return front
+    _validate_fields(text)
+    return {_field_name(name): value for name, value in front.items()}
+
+
+def _field_name(key: object) -> str:
+    """Return the field that a key such as "Review by" stands for, or else the key."""
+    return name if (name := normalise_heading(str(key))) in FIELDS else str(key)
+
+
+def _validate_fields(text: str) -> None:
+    """Raise InvalidRowError where YAML would drop text: a repeated field, or a "#" within a value."""
+    pairs = yaml.compose(text, Loader=_Loader).value
+    for name, count in Counter(_field_name(key.value) for key, _ in pairs).items():
+        if count > 1:
+            raise InvalidRowError(name, "appears more than once", code="repeated_field")
+    for key, value in pairs:
+        is_unquoted = isinstance(value, yaml.ScalarNode) and not value.style
+        if is_unquoted and re.match(r" #\w", text[value.end_mark.index :]):
+            raise InvalidRowError(key.value, "contains #, so it must be in quotation marks", code="unquoted_hash")
 
 
 def _parse_text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     value = front.get(name)
     if value is None:
         return ""
-    if isinstance(value, int | float) and not isinstance(value, bool):
-        value = str(value)
     if not isinstance(value, str):
         raise InvalidRowError(name, "must be text", code="wrong_type")
     value = collapse_whitespace(strip_control_characters(value))
@@ -203,16 +231,16 @@ def _parse_text_list(front: dict[Any, Any], name: str) -> list[str]:
         return []
     if isinstance(value, str):
         value = [value]
-    if not isinstance(value, list) or not all(isinstance(item, str | int) for item in value):
+    if not isinstance(value, list) or not all(isinstance(item, str) for item in value):
         raise InvalidRowError(name, "must be a list of text values, such as [one, two]", code="wrong_type")
-    return [text for item in value if (text := collapse_whitespace(strip_control_characters(str(item))))]
+    return [text for item in value if (text := collapse_whitespace(strip_control_characters(item)))]
 
 
 def _parse_age(front: dict[Any, Any], name: str) -> float | None:
     value = front.get(name)
     if value is None:
         return None
-    if isinstance(value, bool) or not isinstance(value, int | float) or not 0 <= value <= 150:
+    if not re.fullmatch(r"\d*\.?\d+", str(value)) or float(value) > 150:
         raise InvalidRowError(name, "must be a number of years", code="wrong_type")
     return float(value)
 
@@ -222,10 +250,10 @@ def _parse_date(front: dict[Any, Any], name: str) -> date | None:
     if value is None:
         return None
     try:
-        return date.fromisoformat(value)
-    except (TypeError, ValueError):
+        return parse_uk_date(_parse_text(front, name))
+    except ValueError:
         raise InvalidRowError(
-            name, f"“{str(value)[:40]}” is not a date, such as 2026-09-01", code="invalid_date"
+            name, f"“{str(value)[:40]}” is not a UK date, such as 21/09/2026 or 2026-09-21", code="invalid_date"
         ) from None
 
 

@@ -160,6 +160,14 @@ def test_a_topic_with_commas_in_its_name_needs_no_quotation_marks(tmp_path: Path
     assert {each.term.name for each in topics} == {"Home, equipment and housing", "Parents, carers and siblings"}
 
 
+def test_utf16_file_from_windows_is_imported(tmp_path: Path) -> None:
+    (tmp_path / "plan.md").write_text(GUIDE.replace("SEND team", "Café team"), "utf-16", newline="\r\n")
+
+    import_guides(tmp_path, say=pytest.fail)
+
+    assert GuidePage.objects.get().looked_after_by == "Café team"
+
+
 def test_non_utf8_file_is_reported(tmp_path: Path) -> None:
     (tmp_path / "bad.md").write_bytes(b"\xff\xfe---")
 
@@ -227,3 +235,35 @@ def test_control_characters_and_lines_in_front_matter_never_reach_the_database(t
 
     guide = GuidePage.objects.get()
     assert (guide.title, guide.summary) == ("ab c", "S")
+
+
+@pytest.mark.parametrize("written", ["21/09/2026", "21 Sep 2026", "2026/09/21"])
+def test_dates_can_be_written_in_the_usual_ways(written: str) -> None:
+    guide = parse_guide("guide", GUIDE.replace("2026-09-01", written), Terms())
+
+    assert guide.values["reviewed_on"].isoformat() == "2026-09-21"
+
+
+def test_front_matter_is_read_as_typed() -> None:
+    text = "\n---\nTitle:\xa0No\nsummary: 1.10\nAlso called: [0300, 10:30]\nmax-age: '16'\n---\n##\xa0Apply\n-\xa0Ask"
+
+    values = parse_guide("guide", text, Terms()).values
+
+    assert (values["title"], values["summary"], values["max_age"]) == ("No", "1.10", 16)
+    assert values["also_called"] == ["0300", "10:30"]
+    assert values["body"] == "## Apply\n- Ask\n"
+
+
+@pytest.mark.parametrize(
+    ("lines", "field", "code"),
+    [
+        ("layout: page\ndraft: true", "layout, draft", "unknown_field"),
+        ("needs: [ADHD]", "needs", "repeated_field"),
+        ("owner: Team #2", "owner", "unquoted_hash"),
+    ],
+)
+def test_front_matter_is_never_ignored_silently(lines: str, field: str, code: str) -> None:
+    with pytest.raises(InvalidRowError) as raised:
+        parse_guide("guide", GUIDE.replace("owner: SEND team", lines), Terms())
+
+    assert (raised.value.field, raised.value.code) == (field, code)
