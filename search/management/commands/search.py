@@ -93,7 +93,7 @@ class Command(BaseCommand):
             self.stdout.write(f"refused {source} {document_id}: {reason}")
         if waiting := len(result.failures) - len(rejected):
             self.stdout.write(f"The cluster is unavailable. Queued for retry: {_documents(waiting)}.")
-        self.stdout.write(f"{prefix} {_documents(result.done)}{f', {len(rejected)} rejected' if rejected else ''}.")
+        self.stdout.write(f"{prefix} {_documents(result.done)}{f', {len(rejected)} refused' if rejected else ''}.")
         return 1 if result.failures else 0
 
 

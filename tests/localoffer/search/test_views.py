@@ -441,7 +441,7 @@ def test_card_explains_matches_and_mismatches(client):
 
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Why it is here: swimming, Saturday" in cards["Saturday swimming"]
-    assert "It may not fit. You query for: Saturday" in cards["Swimming teachers"]
+    assert "It may not fit. You asked for: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 

@@ -64,7 +64,7 @@ def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
 
     call_command("look_after_listings")
 
-    output = [line for line in capsys.readouterr().out.splitlines() if "people in danger" in line]
+    output = [line for line in capsys.readouterr().out.splitlines() if "Crisis contact" in line]
     assert len(output) == 1
     assert "Childline: nobody has confirmed this number since" in output[0]
 
