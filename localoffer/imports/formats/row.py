@@ -21,6 +21,7 @@ from django.db.models import TextChoices
 
 from localoffer.exceptions import ActionError
 from localoffer.imports.formats.warnings import ignore, warn
+from localoffer.imports.values.phones import correct_phones
 from localoffer.lib.text import strip_control_characters
 
 # Real services are nested only a few levels deep.
@@ -30,7 +31,6 @@ MAX_NAME_LENGTH = 255
 MAX_ROW_SIZE = 2_000_000
 MAX_NUMBER = 10**15
 MAX_AGE = 150
-MIN_PHONE_DIGITS = 3  # 111
 BLOCKS = re.compile(r"<\s*(?:/\s*(?:p|div|ul|ol|h[1-6]|tr|table|section)|br\s*/?)\s*>", re.IGNORECASE)
 ITEMS = re.compile(r"<\s*li\b[^>]*>", re.IGNORECASE)
 TIME = re.compile(r"^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?(?:Z|[+-]\d{2}:?\d{2})?$")
@@ -245,12 +245,18 @@ class Row:
         return None, None
 
     def phone(self, key: str) -> str | None:
-        """Return a phone number. Text such as “see our website” goes to `extra()`."""
+        """Return a phone number. One that cannot be dialled, or text such as “see our website”, goes to `extra()`."""
         value = self.text(key, 100)
-        if value is None or sum(map(str.isdigit, value)) >= MIN_PHONE_DIGITS:
-            return value
-        self.keep(key)
-        return None
+        if value is None:
+            return None
+        number, rejected = correct_phones(value)
+        if number and len(number) > 100:  # restoring area codes made it too long to store
+            number = None
+        if number is None:
+            self.keep(key, "is not a phone number that can be dialled")
+        elif rejected:
+            self.keep(key, f"includes {', '.join(rejected)}, which cannot be dialled")
+        return number
 
     def degrees(self, key: str, most: int) -> float | None:
         """Return a latitude or longitude. An out-of-range value goes to `extra()`."""

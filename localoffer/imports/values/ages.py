@@ -18,7 +18,28 @@ KEY_STAGES = {1: (5, 7), 2: (7, 11), 3: (11, 14), 4: (14, 16), 5: (16, 18)}
 RECEPTION = {"reception", "reception class", "year r", "yr r"}
 LAST_SCHOOL_YEAR = 14
 
-NUMBER_WORDS = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve", "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen"]
+NUMBER_WORDS = [
+    "zero",
+    "one",
+    "two",
+    "three",
+    "four",
+    "five",
+    "six",
+    "seven",
+    "eight",
+    "nine",
+    "ten",
+    "eleven",
+    "twelve",
+    "thirteen",
+    "fourteen",
+    "fifteen",
+    "sixteen",
+    "seventeen",
+    "eighteen",
+    "nineteen",
+]
 NUMBER_WORD = re.compile(rf"\b({'|'.join(NUMBER_WORDS)})s?\b")
 REPLACEMENTS = tuple(
     (re.compile(pattern), replacement)
@@ -76,6 +97,8 @@ def parse_age_range(text: str) -> AgeRange | None:
         ages = _parse_range(match[1])
         if ages is None or ages.maximum is None or ages.maximum >= int(match[2]):
             return None
+        if "ehc" not in text and "care plan" not in text:  # “25 with SEND” needs no plan
+            return replace(ages, maximum=float(match[2]), keep_text=True)
         return replace(ages, maximum_with_plan=float(match[2]), keep_text=True)
     if match := ONLY_WITH_PLAN.fullmatch(text):
         ages = _parse_range(match[1])

@@ -16,12 +16,45 @@ EMAIL_OR_URL = re.compile(
     r"|(?P<domain>\b(?:[a-z0-9-]+\.)+(?:uk|org|com|net|info)\b(?![\w.-]*@)(?:/[^\s;|<>]*)?)",
     re.IGNORECASE,
 )
-SEPARATOR = re.compile(r"[;|\n,]|\s/\s|(?<=\d)/(?=[\d+(]{3})|\s(?:or|and)\s", re.IGNORECASE)
+SEPARATOR = re.compile(r"\n|(?:[;|,]|\s(?:/|or|and)\s)(?![^(\n]*\))", re.IGNORECASE)
+# Copying a number from a phone or a web page often brings these with it.
+INVISIBLE = re.compile("[\\u200b-\\u200f\\u202a-\\u202e\\u2060\\ufeff]")
 WORD = re.compile(r"[^\W\d_]+")
 PUNCTUATION = " \t\n,;:|/&.-–—<>[]\"'"
 # Words that only introduce a contact detail.
 LABELS = frozenset(
-    ["t", "e", "w", "m", "tel", "telephone", "phone", "ph", "call", "ring", "mob", "mobile", "landline", "email", "mail", "web", "website", "contact", "number", "no", "please", "us", "on", "at", "or", "and", "via", "by", "ask", "for"]
+    [
+        "t",
+        "e",
+        "w",
+        "m",
+        "tel",
+        "telephone",
+        "phone",
+        "ph",
+        "call",
+        "ring",
+        "mob",
+        "mobile",
+        "landline",
+        "email",
+        "mail",
+        "web",
+        "website",
+        "contact",
+        "number",
+        "no",
+        "please",
+        "us",
+        "on",
+        "at",
+        "or",
+        "and",
+        "via",
+        "by",
+        "ask",
+        "for",
+    ]
 )
 LEADING_LABELS = re.compile(
     r"^(?:(?:please|call|ring|phone|contact|email|ask for|speak to|name|or|and)\b[\s:]*)+", re.IGNORECASE
@@ -32,7 +65,84 @@ TRAILING_LABELS = re.compile(
 )
 # Words that say how or when to use a number, and so are published with it. Any other word may be someone's name.
 NOTE_WORDS = LABELS | frozenset(
-    ["text", "texts", "sms", "only", "whatsapp", "fax", "minicom", "textphone", "relay", "uk", "nhs", "office", "main", "switchboard", "reception", "helpline", "advice", "line", "freephone", "free", "booking", "bookings", "enquiries", "general", "emergency", "emergencies", "out", "of", "hours", "hour", "option", "opt", "press", "then", "select", "voicemail", "answerphone", "leave", "a", "message", "daytime", "day", "days", "evening", "evenings", "weekdays", "weekends", "week", "am", "pm", "noon", "to", "from", "after", "before", "until", "open", "term", "time", "in", "an", "mon", "tue", "tues", "wed", "thu", "thurs", "fri", "sat", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
+    [
+        "text",
+        "texts",
+        "sms",
+        "only",
+        "whatsapp",
+        "fax",
+        "minicom",
+        "textphone",
+        "relay",
+        "uk",
+        "nhs",
+        "office",
+        "main",
+        "switchboard",
+        "reception",
+        "helpline",
+        "advice",
+        "line",
+        "freephone",
+        "free",
+        "booking",
+        "bookings",
+        "enquiries",
+        "general",
+        "emergency",
+        "emergencies",
+        "out",
+        "of",
+        "hours",
+        "hour",
+        "option",
+        "opt",
+        "press",
+        "then",
+        "select",
+        "voicemail",
+        "answerphone",
+        "leave",
+        "a",
+        "message",
+        "daytime",
+        "day",
+        "days",
+        "evening",
+        "evenings",
+        "weekdays",
+        "weekends",
+        "week",
+        "am",
+        "pm",
+        "noon",
+        "to",
+        "from",
+        "after",
+        "before",
+        "until",
+        "open",
+        "term",
+        "time",
+        "in",
+        "an",
+        "mon",
+        "tue",
+        "tues",
+        "wed",
+        "thu",
+        "thurs",
+        "fri",
+        "sat",
+        "monday",
+        "tuesday",
+        "wednesday",
+        "thursday",
+        "friday",
+        "saturday",
+        "sunday",
+    ]
 )
 TEXT_KEYWORD = re.compile(r"\b[Tt]ext\W+\w+\W+to\b")
 INSTRUCTION = re.compile(r"(?:see|visit|via|use|through|online|not?)\s", re.IGNORECASE)
@@ -60,7 +170,7 @@ def clean_phone(text: str) -> str | None:
 
 def parse_contacts(text: str) -> Contacts:
     """Parse a cell such as “Jo Bloggs, 01632 960114/960115 or jo@example.org”."""
-    text = text.strip()
+    text = INVISIBLE.sub("", text).strip()
     if text.casefold() in PLACEHOLDERS:
         return Contacts()
     if len(text) > MAX_LENGTH:

@@ -33,6 +33,9 @@ EXTENSION = re.compile(r"[ ,]*(\()?(?:ext(?:ension|n)?\.?|x)[ :]*\d{1,6}(?(1)\))
 ALTERNATIVE = re.compile(r"\s*(?:[/,;&]|or|and)\s*", re.IGNORECASE)
 # Digits that are times of day, not a damaged phone number.
 HOURS = re.compile(r"(?:\d{1,2}(?:\.?[0-5][05])?(?: ?[-–] ?| |$)){1,2}")
+# Words that show that a short number is part of an address: “Room 101”, “111 High Street”.
+BEFORE_ADDRESS_NUMBER = re.compile(r"\b(?:room|unit|flat|suite|box|ref)\W*$", re.IGNORECASE)
+STREET = re.compile(r",? (?:[a-z']+ ){1,3}(?:street|st|road|rd|lane|avenue|ave|way|close|drive)\b", re.IGNORECASE)
 MIN_DIGITS = 5
 MAX_GROUPS = 8
 
@@ -61,6 +64,11 @@ def find_phones(text: str) -> Iterator[PhoneMatch]:
             position = start + length
         if number is None and (len(_digits(run[0])) < MIN_DIGITS or HOURS.fullmatch(run[0])):
             continue
+        if number and SHORT_CODE.fullmatch(number):
+            if BEFORE_ADDRESS_NUMBER.search(text, max(start - 10, 0), start) or STREET.match(text, position):
+                continue
+            if gap == "/" and previous and len(previous.number or "") > MIN_DIGITS and len(number) < MIN_DIGITS:
+                number = None  # “01632 960111/112” could be a second line or an emergency number
         if number and (extension := EXTENSION.match(text, position)):
             number, position = number + extension[0], extension.end()
         previous = PhoneMatch(start, position, number)
@@ -69,6 +77,8 @@ def find_phones(text: str) -> Iterator[PhoneMatch]:
 
 def correct_phones(text: str) -> tuple[str | None, list[str]]:
     """Return `text` with its numbers corrected (None if it has none that can be dialled), and the numbers removed."""
+    if NATIONAL.fullmatch(text.replace(" ", "")):  # fast path
+        return text, []
     parts, rejected, position, is_valid = [], [], 0, False
     for match in find_phones(text):
         parts += [text[position : match.start], match.number or ""]

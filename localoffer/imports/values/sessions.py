@@ -49,6 +49,8 @@ REPLACEMENTS = tuple(
 )
 PART_OF_DAY = re.compile(r"\b(morning|afternoon|evening|night)s?\b")
 HOURS_OF = {"morning": range(12), "afternoon": range(12, 18), "evening": range(16, 24), "night": range(16, 24)}
+# Sessions do not start at 10pm or later, so “10-11.30” and “12-2” are in the daytime.
+DAYTIME_START = re.compile(r"1[012](?:[:.]\d\d)?(?!\d)")
 JOINING = re.compile(r"^(?:[ ,&/:.@-]|\band\b)+|(?:[ ,&/:.@-]|\band\b)+$")
 
 
@@ -150,6 +152,8 @@ def _parse_times(text: str, parts_of_day: list[str]) -> tuple[time, ...] | None:
     hours: tuple[time, ...] | None = (start,) if start else parse_hours(text)
     if hours is None and not has_half and parts_of_day:
         hours = parse_hours(f"{text}am")
+    if hours is None and not has_half and (match := DAYTIME_START.match(text)):
+        hours = parse_hours(f"{match[0]}{'pm' if text.startswith('12') else 'am'}{text[match.end() :]}")
     if hours is None or hours[-1] < hours[0] or any(hours[0].hour not in HOURS_OF[part] for part in parts_of_day):
         return None
     if has_half or parts_of_day or text.startswith("0"):

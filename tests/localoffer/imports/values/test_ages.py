@@ -54,7 +54,7 @@ def test_age_ranges(text, minimum, maximum):
         ("Key Stage 3 and 4", 11, 16, None),
         ("up to 25 with an EHCP", None, 25, None),
         ("5-18 (up to 25 with an EHC plan)", 5, 18, 25),
-        ("0 to 19, or 25 with SEND", 0, 19, 25),
+        ("0 to 19, or 25 with SEND", 0, 25, None),
     ],
 )
 def test_school_years_and_conditions_keep_their_text(text, minimum, maximum, with_plan):

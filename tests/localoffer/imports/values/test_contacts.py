@@ -1,5 +1,7 @@
 import pytest
 
+from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.values.contacts import Contacts, clean_phone, parse_contacts
 
 A, B, MOBILE, EMAIL = "01632 960114", "01632 960115", "07700 900123", "toys@example.org"
@@ -65,8 +67,22 @@ def test_undiallable_numbers_are_rejected(text):
         ("toys@example", Contacts(rejected=["toys@example"])),
         ("1.63296E+09", Contacts(rejected=["1.63296E+09"])),
         ("see our website", Contacts(rejected=["see our website"])),
+        (f"{A} (9am - 5pm, Mon to Fri)", Contacts([f"{A} (9am - 5pm, Mon to Fri)"])),
+        (f"\u202a{A}\u202c", Contacts([A])),
+        (f"{A}/112", Contacts([A], rejected=["112"])),
+        ("Room 101, 111 High Street", Contacts(name="Room 101, 111 High Street")),
         ("N/A", Contacts()),
     ],
 )
 def test_contact_cells(text, expected):
     assert parse_contacts(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "number", "warning_count"),
+    [("1632960115", B, 0), (f"{A}/960115", f"{A}/{B}", 0), ("960115", None, 1), (f"{MOBILE} / 960115", MOBILE, 1)],
+)
+def test_feeds_leave_out_undiallable_numbers_with_a_warning(text, number, warning_count):
+    with ImportWarnings() as warnings:
+        assert Row({"number": text}).phone("number") == number
+    assert len(warnings.take("row 1")) == warning_count

@@ -24,6 +24,7 @@ def describe(schedule):
         ("Friday evenings 7-9", ["FR 19:00 21:00"]),
         ("Every Thursday at 4pm", ["TH 16:00"]),
         ("Weekdays 9-5, closed weekends", [f"{WEEKDAYS} 09:00 17:00"]),
+        ("Wed 10-11.30, Sat 12-2", ["WE 10:00 11:30", "SA 12:00 14:00"]),
         ("weekdays", [WEEKDAYS]),
         ("10am-4pm", ["10:00 16:00"]),
         ("first Saturday of the month 10:00-12:00", ["MONTHLY 1SA 10:00 12:00"]),
