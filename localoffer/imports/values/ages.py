@@ -175,7 +175,7 @@ def _parse_under(text: str) -> AgeRange | None:
     age = _parse_years(match[1]) if match else None
     if age is None or age < 1 / 6:
         return None
-    return AgeRange(None, age - 1 if age > 2 and age.is_integer() else round(age - 1 / 12, 3))
+    return AgeRange(None, age - 1 if age > 2 and age.is_integer() else round(age - 1 / 12, 2))
 
 
 def _parse_single(text: str) -> AgeRange | None:
@@ -197,4 +197,5 @@ def _parse_years(text: str) -> float | None:
         age = float(match[1]) / PER_YEAR[(match[2] or "y")[0]]
     else:
         return None
-    return round(age, 3) if age <= MAX_AGE else None
+    # Search rounds ages to two places, and the limits must match it.
+    return round(age, 2) if age <= MAX_AGE else None
