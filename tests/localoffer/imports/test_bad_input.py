@@ -202,8 +202,8 @@ def test_control_characters_and_lone_surrogates_never_reach_the_database(tmp_pat
 
 @pytest.mark.parametrize("shape", ["envelope", "list", "one", "lines"])
 def test_every_envelope_is_read(tmp_path: Path, shape: str) -> None:
-    row = a_service()
-    contents = {"envelope": {"total_items": 99, "contents": [row]}, "list": [row], "one": row, "lines": [row]}[shape]
+    row = a_service(contacts=[])
+    contents = {"envelope": {"total_items": 1, "contents": [row]}, "list": [row], "one": row, "lines": [row]}[shape]
 
     output, _ = run(
         "import_services", write_feed(tmp_path / ("feed.ndjson" if shape == "lines" else "feed.json"), contents)

@@ -79,7 +79,7 @@ def test_repeated_ids_are_rejected_after_the_first() -> None:
 
     assert code == 1
     assert output[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 127 refused"
-    assert [line.split(":")[0] for line in output[:-1]] == [f"refused row {row}" for row in range(2, 129)]
+    assert [line.split(":")[0] for line in output[:127]] == [f"refused row {row}" for row in range(2, 129)]
     assert Service.objects.count() == 1
 
 

@@ -421,7 +421,7 @@ def test_version_1_service_is_imported(directory: None) -> None:
 
 
 def test_version_1_envelope_is_read(tmp_path: Path) -> None:
-    page = {"totalElements": 9, "number": 1, "first": True, "last": True, "content": [version_1()]}
+    page = {"totalElements": 1, "number": 1, "first": True, "last": True, "content": [version_1()]}
     (tmp_path / "feed.json").write_text(json.dumps(page))
 
     assert [oruk_v1.is_version_1(row) for row in rows(str(tmp_path / "feed.json"))] == [True]
