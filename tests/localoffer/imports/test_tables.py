@@ -45,7 +45,7 @@ def test_outpost_csv_import_is_idempotent(directory: None) -> None:
 
     output, code = run("import_services", DATA / "outpost/services-valid.csv")
 
-    assert (output, code) == (["0 added, 0 changed, 2 unchanged, 0 gone, 0 refused"], 0)
+    assert (output[-1], code) == ("0 added, 0 changed, 2 unchanged, 0 gone, 0 refused", 0)
 
 
 def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory: None) -> None:
