@@ -3,6 +3,7 @@ decisions never change.
 """
 
 import re
+import unicodedata
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
@@ -11,6 +12,8 @@ from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 from django.db import transaction
+from django.db.models import Value
+from django.db.models.functions import Replace
 from django.utils import timezone
 from django.utils.formats import date_format
 
@@ -31,8 +34,9 @@ from signpost.transactions import batch_transaction
 # Rows per transaction.
 BATCH_SIZE = 25
 
-# Some programs write the whole number 14 as 14.0.
-WHOLE_NUMBER = re.compile(r"^(\d+)\.0+$")
+# Some programs write the number 14 as 14.0 or 1.40E+01. Minute 4.10 is not a number.
+FORMATTED_NUMBER = re.compile(r"\d{1,9}\.0+|\d\.\d+E\+0?\d", re.IGNORECASE)
+NO_BREAK_SPACE = "\u00a0"
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,13 +188,13 @@ def parse_row(values: dict[str, str]) -> Row:
     return Row(
         body=body,
         edition=edition,
-        title=values.get("title", "") or (edition.title if edition else ""),
+        title=values.get("title", "").replace(NO_BREAK_SPACE, " ") or (edition.title if edition else ""),
         outcome=outcome,
         wording=values.get("wording", ""),
         decided_on=dates.get("decided_on"),
         date_stated=values.get("date_stated", ""),
         meeting_on=dates.get("meeting_on") or _get_meeting_date(values["source"]),
-        minute_number=WHOLE_NUMBER.sub(r"\1", values.get("minute_number", "")),
+        minute_number=_parse_minute_number(values.get("minute_number", "")),
         source=values["source"],
     )
 
@@ -211,11 +215,15 @@ def _validate_cells(values: dict[str, str]) -> list[str]:
 
 def _save_row(row: Row, *, by: Actor) -> bool:
     """Save the row and return whether it was new. Raises ActionError if it conflicts with an existing decision."""
-    existing = Decision.objects.current().filter(
-        basis=Basis.IMPORTED, body=row.body, title=row.title, source=row.source
+    # Earlier imports stored the title and minute number exactly as they were typed.
+    existing = (
+        Decision.objects.current()
+        .filter(basis=Basis.IMPORTED, body=row.body, source=row.source, decided_on=row.decided_on)
+        .alias(plain_title=Replace("title", Value(NO_BREAK_SPACE), Value(" ")))
+        .filter(plain_title=row.title.replace(NO_BREAK_SPACE, " "))
     )
-    for decision in existing.filter(decided_on=row.decided_on, minute_number=row.minute_number):
-        if (decision.outcome, decision.wording.splitlines()) == (row.outcome, row.wording.splitlines()):
+    for decision in existing.filter(minute_number__in=[row.minute_number, f"{row.minute_number}.0"]):
+        if (decision.outcome, decision.wording.split()) == (row.outcome, row.wording.split()):
             return False
         raise_if_errors(
             [
@@ -262,6 +270,11 @@ def _find_body(name: str) -> Body | None:
         body for body in bodies if key in map(_match_key, body.folded_former_names)
     ]
     return matches[0] if len(matches) == 1 else None
+
+
+def _parse_minute_number(text: str) -> str:
+    text = unicodedata.normalize("NFKC", text)
+    return f"{float(text):.15g}" if FORMATTED_NUMBER.fullmatch(text) else text
 
 
 def _parse_outcome(text: str) -> Outcome | None:

@@ -113,6 +113,14 @@ def test_import_is_idempotent(send_board, table):
     assert Decision.objects.count() == 2
 
 
+@pytest.mark.parametrize("minute", ["14.0", "1.40E+01", "\uff11\uff14"])
+def test_a_table_saved_another_way_adds_no_duplicates(send_board, table, minute):
+    import_decisions(table=read_file(table(TABLE)), by=BY)
+    resaved = TABLE.replace(",14,", f",{minute},").replace(" the ", "\u00a0the ")
+
+    assert import_decisions(table=read_file(table(resaved)), by=BY) == ImportResult(unchanged=2)
+
+
 def test_three_bad_rows_are_named_and_the_others_kept(send_board, table):
     bad = (
         "No Such Board,Budget,Approved,2019-06-18,1,,paper\n"
