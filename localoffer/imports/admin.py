@@ -39,6 +39,7 @@ from localoffer.imports.actions.plan import (
 from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table
+from localoffer.imports.formats.table.columns import find_saved_mapping
 from localoffer.imports.forms import ColumnsForm, NewImportForm
 from localoffer.imports.reader import parse_listing
 from localoffer.imports.summary import summarize_listing
@@ -50,6 +51,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 PAGE_SIZE = 25
+MAX_WARNING_MESSAGES = 5
 # The longest that a web request waits for a feed.
 FEED_TIME_LIMIT_SECONDS = 25
 # The tabs on a plan's page: label and row filter.
@@ -92,11 +94,7 @@ class NewImportView(ImportScreen, FormView):
         client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
         if remap:
             store_remote_csv(plan, client)
-        if (
-            plan.file
-            and str(plan.file.name).endswith(csv_table.EXTENSIONS)
-            and _needs_column_mapping(plan, remap=remap)
-        ):
+        if plan.file and _needs_column_mapping(plan, remap=remap):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
@@ -119,7 +117,7 @@ class BasePlanView(ImportScreen, SingleObjectMixin):
 
 
 class ColumnsView(BasePlanView, FormView):
-    """Map a CSV file's columns to fields. The mapping is saved on the source."""
+    """Map a table's columns to fields. The mapping is saved on the source."""
 
     template_name = "localoffer/admin/imports/columns.html"
     form_class = ColumnsForm
@@ -128,7 +126,7 @@ class ColumnsView(BasePlanView, FormView):
         form_kwargs = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
         if self.object.state == PlanState.COLUMNS and self.object.file:
             with self.object.file.open("rb") as file:
-                form_kwargs["columns"] = csv_table.sample_columns(file)
+                form_kwargs["columns"] = csv_table.sample_columns(file, self.object.source.columns)
         return form_kwargs
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
@@ -448,18 +446,25 @@ def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
     """Return whether to show the column mapping form before reading the upload."""
     try:
         with plan.file.open("rb") as file:
-            headings = csv_table.sample_columns(file)
+            if not csv_table.is_table(file, str(plan.file.name)):
+                return False
+            headings = csv_table.sample_columns(file, plan.source.columns)
     except UnreadableInputError:
         return False
-    return not csv_table.is_outpost_export(headings) and (remap or not headings.keys() <= plan.source.columns.keys())
+    if csv_table.is_outpost_export(headings) or not any(headings.values()):
+        return False
+    return remap or len(find_saved_mapping(headings, plan.source.columns)) < len(headings)
 
 
 def _redirect_to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
     if plan.state == PlanState.COLUMNS:
         messages.error(request, "Choose the column that contains the listing name.")
         return redirect("imports:columns" if plan.file else "imports:plan", plan.pk)
-    if plan.state == PlanState.WAITING and is_empty(plan):
+    # An import with no changes is kept only if it has too many warnings to show as messages.
+    if plan.state == PlanState.WAITING and is_empty(plan) and len(plan.warnings) <= MAX_WARNING_MESSAGES:
         unchanged = plan.unchanged
+        for line in plan.warnings:
+            messages.warning(request, line)
         discard(plan)
         messages.success(request, f"No changes found. {unchanged} listings are unchanged.")
         return redirect("imports:index")

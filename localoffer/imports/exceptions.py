@@ -9,10 +9,14 @@ from signpost.inputs.limits import format_size
 
 @dataclass(frozen=True, slots=True)
 class BrokenRow:
-    """Placeholder for a row that could not be fetched or parsed. `source_id` is its ID at the source, if known."""
+    """Placeholder for a row that could not be fetched or parsed. `source_id` is its ID at the source, if known.
+
+    `line` is its line in a table's file.
+    """
 
     reason: str
     source_id: str = ""
+    line: int = 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,15 +1,16 @@
-"""Forms for starting an import and mapping CSV columns."""
+"""Forms for starting an import and mapping a table's columns."""
 
 from typing import Any
 
 from django import forms
 
 from localoffer.imports.formats import csv_table
+from localoffer.imports.formats.table.columns import FIELDS, KEEP, SKIP, find_saved_mapping, guess_mapping
 from localoffer.models import Source
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
-ALLOWED_EXTENSIONS = (".json", ".ndjson", ".jsonl", *csv_table.EXTENSIONS)
+ALLOWED_EXTENSIONS = (*csv_table.JSON_EXTENSIONS, *csv_table.EXTENSIONS)
 
 
 class NewImportForm(forms.Form):
@@ -21,12 +22,12 @@ class NewImportForm(forms.Form):
         validators=[
             FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it.")
         ],
-        help_text="Open Referral UK or Outpost JSON, or a CSV file. Leave blank to use the source’s feed URL.",
+        help_text="Open Referral UK or Outpost JSON, a CSV file or an Excel workbook (.xlsx). Leave blank to use the source’s feed URL.",
     )
     asks_again = forms.BooleanField(
         label="Map the columns again",
         required=False,
-        help_text="For CSV files. Select this if a column was mapped to the wrong field.",
+        help_text="For CSV and Excel files. Select this if a column was mapped to the wrong field.",
     )
 
     def clean(self) -> dict[str, Any]:
@@ -47,23 +48,23 @@ class NewImportForm(forms.Form):
 
 
 class ColumnsForm(forms.Form):
-    """Map each CSV column to a field."""
+    """Map each of a table's columns to a field."""
 
     def __init__(self, *args: Any, columns: dict[str, list[str]], remembered: dict[str, str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.headings = list(columns)
-        guessed = csv_table.guess_mapping(self.headings)
+        guessed = guess_mapping(self.headings) | find_saved_mapping(self.headings, remembered)
         choices = [
-            (csv_table.KEEP, "Other: store but do not publish"),
-            (csv_table.SKIP, "Do not import"),
-            *((field.code, field.label) for field in csv_table.FIELDS),
+            (KEEP, "Other: store but do not publish"),
+            (SKIP, "Do not import"),
+            *((field.code, field.label) for field in FIELDS),
         ]
         for number, (heading, samples) in enumerate(columns.items()):
             self.fields[f"column-{number}"] = forms.ChoiceField(
                 label=heading,
                 choices=choices,
                 required=False,
-                initial=remembered.get(heading, guessed[heading]),
+                initial=guessed[heading],
                 help_text=f"For example: {' · '.join(samples)}" if samples else "This column is empty.",
             )
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import oruk, oruk_v1, outpost
-from localoffer.imports.formats.csv_table import TableRow
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
+from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
@@ -80,7 +80,8 @@ class ListingReader:
                 number = value.row if isinstance(value, TableRow) else position
                 parsed = None if value is _END else self._parse(value, number)
             if warnings.pending:
-                for line in warnings.take("source" if value is _END else _row_label(value, number)):
+                label = f"row {number}" if isinstance(value, TableRow) else _row_label(value, number)
+                for line in warnings.take("source" if value is _END else label):
                     self.warn(f"warning {line}")
             if value is _END:
                 break
@@ -94,6 +95,11 @@ class ListingReader:
         if isinstance(value, SourceWarning):
             self.is_incomplete |= value.is_incomplete
             self.warn(f"warning source: {value.message}")
+            return None
+        if isinstance(value, BrokenRow) and value.line:
+            # The row could be any of the source's listings.
+            self.is_incomplete = True
+            self.refuse(f"line {value.line}", InvalidRowError("row", value.reason, code="unreadable"))
             return None
         if isinstance(value, BrokenRow) and value.source_id:
             self.broken |= {value.source_id, value.source_id.lower()}

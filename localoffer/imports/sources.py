@@ -46,7 +46,7 @@ def rows(
     try:
         with path.open("rb") as file:
             check_total_size(os.fstat(file.fileno()).st_size)
-            if _is_csv(place):
+            if csv_table.is_table(file, place):
                 yield from csv_table.rows(file, source=source, columns=columns or {})
             else:
                 yield from (

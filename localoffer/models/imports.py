@@ -149,6 +149,7 @@ class ImportPlan(models.Model):
     place = models.CharField("file or URL", max_length=500, blank=True)
     file = models.FileField(upload_to=upload_name, storage=kept_files, blank=True)
     state = models.CharField(max_length=20, choices=PlanState, default=PlanState.READING)
+    # The reason why the source could not be read or, if it could, one warning on each line.
     trouble = models.TextField(blank=True)
     added = models.PositiveIntegerField(default=0)
     changed = models.PositiveIntegerField(default=0)
@@ -178,6 +179,14 @@ class ImportPlan(models.Model):
 
     def __str__(self) -> str:
         return f"{self.source}, {self.made_at:%d.%m.%Y}" if self.made_at else str(self.source)
+
+    @property
+    def error(self) -> str:
+        return self.trouble if self.state == PlanState.UNREADABLE else ""
+
+    @property
+    def warnings(self) -> list[str]:
+        return [] if self.state == PlanState.UNREADABLE else self.trouble.splitlines()
 
 
 class PlanRowQuerySet(models.QuerySet["PlanRow"]):

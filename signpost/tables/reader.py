@@ -22,11 +22,15 @@ BadRowHandler = Callable[[int, str], None]
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One row, with a cell for each of the table's columns. `line` is its line in the file, counting from 1."""
+    """One row, with a cell for each of the table's columns. `line` is its line in the file, counting from 1.
+
+    `number` is its row in a spreadsheet, which is lower than `line` after a cell with line breaks in a CSV file.
+    """
 
     line: int
     cells: list[str]
     positions: dict[str, int]
+    number: int
 
     def get(self, column: str) -> str:
         """Return the cell for a key in `Table.columns`, or "" if the table has no such column."""
@@ -50,12 +54,17 @@ class Table:
         full_rows: bool,
         on_bad_row: BadRowHandler | None = None,
     ) -> None:
-        filled = _strip_rows(rows)
+        self._numbers: dict[int, int] = {}
+        filled = _strip_rows(rows, self._numbers)
         first_rows = list(islice(filled, MAX_ROWS_BEFORE_HEADINGS))
         readable = [(line, cells) for line, cells in first_rows if isinstance(cells, list)]
         if not readable:
             raise UnreadableInputError("The file is empty.", code="empty")
-        self.heading_line, headings = max(readable, key=lambda row: count_expected(row[1], expected))
+        # With no known headings, a title is told from the headings by having far fewer cells.
+        widest = max(sum(map(bool, cells)) for _, cells in readable)
+        self.heading_line, headings = max(
+            readable, key=lambda row: (count_expected(row[1], expected), sum(map(bool, row[1])) * 2 >= widest)
+        )
         self.skipped_lines = [line for line, _ in first_rows if line < self.heading_line]
         # Some programs end every row with a delimiter. A row longer than the others has an unquoted delimiter in it.
         shortest = min((len(cells) for line, cells in readable if line > self.heading_line), default=0)
@@ -75,10 +84,11 @@ class Table:
     def __iter__(self) -> Iterator[Row]:
         width = len(self.headings)
         for line, cells in self._rows:
+            number = self._numbers.pop(line, line)
             if isinstance(cells, UnreadableInputError):
                 self._reject_row(line, cells)
             elif len(cells) == width:
-                yield Row(line, cells, self.positions)
+                yield Row(line, cells, self.positions, number)
             elif len(cells) > self._max_cells or any(cells[width:]):
                 advice = (
                     "Give every column a heading."
@@ -93,7 +103,7 @@ class Table:
                     code="too_few_cells",
                 )
             else:
-                yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions)
+                yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions, number)
 
     def describe_ignored(self, used_positions: Collection[int]) -> list[str]:
         """Return warnings that name the columns that the caller does not use, and any lines above the headings."""
@@ -116,11 +126,13 @@ class Table:
         self._on_bad_row(line, ErrorDetail(str(error), code=error.code))
 
 
-def _strip_rows(rows: Iterator[NumberedRow]) -> Iterator[NumberedRow]:
-    for line, cells in rows:
+def _strip_rows(rows: Iterator[NumberedRow], numbers: dict[int, int]) -> Iterator[NumberedRow]:
+    """Yield the rows that are not empty, and store the row number of each one's line in `numbers`."""
+    for number, (line, cells) in enumerate(rows, start=1):
         if isinstance(cells, UnreadableInputError):
             yield line, cells
         elif any(stripped := [cell.strip() for cell in cells]):
+            numbers[line] = number
             yield line, stripped
 
 

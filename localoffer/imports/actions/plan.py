@@ -17,6 +17,7 @@ from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.sources import download_csv, rows
 from localoffer.imports.term_mapping import Terms
@@ -133,7 +134,7 @@ def purge_old_import_data(*, today: date) -> int:
         discard(plan)
     old = ImportPlan.objects.filter(forgotten_at__isnull=True, applied_at__lt=before)
     update_in_batches(PlanRow.objects.filter(plan__in=old), row=None, journal=[], differences=[])
-    return old.update(forgotten_at=timezone.now())
+    return old.update(forgotten_at=timezone.now(), trouble="")
 
 
 def compute_digest(value: Any) -> str:
@@ -172,9 +173,12 @@ class _PlanBuilder:
         self.terms = terms
         self.source = plan.source.name
         self.error_rows: list[PlanRow] = []
+        self.warnings = WarningLog()
 
     def build(self, source_rows: Iterable[Any]) -> None:
-        reader = ListingReader(source_rows, source=self.source, terms=self.terms, refuse=self._reject)
+        reader = ListingReader(
+            source_rows, source=self.source, terms=self.terms, refuse=self._reject, warn=self.warnings.add
+        )
         duplicate_finder = DuplicateFinder(self.source)
         for parsed in reader.batches():
             batch = Batch(
@@ -195,6 +199,7 @@ class _PlanBuilder:
             self._flush_errors()
         self._flush_errors()
         self._find_gone(reader)
+        self.plan.trouble = str(self.warnings)
 
     def _exclude_skipped(self, planned: list[PlanRow]) -> list[PlanRow]:
         """Drop additions that an editor skipped before and that have not changed since.

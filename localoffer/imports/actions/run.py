@@ -14,6 +14,7 @@ from django.utils import timezone
 from localoffer.imports.actions.plan import build_error_row, build_plan_row
 from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
@@ -83,6 +84,7 @@ class _ImportRun:
         self.dry_run = dry_run
         self.say = say
         self.warn = warn
+        self.warnings = WarningLog()
         self.place = place
         self.outcome = ImportCounts()
         self.today = dates.today()
@@ -90,7 +92,7 @@ class _ImportRun:
         self.errors: list[tuple[str, InvalidRowError]] = []
 
     def execute(self, rows: Iterable[Any], complete: bool) -> None:
-        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject, warn=self.warn)
+        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject, warn=self.log_warning)
         self.reader = reader
         self.duplicate_finder = DuplicateFinder(self.source)
         for batch in reader.batches():
@@ -126,7 +128,12 @@ class _ImportRun:
         for name in ("added", "changed", "unchanged", "gone", "refused"):
             setattr(self.report, name, getattr(self.outcome, name))
         self.report.state, self.report.applied_at = PlanState.APPLIED, timezone.now()
+        self.report.trouble = str(self.warnings)
         self.report.save()
+
+    def log_warning(self, line: str) -> None:
+        self.warnings.add(line)
+        self.warn(line)
 
     def reject(self, name: str, error: InvalidRowError) -> None:
         self.outcome.refused += 1

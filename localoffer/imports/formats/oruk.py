@@ -35,7 +35,7 @@ from localoffer.oruk.send_text import describe_access, describe_schedule, strip_
 
 # Fields found only on organisations, taxonomies and terms.
 NON_SERVICE_FIELDS = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
-SOURCE_ID_KEY = "id at the source"  # set by `csv_table`
+SOURCE_ID_KEY = "id at the source"  # set by `table.services`
 # Accessibility labels that mean "partly", with their access point code.
 PARTLY = {"partial wheelchair access": "step_free", "partially wheelchair accessible": "step_free"}
 
@@ -50,6 +50,7 @@ def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
         raise InvalidRowError(
             "status", "is missing: this looks like an organisation or a term, not a service", code="not_a_service"
         )
+    row.keep(SOURCE_ID_KEY, reason="")
     if SOURCE_ID_KEY in value and not value[SOURCE_ID_KEY]:
         # For a CSV row with no ID, `key` is derived from the name and postcode, which may be confidential.
         opaque_key = opaque_id(key, of="listing-of-a-table")

@@ -14,7 +14,10 @@ import re
 from contextvars import ContextVar, Token
 from typing import Self
 
+from django.utils.text import capfirst
+
 MAX_IGNORED_FIELDS = 200
+MAX_LOGGED_WARNINGS = 1_000
 LIST_INDEX = re.compile(r"\[\d+\]")
 
 _current: ContextVar["ImportWarnings | None"] = ContextVar("import_warnings", default=None)
@@ -54,3 +57,25 @@ class ImportWarnings:
         lines = [" ".join(f"{row or current_row}: {text}".split()) for row, text in self.pending]
         self.pending.clear()
         return lines
+
+
+class WarningLog:
+    """The warning lines for an import's report. Those about the whole source come first and are never left out."""
+
+    def __init__(self) -> None:
+        self.source_lines: list[str] = []
+        self.row_lines: list[str] = []
+        self.omitted = 0
+
+    def add(self, line: str) -> None:
+        text = line.removeprefix("warning ")
+        if text.startswith(("ignored:", "source:")):
+            self.source_lines.append(capfirst(text))
+        elif len(self.row_lines) < MAX_LOGGED_WARNINGS:
+            self.row_lines.append(capfirst(text) if text.startswith("row ") else text)
+        else:
+            self.omitted += 1
+
+    def __str__(self) -> str:
+        omitted = [f"Warnings not shown: {self.omitted:,}"] if self.omitted else []
+        return "\n".join((*self.source_lines, *self.row_lines, *omitted))

@@ -17,7 +17,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 class Command(BaseCommand):
     help = (
-        "Import services from a file (Open Referral UK or Outpost JSON, NDJSON or CSV) or a feed URL. Details that "
+        "Import services from a file (Open Referral UK or Outpost JSON, NDJSON, CSV or Excel) or a feed URL. Details that "
         "were confirmed or edited locally are not overwritten. The import can be undone under Imports in the admin."
     )
 

@@ -39,7 +39,7 @@ class Command(BaseCommand):
         self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
-            self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())
+            self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())
         self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data(today=today)} old imports erased")
         for problem in crisis_checks.validate_contacts(
             CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD

@@ -117,17 +117,16 @@ def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> N
         ("4 to 18", (4, 18)),
         ("up to 25", (None, 25)),
         ("Aged 5-11 yrs", (5, 11)),
-        ("18 months to 4 years", (1, 4)),
+        ("18 months to 4 years", (1.5, 4)),
         ("Birth to 5", (0, 5)),
         ("from 8", (8, None)),
         ("11 years and over", (11, None)),
         ("5s and under", (None, 5)),
         ("7", (7, 7)),
         ("all ages", (None, None)),
-        ("Years 3 to 6", (None, None)),
-        ("Reception to Year 6", (None, None)),
-        ("05-Nov", (5, 11)),  # as a spreadsheet writes 5-11
-        ("Nov-16", (11, 16)),  # and 11-16
+        ("Years 3 to 6", (7, 11)),
+        ("Reception to Year 6", (4, 11)),
+        ("05-Nov", (None, None)),  # a range that a spreadsheet has turned into a date
     ],
 )
 def test_age_formats(tmp_path: Path, cell: str, ages: tuple[float | None, float | None]) -> None:
@@ -203,7 +202,7 @@ def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> N
     )
 
     priced, free = Service.objects.order_by("-name")
-    assert (priced.fees, priced.contacts.get().phone) == ("£3.50", "01632960777")
+    assert (priced.fees, priced.contacts.get().phone) == ("£3.50", "01632 960777")
     assert (free.fees, free.contacts.count()) == ("Free", 0)
     assert [service.places.get().location.postal_code for service in (priced, free)] == ["CV6 1AA", "CV6"]
 
@@ -250,7 +249,6 @@ def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any,
         ("4-6", (None, None, "4-6")),  # ambiguous
         ("1.30-3.30", (None, None, "1.30-3.30")),
         ("4pm till late", (None, None, "4pm till late")),
-        ("4-6pm and 7-9pm", (None, None, "4-6pm and 7-9pm")),
     ],
 )
 def test_start_and_end_in_one_cell(tmp_path: Path, column: str, written: str, hours: tuple[Any, Any, str]) -> None:
@@ -293,7 +291,7 @@ def test_row_numbers_match_the_spreadsheet(tmp_path: Path) -> None:
 
     output, _ = run("import_services", write_csv(tmp_path / "clubs.csv", "\n".join(lines)))
 
-    assert output[:2] == [
+    assert sorted(line for line in output if line.startswith("refused")) == [
         "refused row 5: name: is missing",
         "refused row 7: name and postcode: duplicates an earlier row",
     ]
@@ -350,10 +348,10 @@ def test_cells_are_normalised(tmp_path: Path) -> None:
     assert list(rows(plain, source="a table")) == list(rows(written, source="a table"))
 
 
-def test_nul_in_a_cell_is_removed(tmp_path: Path) -> None:
-    run("import_services", write_csv(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
+def test_nul_in_a_cell_is_reported_with_its_line(tmp_path: Path) -> None:
+    output, code = run("import_services", write_csv(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
 
-    assert set(Service.objects.values_list("name", flat=True)) == {"Sunbeams", "Moonbeams"}
+    assert ("Line 2 is not text" in output[-1], code) == (True, 2)
 
 
 @pytest.mark.parametrize("content", [b"", b"\n\n", b'"' + b"x" * 2_000_000, b"PK\x03\x04\0\0 a workbook"])

@@ -1,0 +1,51 @@
+"""One row of a table, with its cells keyed by the fields that their columns are mapped to."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Self
+
+from localoffer.imports.formats.table.columns import CODES, SKIP
+from localoffer.imports.formats.warnings import warn
+from localoffer.imports.term_mapping import key
+from localoffer.models.locations import format_postcode
+
+AGES = ("ages", "minimum_age", "maximum_age")
+BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
+
+
+@dataclass(slots=True)
+class Entry:
+    """One row's filled cells. `fields` is keyed by field code, and `rest` holds the unpublished columns."""
+
+    row: int
+    fields: dict[str, str] = field(default_factory=dict)
+    rest: dict[str, str] = field(default_factory=dict)
+
+    @classmethod
+    def from_cells(
+        cls, row: int, cells: Mapping[str, str], mapping: Mapping[str, str], units: Mapping[str, str]
+    ) -> Self:
+        entry = cls(row)
+        for heading, cell in cells.items():
+            code = mapping[heading]
+            if cell and code in CODES:
+                is_months = code in AGES and "month" in f"{heading} {units.get(heading)}".lower()
+                text = f"{cell} months" if is_months and BARE_AGES.fullmatch(cell) else cell
+                entry.fields[code] = f"{entry.fields[code]}\n{text}" if code in entry.fields else text
+            elif cell and code != SKIP:
+                entry.rest[f"{heading} (column)"] = cell
+        return entry
+
+    @property
+    def group_key(self) -> object:
+        """The same for all the rows of a listing."""
+        if "id" in self.fields or "name" not in self.fields:
+            return self.fields.get("id", self.row)
+        return key(self.fields["name"]), format_postcode(self.fields.get("postcode", ""))
+
+    def values(self, codes: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(key(self.fields.get(code, "")) for code in codes)
+
+    def warn(self, label: str, reason: str) -> None:
+        warn(label, reason, row=f"row {self.row}")

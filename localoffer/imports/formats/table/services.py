@@ -1,0 +1,165 @@
+"""Convert the mapped rows of a table to Open Referral UK services, with one listing for a row per session."""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+from uuid import NAMESPACE_URL, uuid5
+
+from localoffer.imports.formats.table import cells
+from localoffer.imports.formats.table.entry import AGES, Entry
+from localoffer.imports.term_mapping import key
+from localoffer.lib.formatting import format_age_range
+
+LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
+# False values in a yes/no column.
+NO = ("", "no", "n", "false", "f", "0", "none")
+SESSION = ("times", "day", "opens", "closes")
+PLACE = ("place", "address", "city", "postcode")
+# Open Referral UK names for the plain text fields.
+TEXTS = {
+    "description": "description",
+    "eligibility": "eligibility_description",
+    "application": "application_process",
+    "wait": "wait_time",
+}
+
+
+class TableRow(dict[str, Any]):
+    """A table's row as a service. `row` is its spreadsheet row number, and `has_key` is whether it has its own ID."""
+
+    row = 0
+    has_key = False
+
+
+def build_services(entries: list[Entry], source: str) -> Iterator[TableRow]:
+    """Yield one service for rows with the same key. A row that adds no session is yielded alone, as a duplicate."""
+    sessions, others = entries[:1], []
+    seen = {entries[0].values((*SESSION, *PLACE, *AGES))} if entries[1:] else set()
+    for entry in entries[1:]:
+        session = entry.values((*SESSION, *PLACE, *AGES))
+        if session not in seen and any(entry.values(SESSION)) and _is_same_service(entries[0], entry):
+            seen.add(session)
+            sessions.append(entry)
+        else:
+            others.append(entry)
+    yield _build_service(sessions, source)
+    for entry in others:
+        yield _build_service([entry], source)
+
+
+def _is_same_service(first: Entry, other: Entry) -> bool:
+    pairs = zip(first.values(("name", "organisation")), other.values(("name", "organisation")), strict=True)
+    return all(one == two or not (one and two) for one, two in pairs)
+
+
+def _distinct(entries: list[Entry], code: str) -> list[str]:
+    return list(dict.fromkeys(entry.fields[code] for entry in entries if code in entry.fields))
+
+
+def _build_service(entries: list[Entry], source: str) -> TableRow:
+    first = entries[0]
+    # A row with no ID is identified by its name and postcode.
+    own_id, name = first.fields.get("id"), first.fields.get("name", "")
+    row_key = own_id or "/".join(filter(None, (name, first.fields.get("postcode")))) or first.row
+    service = TableRow({"id": str(uuid5(NAMESPACE_URL, f"{source}/{row_key}")), "name": name, "status": "active"})
+    service.row, service.has_key = first.row, bool(own_id)
+    service["id at the source"] = own_id
+    service |= {oruk_name: "\n".join(_distinct(entries, code)) or None for code, oruk_name in TEXTS.items()}
+    service["alternate_name"] = _single(entries, "alternate_name", "Alternative name")
+    service["fees"] = "\n".join(dict.fromkeys(map(cells.format_cost, _distinct(entries, "fees")))) or None
+    service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))
+    ages = [cells.read_ages(entry) for entry in entries]
+    _add_ages(service, ages)
+    _add_sessions(service, entries, ages, source)
+    for organisation in _distinct(entries, "organisation")[:1]:
+        organisation_id = uuid5(NAMESPACE_URL, f"{source}/organisation/{key(organisation)}")
+        service["organization"] = {"id": str(organisation_id), "name": organisation}
+    if terms := _split_list(entries, "terms"):
+        service["attributes"] = [{"taxonomy_term": {"name": term}} for term in terms]
+    if languages := _split_list(entries, "languages"):
+        service["languages"] = [{"name": language} for language in languages]
+    for entry in reversed(entries):
+        service |= entry.rest
+    return service
+
+
+def _single(entries: list[Entry], code: str, label: str) -> str | None:
+    """Return the first value of a field that a listing has only once, and warn about any other."""
+    value = next(iter(_distinct(entries, code)), None)
+    for entry in entries[1:]:
+        if entry.fields.get(code, value) != value:
+            entry.warn(label, f"“{entry.fields[code][:40]}” was not used, because an earlier row has another")
+    return value
+
+
+def _split_list(entries: list[Entry], code: str) -> list[str]:
+    return list(dict.fromkeys(name for cell in _distinct(entries, code) for name in LISTS.split(cell) if name))
+
+
+def _add_ages(service: TableRow, ages: list[cells.Ages]) -> None:
+    """Set the range that covers every session. Ages that need their wording go in the eligibility description."""
+    stated = [each for each in ages if each.is_stated]
+    for name, limits, widest in (
+        ("minimum_age", [each.limits.minimum for each in stated], min),
+        ("maximum_age", [each.limits.maximum for each in stated], max),
+    ):
+        if limits and None not in limits:
+            service[name] = widest(limit for limit in limits if limit is not None)
+    if with_plan := [each.limits.maximum_with_plan for each in stated if each.limits.maximum_with_plan]:
+        service["send"] = {"maximum_age_with_plan": max(with_plan)}
+    lines = (service["eligibility_description"], *dict.fromkeys(each.text for each in ages))
+    service["eligibility_description"] = "\n".join(filter(None, lines)) or None
+
+
+def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages], source: str) -> None:
+    """Set the venues and schedules. With several venues, each has its own schedules."""
+    ages_differ = len({each for each in ages if each.is_stated}) > 1
+    costs_differ = len(_distinct(entries, "fees")) > 1
+    places: dict[tuple[str, ...], dict[str, Any]] = {}
+    for entry, age in zip(entries, ages, strict=True):
+        schedules = cells.read_schedules(entry)
+        notes = (
+            (age.text or format_age_range(age.limits.minimum, age.limits.maximum)) if ages_differ else "",
+            f"Cost: {cells.format_cost(entry.fields['fees'])}" if costs_differ and "fees" in entry.fields else "",
+        )
+        for schedule in schedules:
+            schedule["description"] = "\n".join(filter(None, (schedule.get("description"), *notes)))
+        # A later row may leave out the venue, or the parts of it that are the same.
+        parts = entry.values(PLACE)
+        known = (known for known in reversed(places) if all(a in ("", b) for a, b in zip(parts, known, strict=True)))
+        place = places.setdefault(next(known, parts), {"schedules": []})
+        place["schedules"] += schedules
+        if any(parts) and "location" not in place:
+            place["location"] = _build_location(entry, source)
+        if "location" in place and _is_confidential(entry):
+            place["location"]["mask_exact_address"] = True
+    venues = [place for place in places.values() if "location" in place]
+    shared = [place for place in places.values() if "location" not in place or len(places) == 1]
+    service["schedules"] = [schedule for place in shared for schedule in place.pop("schedules")]
+    if venues:
+        service["service_at_locations"] = venues
+
+
+def _is_confidential(entry: Entry) -> bool:
+    """Count anything but a clear “no” as yes: hiding an extra address is safer than publishing a home."""
+    return entry.fields.get("secret", "").casefold() not in NO
+
+
+def _build_location(entry: Entry, source: str) -> dict[str, Any]:
+    fields = entry.fields
+    parts = [fields.get(name, "") for name in PLACE]
+    lines = (line.strip(" ,") for line in fields.get("address", "").splitlines())
+    address = {
+        "address_1": ", ".join(filter(None, lines)),
+        "city": fields.get("city"),
+        "postal_code": cells.read_postcode(entry),
+        "address_type": "physical",
+    }
+    return {
+        "id": str(uuid5(NAMESPACE_URL, f"{source}/location/{key('/'.join(parts))}")),
+        "name": fields.get("place"),
+        "location_type": "physical",
+        "addresses": [address],
+        "mask_exact_address": False,
+        **cells.read_point(entry),
+    }
