@@ -49,9 +49,7 @@ def rows(
             if csv_table.is_table(file, place):
                 yield from csv_table.rows(file, source=source, columns=columns or {})
             else:
-                yield from (
-                    _read_ndjson(_skip_bom(file)) if path.suffix.lower() in NDJSON_EXTENSIONS else _read_json(file)
-                )
+                yield from _read_ndjson_file(file) if path.suffix.lower() in NDJSON_EXTENSIONS else _read_json(file)
     except OSError as error:
         raise UnreadableInputError(f"{place}: {error.strerror or error}", code="cannot_open") from None
 
@@ -76,6 +74,16 @@ def _skip_bom(file: IO[bytes]) -> IO[bytes]:
         raise UnreadableInputError("it is UTF-16; save it as UTF-8", code="bad_encoding")
     file.seek(len(codecs.BOM_UTF8) if start.startswith(codecs.BOM_UTF8) else 0)
     return file
+
+
+def _read_ndjson_file(file: IO[bytes]) -> Iterator[Any]:
+    """Yield the rows of an NDJSON file. An empty one is an error, or every listing would be marked as removed."""
+    is_empty = True
+    for row in _read_ndjson(_skip_bom(file)):
+        is_empty = False
+        yield row
+    if is_empty:
+        raise UnreadableInputError("it is empty", code="empty")
 
 
 def _read_ndjson(file: IO[bytes]) -> Iterator[Any]:

@@ -28,7 +28,6 @@ from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
 from localoffer.taxonomy.identifiers import EXPORTED, serialize_term, term_id
-from search.areas.current import area
 
 Values = dict[str, Any]
 Part = Service | ServiceAtLocation
@@ -341,8 +340,8 @@ def serialize_addresses(place: Location) -> list[Values]:
             "region": "" if secret else place.region,
             "address_type": place.location_type,
             "country": place.country or COUNTRY,
-            "city": Required(place.city or area().name),
             # The standard requires these, even when empty.
+            "city": Required(place.city),
             "address_1": Required("" if secret else place.address_1),
             "state_province": Required("" if secret else place.state_province),
             "postal_code": Required(place.outcode if secret else place.postal_code),

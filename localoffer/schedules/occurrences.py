@@ -124,7 +124,7 @@ def _planned_days(schedule: Timetable, on: date, calendar: SchoolCalendar, days:
         return []
     last = min(_later(on, days), schedule.valid_to or date.max)
     first = max(on, schedule.valid_from or date.min)
-    planned_days = (day for day in _days(schedule, first, last) if calendar.allows(schedule.season, day))
+    planned_days = (day for day in rule_days(schedule, first, last) if calendar.allows(schedule.season, day))
     return list(islice(planned_days, MAX_OCCURRENCES))
 
 
@@ -143,8 +143,8 @@ def _session(schedule: Timetable, day: date) -> Occurrence:
     return Occurrence(starts, datetime.combine(day + timedelta(days=past_midnight), closes, LONDON))
 
 
-def _days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
-    """Yield the schedule's dates from `first` to `last` inclusive."""
+def rule_days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
+    """Yield the dates of the schedule's pattern from `first` to `last` inclusive, ignoring seasons and cancellations."""
     if first > last:
         return
     anchor = schedule.dtstart or schedule.valid_from

@@ -1,10 +1,16 @@
 """Base class for the format mappers."""
 
-from uuid import UUID
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from localoffer.imports.formats.row import Row
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values
+
+
+def derive_uuid(source: str, kind: str, key: object) -> UUID:
+    """Return a stable UUID for a record whose source has none."""
+    name = f"{source}/{key}" if kind == "service" else f"{source}/{kind}/{key}"
+    return uuid5(NAMESPACE_URL, name)
 
 
 class Mapper:

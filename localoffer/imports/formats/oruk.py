@@ -1,11 +1,14 @@
 """Map Open Referral UK 3.0 services, including HSDS 3.0 fields and Signpost's `send` extension."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 from uuid import UUID, uuid5
 
-from localoffer.imports.formats.base import Mapper
+from localoffer.imports.formats.base import Mapper, derive_uuid
+from localoffer.imports.formats.closures import apply_closure, closure_as_schedule, read_closure
+from localoffer.imports.formats.recurrence import read_rule
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
@@ -19,7 +22,6 @@ from localoffer.models import (
     CheckedBy,
     Delivery,
     Diagnosis,
-    Frequency,
     Kind,
     LocationType,
     Payer,
@@ -43,19 +45,22 @@ PARTLY = {"partial wheelchair access": "step_free", "partially wheelchair access
 def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
     """Map one service. Raises InvalidRowError."""
     row = Row(_as_service(value))
-    key = row.uuid("id")
-    if key is None:
+    stated = row.identifier("id")
+    if stated is None:
         raise InvalidRowError("id", "is missing", code="required")
     if "status" not in row and any(name in row for name in NON_SERVICE_FIELDS):
         raise InvalidRowError(
             "status", "is missing: this looks like an organisation or a term, not a service", code="not_a_service"
         )
     row.keep(SOURCE_ID_KEY, reason="")
+    key = stated if isinstance(stated, UUID) else derive_uuid(source, "service", stated)
     if SOURCE_ID_KEY in value and not value[SOURCE_ID_KEY]:
         # For a CSV row with no ID, `key` is derived from the name and postcode, which may be confidential.
         opaque_key = opaque_id(key, of="listing-of-a-table")
-        return replace(_Mapper(row, opaque_key, terms).listing(), source_id=str(key))
-    return _Mapper(row, key, terms).listing()
+        return replace(_Mapper(row, opaque_key, terms, source).listing(), source_id=str(key))
+    result = _Mapper(row, key, terms, source).listing()
+    result.source_id = str(stated)[:255]
+    return result
 
 
 def _as_service(value: dict[str, Any]) -> dict[str, Any]:
@@ -68,6 +73,12 @@ def _as_service(value: dict[str, Any]) -> dict[str, Any]:
 
 
 class _Mapper(Mapper):
+    def __init__(self, row: Row, key: UUID, terms: Terms, source: str) -> None:
+        super().__init__(row, key, terms)
+        self.source = source
+        self.place_ids: dict[UUID | str | None, PlaceRow] = {}
+        self.place_holidays: list[tuple[Row, PlaceRow | None]] = []
+
     def listing(self) -> Listing:
         row = self.row
         send = row.object("send") or Row({}, "send")
@@ -79,11 +90,12 @@ class _Mapper(Mapper):
             source_id=str(self.id),
             values=values,
             organisation=organisation,
-            organisation_id=row.uuid("organization_id"),
+            organisation_id=self.shared_id(row, "organization_id", "organisation"),
             places=self.places() if "service_at_locations" in row.value else None,
             parts=self.parts(row),
             terms=terms,
         )
+        self.apply_closures(result)
         for name, fields in (("languages", self.languages), ("service_areas", self.areas)):
             if name in row.value:
                 result.parts[name] = fields(row)
@@ -96,7 +108,16 @@ class _Mapper(Mapper):
         return result
 
     def part_id(self, row: Row) -> UUID:
-        return row.uuid("id") or uuid5(self.id, row.path)
+        """Return the ID of a child row. One that is not a UUID may be unique only within its list."""
+        key = row.identifier("id")
+        if isinstance(key, UUID):
+            return key
+        return uuid5(self.id, f"{row.path.rpartition('[')[0]}/{key}" if key else row.path)
+
+    def shared_id(self, row: Row, field: str, kind: str) -> UUID | None:
+        """Return the ID of a record that several services can refer to."""
+        key = row.identifier(field)
+        return derive_uuid(self.source, kind, key) if isinstance(key, str) else key
 
     def values(self) -> Values:
         row = self.row
@@ -109,12 +130,12 @@ class _Mapper(Mapper):
             "alert": row.text("alert"),
             "url": row.url("url"),
             "email": row.email("email"),
-            "fees": row.text("fees"),
+            "fees": _join_lines((row.text("fees_description"), row.text("fees"))),
             "accreditations": row.text("accreditations"),
             "minimum_age": youngest,
             "maximum_age": oldest,
             "eligibility_description": row.text("eligibility_description"),
-            "application_process": row.text("application_process"),
+            "application_process": _join_lines((row.text("application_process"), self.required_documents())),
             "interpretation_services": row.text("interpretation_services"),
             "wait_time": row.text("wait_time"),
             "assured_date": row.day("assured_date"),
@@ -122,6 +143,14 @@ class _Mapper(Mapper):
             "source_modified_at": row.moment("last_modified"),
         }
         return _drop_empty(values)
+
+    def required_documents(self) -> str:
+        documents = []
+        for item in self.row.objects("required_documents"):
+            documents.append(" ".join(filter(None, (item.text("document"), item.url("uri")))))
+            item.raw("id")
+            self.store_child_extra(item)
+        return f"Documents you need: {'; '.join(filter(None, documents))}" if any(documents) else ""
 
     def send_values(self, send: Row) -> Values:
         waiting = send.object("waiting") or Row({}, "send.waiting")
@@ -173,7 +202,7 @@ class _Mapper(Mapper):
                         "identifier": number,
                     }
                 )
-        key = row.uuid("id")
+        key = self.shared_id(row, "id", "organisation")
         values = _drop_empty(
             {
                 "name": row.text("name", 255),
@@ -182,7 +211,7 @@ class _Mapper(Mapper):
                 "website": row.url("website") or row.url("url"),
                 "uri": row.url("uri"),
                 "logo": row.url("logo"),
-                "parent_organization_id": row.uuid("parent_organization_id"),
+                "parent_organization_id": self.shared_id(row, "parent_organization_id", "organisation"),
             }
         )
         if "name" not in values:
@@ -199,9 +228,9 @@ class _Mapper(Mapper):
         matched: dict[tuple[str, str], None] = {}
         unmapped: list[Values] = []
         for attribute in self.row.objects("attributes"):
-            attribute.uuid("id"), attribute.uuid("link_id")
+            attribute.raw("id"), attribute.raw("link_id")
             attribute.raw("link_type"), attribute.raw("link_entity"), attribute.raw("value")
-            term_id = attribute.uuid("taxonomy_term_id")
+            term_id = self.shared_id(attribute, "taxonomy_term_id", "term")
             term = attribute.object("taxonomy_term")
             if term is None:
                 if term_id:
@@ -209,7 +238,7 @@ class _Mapper(Mapper):
                 continue
             name = term.text("name", 255) or term.text("term", 255)
             taxonomy = term.text("taxonomy", 255) or term.text("vocabulary", 255) or ""
-            key = term.uuid("id") or term_id
+            key = self.shared_id(term, "id", "term") or term_id
             code = self.terms.find(name, vocabularies_for(taxonomy)) if name else None
             if code:
                 matched[code] = None
@@ -224,6 +253,11 @@ class _Mapper(Mapper):
             parts["schedules"] = [self.schedule(item) for item in row.objects("schedules")]
         if "cost_options" in row.value:
             parts["cost_options"] = [self.cost(item) for item in row.objects("cost_options")]
+        return parts | self.contact_parts(row)
+
+    def contact_parts(self, row: Row) -> dict[str, list[Values]]:
+        """Map the contacts and phones of a service, service_at_location or location."""
+        parts: dict[str, list[Values]] = {}
         phones = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
         own = {number for phone in phones for number in normalize_numbers(phone["number"])}
         contacts: list[Values] = []
@@ -243,10 +277,6 @@ class _Mapper(Mapper):
             "valid_from": row.day("valid_from"),
             "valid_to": row.day("valid_to"),
             "dtstart": row.day("dtstart"),
-            "freq": row.choice("freq", Frequency) or "",
-            "interval": row.whole_number("interval", 1, 1000) or 1,
-            "byday": row.text("byday", 100) or "",
-            "bymonthday": row.text("bymonthday", 100) or "",
             "opens_at": row.clock("opens_at"),
             "closes_at": row.clock("closes_at"),
             "season": season,
@@ -256,9 +286,40 @@ class _Mapper(Mapper):
             "attending_type": row.text("attending_type", 255) or "",
             "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled)),
         }
+        values = read_rule(row, values)
         self.store_extra(send)
         self.store_child_extra(row)
         return values
+
+    def apply_closures(self, result: Listing) -> None:
+        """Apply the holiday schedules of the service and its venues to the sessions that they cover."""
+        places = result.places or []
+        entries = [
+            (item, self.place_ids.get(item.identifier("service_at_location_id")))
+            for item in self.row.objects("holiday_schedules")
+        ]
+        for item, place in (*entries, *self.place_holidays):
+            closure = read_closure(item)
+            item.raw("id")
+            self.store_child_extra(item)
+            if closure is None:
+                continue
+            # The service's own sessions go on at its other venues.
+            owners: list[Listing | PlaceRow] = [place] if place and len(places) > 1 else [result, *places]
+            shown = [
+                apply_closure(closure, schedules) for owner in owners if (schedules := owner.parts.get("schedules"))
+            ]
+            if not shown or not all(shown):
+                note, schedules = (
+                    closure_as_schedule(closure, owners[0].id),
+                    owners[0].parts.setdefault("schedules", []),
+                )
+                if note not in schedules:
+                    schedules.append(note)
+            if closure.period is None:
+                item.warn(
+                    "end_date", "the period is incomplete or too long, so the times are shown as text, without dates"
+                )
 
     def cost(self, row: Row) -> Values:
         send = row.object("send") or Row({}, row.at("send"))
@@ -287,7 +348,7 @@ class _Mapper(Mapper):
         voice line, and its other numbers are appended to `phones`.
         """
         own = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
-        title = row.text("title", 255) or ""
+        title = row.text("title", 255) or row.text("department", 255) or ""
         name = row.text("name", 255) or ""
         values = {
             "oruk_id": self.part_id(row),
@@ -380,10 +441,11 @@ class _Mapper(Mapper):
         places = []
         for row in self.row.objects("service_at_locations"):
             location = row.object("location")
-            named, key_here = row.uuid("location_id"), self.part_id(row)
+            named, key_here = self.shared_id(row, "location_id", "location"), self.part_id(row)
+            venue_parts: dict[str, list[Values]] = {}
             if location is not None and location.value:
-                key = location.uuid("id") or named or uuid5(self.id, location.path)
-                values, facts = self.location(location)
+                key = self.shared_id(location, "id", "location") or named or uuid5(self.id, location.path)
+                values, facts, venue_parts = self.location(location)
             elif named:
                 key, values, facts = named, None, None
             else:
@@ -398,15 +460,20 @@ class _Mapper(Mapper):
                 accessibility=facts,
                 parts=self.parts(row),
             )
+            _add_venue_parts(place, venue_parts)
+            if (stated := row.identifier("id")) is not None:
+                self.place_ids[stated] = place
+            self.place_holidays += [(item, place) for item in row.objects("holiday_schedules")]
             self.store_child_extra(row)
             places.append(place)
         return places
 
-    def location(self, row: Row) -> tuple[Values, list[Values] | None]:
+    def location(self, row: Row) -> tuple[Values, list[Values] | None, dict[str, list[Values]]]:
+        """Return a location's values, its access facts, and its contacts and phones."""
         send = row.object("send") or Row({}, row.at("send"))
         values: Values = {
             "name": row.text("name", 255),
-            "description": row.text("description"),
+            "description": _join_lines((row.text("description"), row.text("transportation"), row.url("url"))),
             "latitude": row.degrees("latitude", 90),
             "longitude": row.degrees("longitude", 180),
             "external_identifier": row.text("external_identifier", 255),
@@ -431,9 +498,11 @@ class _Mapper(Mapper):
             facts = [self.access_fact(item) for item in row.objects("accessibility")]
         self.store_extra(send)
         row.raw("organization_id")
+        # A confidential venue's own phone number could be used to find it.
+        parts = {} if values["mask_exact_address"] else self.contact_parts(row)
         if extra := row.extra():
             values["extra"] = extra
-        return _drop_empty(values), facts
+        return _drop_empty(values), facts, parts
 
     def address(self, row: Row) -> Values:
         """Map the first address, preferring a physical one. Any others go in `extra`."""
@@ -443,10 +512,15 @@ class _Mapper(Mapper):
         if not addresses:
             return {}
         first = addresses[0]
+        street = ", ".join(dict.fromkeys(filter(None, (first.text(f"address_{line}", 255) for line in (1, 2, 3, 4)))))
+        if len(street) > 255:
+            street = first.text("address_1", 255) or ""
+            for line in (2, 3, 4):
+                first.keep(f"address_{line}")
         values = {
-            "address_id": first.uuid("id"),
+            "address_id": self.shared_id(first, "id", "address"),
             "attention": first.text("attention", 255),
-            "address_1": first.text("address_1", 255),
+            "address_1": street or None,
             "city": first.text("city", 255),
             "region": first.text("region", 255),
             "state_province": first.text("state_province", 255),
@@ -495,6 +569,22 @@ def access_point(label: str, terms: Terms) -> tuple[str | None, str | None]:
         return point, Answer.PARTLY.value
     term = terms.find(label, ("access",))
     return (term[1], Answer.YES.value) if term and term[0] == "access" else (None, None)
+
+
+def _add_venue_parts(place: PlaceRow, parts: dict[str, list[Values]]) -> None:
+    """Add a location's contacts and phones to one listing's venue. They get new IDs, as listings share locations."""
+    for name, rows in parts.items():
+        own = place.parts.setdefault(name, [])
+        known = [row | {"oruk_id": None} for row in own]
+        own += [
+            row | {"oruk_id": uuid5(place.id, str(row["oruk_id"]))}
+            for row in rows
+            if row | {"oruk_id": None} not in known
+        ]
+
+
+def _join_lines(texts: Iterable[str | None]) -> str:
+    return "\n".join(dict.fromkeys(filter(None, texts)))
 
 
 def _with_extension(phone: Values) -> str:

@@ -2,17 +2,31 @@
 
 from typing import Any
 
+from localoffer.imports.formats.row import as_number
+
 # Fields that exist only in version 1.
 OWN_FIELDS = frozenset(
     {"eligibilitys", "service_taxonomys", "regular_schedules", "holiday_schedules", "fundings", "deliverable_type", "reviews"}
 )  # fmt: skip
 SERVICE = {"fundings": "funding"}
-PLACE = {"regular_schedule": "schedules", "regular_schedules": "schedules"}
+PLACE = {
+    "regular_schedule": "schedules",
+    "regular_schedules": "schedules",
+    "holiday_schedule": "holiday_schedules",
+    "holidayScheduleCollection": "holiday_schedules",
+}
 LOCATION = {"physical_addresses": "addresses", "accessibility_for_disabilities": "accessibility"}
 
 
 def is_version_1(value: dict[str, Any]) -> bool:
-    return not OWN_FIELDS.isdisjoint(value)
+    if not OWN_FIELDS.isdisjoint(value):
+        return True
+    places = value["service_at_locations"] if _is_object_list(value, "service_at_locations") else ()
+    return any(
+        not PLACE.keys().isdisjoint(place)
+        or (isinstance(location := place.get("location"), dict) and not LOCATION.keys().isdisjoint(location))
+        for place in places
+    )
 
 
 def upgrade_service(value: dict[str, Any]) -> dict[str, Any]:
@@ -45,15 +59,13 @@ def _rename_keys(value: dict[str, Any], names: dict[str, str]) -> dict[str, Any]
 
 
 def _schedule(value: dict[str, Any]) -> dict[str, Any]:
-    """Convert a schedule. Version 3 has only weekly and monthly frequencies, so others go in the description."""
-    if value.get("freq") not in (None, "", "WEEKLY", "MONTHLY"):
-        description = value.get("description") or ""
-        return {**value, "freq": None, "description": f"{description} {value['freq']}".strip()}
+    """Convert a schedule's `weekday` to a recurrence rule."""
     weekdays = {"1": "MO", "2": "TU", "3": "WE", "4": "TH", "5": "FR", "6": "SA", "7": "SU"}
     day = value.get("weekday")
     named = weekdays.get(str(day)) or (str(day)[:2].upper() if isinstance(day, str) else None)
     if named in weekdays.values() and not value.get("byday"):
-        return {**{name: inner for name, inner in value.items() if name != "weekday"}, "byday": named, "freq": "WEEKLY"}
+        rest = {name: inner for name, inner in value.items() if name != "weekday"}
+        return rest | {"byday": named, "freq": value.get("freq") or "WEEKLY"}
     return value
 
 
@@ -62,8 +74,8 @@ def _eligibility(service: dict[str, Any]) -> None:
     entries = service["eligibilitys"]
     merged: dict[str, Any] = {}
     for name, widest in (("minimum_age", min), ("maximum_age", max)):
-        ages = [entry.get(name) for entry in entries]
-        if ages and all(isinstance(age, int | float) and not isinstance(age, bool) for age in ages):
+        ages = [age for entry in entries if (age := as_number(entry.get(name))) is not None]
+        if ages and len(ages) == len(entries):
             merged[name] = widest(ages)
     descriptions = [entry["eligibility"] for entry in entries if isinstance(entry.get("eligibility"), str)]
     if descriptions:

@@ -2,9 +2,9 @@
 
 from decimal import Decimal
 from typing import Any
-from uuid import NAMESPACE_URL, UUID, uuid5
+from uuid import UUID, uuid5
 
-from localoffer.imports.formats.base import Mapper
+from localoffer.imports.formats.base import Mapper, derive_uuid
 from localoffer.imports.formats.oruk import access_point
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms
@@ -22,12 +22,6 @@ BOOKKEEPING = ("score", "distance_away", "created_at", "approved", "visible")
 
 def is_outpost_service(value: dict[str, Any]) -> bool:
     return not OWN_FIELDS.isdisjoint(value)
-
-
-def derive_uuid(source: str, kind: str, key: object) -> UUID:
-    """Return a stable UUID for a record whose source has none."""
-    name = f"{source}/{key}" if kind == "service" else f"{source}/{kind}/{key}"
-    return uuid5(NAMESPACE_URL, name)
 
 
 def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:

@@ -33,6 +33,18 @@ MAX_NUMBER = 10**15
 MAX_AGE = 150
 BLOCKS = re.compile(r"<\s*(?:/\s*(?:p|div|ul|ol|h[1-6]|tr|table|section)|br\s*/?)\s*>", re.IGNORECASE)
 ITEMS = re.compile(r"<\s*li\b[^>]*>", re.IGNORECASE)
+# Evidence that text is HTML: a closing tag, a tag with an attribute, a comment, or a tag that is often left open.
+MARKUP = re.compile(
+    r"</[a-z][\w:-]*\s*>|<[a-z][\w:-]*\s+[\w:-]+\s*=[^<>]*>|<!--|<(?:br|hr|p|li|ul|div|b|i|em|strong|script|style)\s*/?>",
+    re.IGNORECASE,
+)
+# An angle bracket that does not start a tag, as in "under <5" or "<toys@example.org>".
+LITERAL_BRACKET = re.compile(r"<(?!!|\?xml|/?[a-z][\w:-]*(?:\s[^<>]*)?/?>)", re.IGNORECASE)
+# The semicolon is required, or "&region=" in a URL would be read as "&reg".
+ENTITY = re.compile(r"&#?\w+;")
+BARE_AMPERSAND = re.compile(r"&(?!#?\w+;)")
+NUMBER = re.compile(r"[+-]?(?:\d{1,15}(?:\.\d*)?|\.\d+)")
+BOOLEANS = {"true": True, "yes": True, "1": True, "false": False, "no": False, "0": False, "": None}
 TIME = re.compile(r"^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?(?:Z|[+-]\d{2}:?\d{2})?$")
 
 
@@ -50,17 +62,28 @@ class InvalidRowError(ActionError):
 
 
 def strip_markup(text: str) -> str:
-    """Convert HTML to plain text, with paragraphs and list items as lines. Scripts and styles are dropped."""
+    """Convert HTML to plain text, with paragraphs and list items as lines. Scripts and styles are dropped.
+
+    Text that has angle brackets but no markup is not parsed.
+    """
     if text.isprintable() and "<" not in text and "&" not in text:
         return text.strip()
     text = strip_control_characters(text.replace("\r\n", "\n").replace("\r", "\n"))
     text = text.encode("utf-8", "replace").decode("utf-8")
-    if "<" in text:
-        text = nh3.clean(ITEMS.sub("\n- ", BLOCKS.sub("\n", text)), tags=set())
+    if MARKUP.search(text):
+        text = ITEMS.sub("\n- ", BLOCKS.sub("\n", BARE_AMPERSAND.sub("&amp;", text)))
+        text = nh3.clean(LITERAL_BRACKET.sub("&lt;", text), tags=set())
         text = re.sub(r"[ \t]*\n(?:[ \t]*\n)+", "\n\n", html.unescape(text))
     elif "&" in text:
-        text = html.unescape(text)
+        text = ENTITY.sub(lambda entity: html.unescape(entity[0]), text)
     return strip_control_characters(text).strip()
+
+
+def as_number(value: Any) -> float | None:
+    """Return a JSON number, or text that holds only a number, as a float. Returns None for anything else."""
+    if isinstance(value, str):
+        return float(value) if NUMBER.fullmatch(value.strip()) else None
+    return float(value) if isinstance(value, int | float | Decimal) and not isinstance(value, bool) else None
 
 
 def collapse_whitespace(text: str) -> str:
@@ -161,6 +184,8 @@ class Row:
         value = self.raw(key)
         if value is None:
             return None
+        if isinstance(value, int) and not isinstance(value, bool) and key != "name":
+            value = str(value)  # such as a house number or a charity number
         if not isinstance(value, str):
             raise InvalidRowError(self.at(key), f"must be text, not {_describe_type(value)}", code="wrong_type")
         value = strip_markup(value) if longest == MAX_TEXT_LENGTH else collapse_whitespace(strip_markup(value))
@@ -211,12 +236,14 @@ class Row:
         return value
 
     def number(self, key: str, lowest: float, highest: float) -> float | None:
+        """Return a number, which may be sent as text such as "3.5"."""
         value = self.raw(key)
-        if value is None:
+        if value is None or (isinstance(value, str) and not value.strip()):
             return None
-        if isinstance(value, bool) or not isinstance(value, int | float | Decimal):
-            raise InvalidRowError(self.at(key), f"must be a number, not {_describe_type(value)}", code="wrong_type")
-        number = float(value)
+        number = as_number(value)
+        if number is None:
+            found = f"“{value[:40]}”" if isinstance(value, str) else _describe_type(value)
+            raise InvalidRowError(self.at(key), f"must be a number, not {found}", code="wrong_type")
         if not lowest <= number <= highest:
             raise InvalidRowError(self.at(key), f"must be between {lowest:g} and {highest:g}", code="out_of_range")
         return number
@@ -268,11 +295,13 @@ class Row:
 
     def boolean(self, key: str) -> bool | None:
         value = self.raw(key)
-        if value is not None and not isinstance(value, bool):
+        if isinstance(value, str | int) and (word := str(value).strip().lower()) in BOOLEANS:
+            return BOOLEANS[word]
+        if value is not None:
             raise InvalidRowError(
                 self.at(key), f"must be true or false, not {_describe_type(value)}", code="wrong_type"
             )
-        return value
+        return None
 
     def day(self, key: str) -> date | None:
         value = self.text(key)
@@ -280,8 +309,8 @@ class Row:
 
     def _day(self, value: str, key: str) -> date:
         try:
-            if re.fullmatch(r"\d{4}-\d{2}-\d{2}", value[:10]) and value[10:11] in ("", "T", " "):
-                return date.fromisoformat(value[:10])
+            if match := re.match(r"(\d{4}-\d{2}-\d{2}|\d{8})(?:[T ]|$)", value):  # iCalendar omits the hyphens
+                return date.fromisoformat(match[1])
         except ValueError:
             pass
         raise InvalidRowError(self.at(key), f"“{value[:40]}” is not a date", code="invalid_date")
@@ -332,16 +361,20 @@ class Row:
                 )
         return list(dict.fromkeys(values))
 
-    def uuid(self, key: str) -> UUID | None:
+    def identifier(self, key: str) -> UUID | str | None:
+        """Return an ID as a UUID if it is one, otherwise as text, so that 7 and "7" are the same."""
         value = self.raw(key)
         if value is None:
             return None
+        if isinstance(value, bool) or not isinstance(value, str | int | float):
+            raise InvalidRowError(
+                self.at(key), f"must be a number or text, not {_describe_type(value)}", code="wrong_type"
+            )
+        text = value.strip() if isinstance(value, str) else str(value).removesuffix(".0")
         try:
-            if isinstance(value, str) and len(value.strip()) == 36:
-                return UUID(value.strip())
+            return UUID(text) if len(text) == 36 else text or None
         except ValueError:
-            pass
-        raise InvalidRowError(self.at(key), f"“{str(value)[:40]}” is not a UUID", code="invalid_uuid")
+            return text
 
     def texts(self, key: str) -> list[str]:
         values = self._list(key)

@@ -125,7 +125,7 @@ def test_local_offer_answers_are_imported() -> None:
 @pytest.mark.parametrize(
     ("field", "values"),
     [
-        ("min_age", {"min_age": "5"}),
+        ("min_age", {"min_age": "five"}),
         ("name", {"name": None}),
         ("locations", {"locations": {}}),
         ("locations[0].geometry.coordinates", {"locations": [{"geometry": {"coordinates": "0,0"}}]}),
