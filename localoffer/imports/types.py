@@ -3,12 +3,15 @@
 import hashlib
 import json
 from dataclasses import dataclass, field
+from datetime import date
 from typing import Any
 from uuid import UUID
 
 Values = dict[str, Any]
 # Confidential addresses get their own digest, separate from the other venue data.
 HIDDEN_ADDRESSES = "hidden_addresses"
+# Stored among the digests as a plain date, so that the listing can expire between imports.
+VISIBLE_TO = "visible_to"
 # Reused, because an import hashes every field of every listing.
 _JSON = json.JSONEncoder(sort_keys=True, default=str, ensure_ascii=False)
 
@@ -61,6 +64,9 @@ class Listing:
     places: list[PlaceRow] | None = None
     parts: dict[str, list[Values]] = field(default_factory=dict)
     terms: list[tuple[str, str]] | None = None
+    # The last day on which the source allows the listing to be public.
+    visible_to: date | None = None
+    hidden_contacts: list[Values] = field(default_factory=list)
 
     @property
     def name(self) -> str:
@@ -84,7 +90,8 @@ class Listing:
             fields[HIDDEN_ADDRESSES] = sorted(secret, key=str)
         if self.terms is not None:
             fields["terms"] = sorted(self.terms)
-        return {name: digest(value) for name, value in fields.items()}
+        digests = {name: digest(value) for name, value in fields.items()}
+        return digests | {VISIBLE_TO: self.visible_to.isoformat()} if self.visible_to else digests
 
 
 def digest(value: Any) -> str:

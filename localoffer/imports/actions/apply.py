@@ -17,7 +17,11 @@ from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
-from localoffer.imports.writer.privacy import ADDRESS_HIDDEN_MESSAGE, hide_confidential_addresses
+from localoffer.imports.writer.privacy import (
+    ADDRESS_HIDDEN_MESSAGE,
+    LISTING_HIDDEN_MESSAGE,
+    hide_confidential_addresses,
+)
 from localoffer.imports.writer.results import UNCHANGED, ReviewChoices
 from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
@@ -125,6 +129,7 @@ class _PlanApplier:
                 if result.stale_fields
                 else []
             )
+            messages += [LISTING_HIDDEN_MESSAGE] if result.is_unpublished else []
             row.reason = " ".join([*messages, ADDRESS_HIDDEN_MESSAGE] if result.is_hidden else messages)
 
     def _link_duplicate(self, row: PlanRow) -> None:

@@ -12,6 +12,7 @@ from django.core.files.base import ContentFile
 from django.db.models import F, OuterRef, Q, Subquery
 from django.utils import timezone
 
+from localoffer.imports.actions.hide import hide_before_review
 from localoffer.imports.diff import format_value
 from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.feeds.client import FeedClient
@@ -70,10 +71,12 @@ def populate_plan(
     *,
     terms: Terms | None = None,
     client: FeedClient | None = None,
+    hides_at_once: bool = False,
 ) -> ImportPlan:
     """Fill `plan` from its upload or URL, or from the rows in `source_rows`.
 
-    Unreadable input and unmapped CSV columns are reported through the plan's state.
+    Unreadable input and unmapped CSV columns are reported through the plan's state. With `hides_at_once`, listings
+    and addresses that the source has hidden are hidden without waiting for the review.
     """
     source = plan.source
     client = client or FeedClient()
@@ -81,7 +84,7 @@ def populate_plan(
         if source_rows is None:
             place = plan.file.path if plan.file else plan.place
             source_rows = rows(place, source=source.name, columns=source.columns, client=client)
-        _PlanBuilder(plan, terms or Terms(source=source.name)).build(source_rows)
+        _PlanBuilder(plan, terms or Terms(source=source.name), hides_at_once).build(source_rows)
     except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan, client)
@@ -119,7 +122,7 @@ def plan_scheduled_imports(*, today: date) -> list[ImportPlan]:
         days = 1 if source.rhythm == Rhythm.DAILY else 7
         if source.last_read_on and source.last_read_on > today - timedelta(days=days):
             continue
-        plan = populate_plan(create_plan(source=source, place=source.feed))
+        plan = populate_plan(create_plan(source=source, place=source.feed), hides_at_once=True)
         if plan.state == PlanState.WAITING and is_empty(plan):
             discard(plan)
         else:
@@ -168,7 +171,8 @@ def build_error_row(plan: ImportPlan, name: str, error: InvalidRowError) -> Plan
 
 
 class _PlanBuilder:
-    def __init__(self, plan: ImportPlan, terms: Terms) -> None:
+    def __init__(self, plan: ImportPlan, terms: Terms, hides_at_once: bool) -> None:
+        self.hides_at_once = hides_at_once
         self.plan = plan
         self.terms = terms
         self.source = plan.source.name
@@ -185,6 +189,8 @@ class _PlanBuilder:
                 [listing for _, listing in parsed], source=self.source, terms=self.terms, on=dates.today(), lock=False
             )
             batch.compare()
+            if self.hides_at_once:
+                hide_before_review(batch)
             values = {listing.source_id: value for value, listing in parsed}
             planned = []
             for result in batch.results:

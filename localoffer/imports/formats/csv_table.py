@@ -116,7 +116,7 @@ def is_outpost_export(headings: Iterable[str]) -> bool:
 
 
 def _expected(columns: Iterable[str]) -> set[str]:
-    return {*KNOWN_HEADINGS, *outpost_csv.REQUIRED_COLUMNS, *columns}
+    return {*KNOWN_HEADINGS, *outpost_csv.SERVICE_COLUMNS, *columns}
 
 
 def _choose_mapping(headings: list[str], saved: Mapping[str, str]) -> dict[str, str]:

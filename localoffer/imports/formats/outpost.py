@@ -1,4 +1,4 @@
-"""Map Outpost's JSON, as served by Buckinghamshire's directory. See `csv_table` for its CSV export."""
+"""Map Outpost's JSON, as served by Buckinghamshire's directory. See `outpost_csv` for its CSV export."""
 
 from decimal import Decimal
 from typing import Any
@@ -6,22 +6,26 @@ from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper, derive_uuid
 from localoffer.imports.formats.oruk import access_point
+from localoffer.imports.formats.outpost_visibility import VISIBILITY_FIELDS, read_date, read_flag, read_visibility
+from localoffer.imports.formats.recurrence import as_text, read_rule
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
 from localoffer.lib.contacts import is_personal_name
-from localoffer.models import Answer, Frequency, Referral, Season, Status
+from localoffer.models import Answer, Frequency, Referral, Season
 
 # Fields that Outpost has and Open Referral UK does not.
 OWN_FIELDS = frozenset(
     {"organisation", "send_needs", "target_directories", "local_offer", "needs_referral", "distance_away"}
 )
 DAYS = {"monday": "MO", "tuesday": "TU", "wednesday": "WE", "thursday": "TH", "friday": "FR", "saturday": "SA", "sunday": "SU"}  # fmt: skip
-BOOKKEEPING = ("score", "distance_away", "created_at", "approved", "visible")
+FREQUENCIES = {"day": "DAILY", "week": "WEEKLY", "month": "MONTHLY", "year": "YEARLY"}
+BOOKKEEPING = ("score", "distance_away", "created_at")
 
 
 def is_outpost_service(value: dict[str, Any]) -> bool:
-    return not OWN_FIELDS.isdisjoint(value)
+    has_visibility = "organization" not in value and not VISIBILITY_FIELDS.isdisjoint(value)
+    return has_visibility or not OWN_FIELDS.isdisjoint(value)
 
 
 def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
@@ -38,10 +42,12 @@ class _Mapper(Mapper):
         super().__init__(row, derive_uuid(source, "service", source_id), terms)
         self.source_id = source_id
         self.source = source
+        self.hidden_contacts: list[Values] = []
 
     def listing(self) -> Listing:
         row = self.row
-        values = self.values()
+        status, visible_to = read_visibility(row)
+        values = self.values() | {"status": status.value}
         terms, unmapped = self.vocabulary_terms()
         offer = row.object("local_offer")
         result = Listing(
@@ -52,6 +58,8 @@ class _Mapper(Mapper):
             places=self.places() if "locations" in row.value else None,
             parts=self.parts(offer),
             terms=terms,
+            visible_to=visible_to,
+            hidden_contacts=self.hidden_contacts,
         )
         if unmapped:
             values["unmapped_terms"] = unmapped
@@ -68,13 +76,9 @@ class _Mapper(Mapper):
 
     def values(self) -> Values:
         row = self.row
-        closed = row.boolean("temporarily_closed")
-        status = Status.TEMPORARILY_CLOSED if closed else Status.ACTIVE
         youngest, oldest = row.ages("min_age", "max_age")
         values: Values = {
             "name": row.name(),
-            # A service hidden in Outpost is not published here.
-            "status": (Status.INACTIVE if row.raw("visible") is False else status).value,
             "description": row.text("description"),
             "url": row.url("url"),
             "email": row.email("email"),
@@ -82,9 +86,9 @@ class _Mapper(Mapper):
             "maximum_age": oldest,
             "source_modified_at": row.moment("updated_at"),
         }
-        if row.boolean("free"):
+        if read_flag(row, "free"):
             values["fees"] = "Free"
-        referral = row.boolean("needs_referral")
+        referral = read_flag(row, "needs_referral")
         if referral is not None:
             values["referral"] = [Referral.ANY_PROFESSIONAL.value if referral else Referral.SELF.value]
         return {key: value for key, value in values.items() if value not in (None, "", [])}
@@ -152,15 +156,41 @@ class _Mapper(Mapper):
         return parts
 
     def schedule(self, row: Row) -> Values:
-        weekday = row.choice("weekday", tuple(DAYS))
-        values = {
+        """Map opening times (a weekday alone), a one-off event (`dtstart` without `freq`) or a repeating event."""
+        weekday = DAYS.get(row.choice("weekday", tuple(DAYS)) or "", "")
+        row.raw("description")  # Outpost generates it from the other fields
+        rule = {name: row.raw(name) for name in ("interval", "byday", "bymonthday", "count")}
+        unreadable = []
+        days = dict.fromkeys(("dtstart", "until"))
+        for name in days:
+            try:
+                days[name] = read_date(row, name)
+            except ValueError:
+                unreadable.append(name)
+        first, until = days.values()
+        freq = row.text("freq") or ""
+        rule |= {"freq": FREQUENCIES.get(freq.casefold(), freq), "until": until and until.isoformat()}
+        repeats = any(name in row for name in ("freq", "byday", "bymonthday", "until", "count"))
+        if not (first or rule["byday"] or rule["bymonthday"]):
+            if rule["freq"].upper() == Frequency.MONTHLY:
+                unreadable = unreadable or ["freq"]  # nothing says which week of the month
+            rule["byday"] = weekday
+        if not (first or freq or rule["bymonthday"]) and str(rule["byday"])[:1].isalpha():
+            rule["freq"] = Frequency.WEEKLY.value
+        values: Values = {
             "oruk_id": self.part_id(row),
-            "freq": Frequency.WEEKLY.value if weekday else "",
-            "byday": DAYS[weekday] if weekday else "",
+            "dtstart": first,
+            "valid_from": first,
+            "valid_to": None if repeats else first,
             "opens_at": row.clock("opens_at"),
             "closes_at": row.clock("closes_at"),
             "season": Season.ALL_YEAR.value,
+            "description": "",
         }
+        values = read_rule(Row(rule, row.path), values)
+        if unreadable:
+            row.keep(unreadable[0], "does not give a date, so the schedule is shown as text")
+            values = as_text(values | {"freq": "", "interval": 1})
         self.store_extra(row)
         return values
 
@@ -185,7 +215,9 @@ class _Mapper(Mapper):
             "email": row.email("email") or "",
             "phone": row.phone("phone") or "",
         }
-        hidden = row.boolean("visible") is False
+        hidden = read_flag(row, "visible", unreadable=False, effect="so the contact is not public") is False
+        if hidden:
+            self.hidden_contacts.append(values)
         self.store_extra(row)
         says_something = any(values[field] for field in ("name", "email", "phone", "title"))
         if is_personal_name(name):
@@ -196,7 +228,9 @@ class _Mapper(Mapper):
         places = []
         for row in self.row.objects("locations"):
             key = row.raw("id")
-            hidden = row.boolean("visible") is False
+            effect = "so the address is confidential"
+            hidden = read_flag(row, "visible", unreadable=False, effect=effect) is False
+            masked = read_flag(row, "mask_exact_address", unreadable=True, effect=effect)
             values: Values = {
                 "location_type": "physical",
                 "name": row.text("name", 255),
@@ -206,7 +240,7 @@ class _Mapper(Mapper):
                 "postal_code": row.text("postal_code", 20),
                 "country": row.text("country", 100),
                 # Treat a hidden location as confidential.
-                "mask_exact_address": row.boolean("mask_exact_address") or hidden,
+                "mask_exact_address": masked or hidden,
             } | self.point(row)
             facts = [self.access_fact(item) for item in row.objects("accessibilities")]
             row.raw("preferred_for_post")

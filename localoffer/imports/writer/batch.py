@@ -148,9 +148,7 @@ class Batch:
 
         One that the source had already marked confidential must have been made public locally, so it is left alone.
         """
-        results = {
-            result.listing.id: result for result in self.changed if self._has_new_value(result, HIDDEN_ADDRESSES)
-        }
+        results = {result.listing.id: result for result in self.changed if self.has_new_value(result, HIDDEN_ADDRESSES)}
         if not results:
             return
         opened = Service.objects.filter(pk__in=results, places__location__mask_exact_address=False)
@@ -160,7 +158,7 @@ class Batch:
                 result.is_written = result.is_hidden = True
                 self.touched |= hidden
 
-    def _has_new_value(self, result: ComparisonResult, name: str) -> bool:
+    def has_new_value(self, result: ComparisonResult, name: str) -> bool:
         """Return whether the source's value for `name` is new since the last import."""
         digest = self.digests[result.listing.source_id].get(name)
         return digest is not None and digest != (result.previous_digests or {}).get(name)
@@ -202,7 +200,7 @@ class Batch:
                 result.is_written = True
                 has_closed = result.listing.values.get("status") == Status.TEMPORARILY_CLOSED
                 service.status = (
-                    Status.TEMPORARILY_CLOSED if has_closed and self._has_new_value(result, "status") else status
+                    Status.TEMPORARILY_CLOSED if has_closed and self.has_new_value(result, "status") else status
                 )
                 shown_again.append(service)
         if shown_again:

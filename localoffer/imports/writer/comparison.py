@@ -7,9 +7,9 @@ from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.diff import format_value
+from localoffer.imports.diff import Difference, format_value
 from localoffer.imports.term_mapping import Terms
-from localoffer.imports.types import Listing, PlaceRow, Values, digest
+from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
@@ -24,8 +24,10 @@ from localoffer.models import (
     Service,
     ServiceAtLocation,
     ServiceTerm,
+    Status,
     Way,
 )
+from localoffer.models.services import PUBLIC_STATUSES
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
 CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"
@@ -67,6 +69,8 @@ class Comparison:
             values = {name: value for name, value in values.items() if name not in CHECKED}
         if "organization_id" in values:
             self._assign_organisation(service, values.pop("organization_id"))
+        if not result.is_new:
+            self._apply_visibility(result, service, changed | dropped)
         was_checked_on = service.checked_on
         self.changes.assign(service, values)
         if service.checked_on and _is_before(was_checked_on, service.checked_on):
@@ -79,6 +83,28 @@ class Comparison:
         if result.is_new:
             self.changes.new[Service].append(service)
             result.journal.append(Created(service))
+
+    def _apply_visibility(self, result: ComparisonResult, service: Service, changed: set[str]) -> None:
+        """Hide what the source has just hidden, regardless of local edits or an editor's import choices."""
+        listing = result.listing
+        is_hidden = listing.values.get("status") == Status.INACTIVE
+        if is_hidden and "status" in changed and service.status in PUBLIC_STATUSES:
+            label = str(Status.INACTIVE.label)
+            result.differences.append(Difference("status", "Status", service.get_status_display(), label, ""))
+            self.changes.set_values(service, {"status": Status.INACTIVE.value})
+            result.is_unpublished = True
+        elif VISIBLE_TO in changed and not is_hidden:
+            before = (result.previous_digests or {}).get(VISIBLE_TO)
+            old, new = format_value(before and date.fromisoformat(before)), format_value(listing.visible_to)
+            result.differences.append(Difference(VISIBLE_TO, "Public until", old, new, ""))
+            result.is_written = True
+        if listing.hidden_contacts and "parts.contacts" in changed:
+            hidden = {(row["name"], row["email"], row["phone"]) for row in listing.hidden_contacts}
+            hidden -= {(row["name"], row["email"], row["phone"]) for row in listing.parts["contacts"]}
+            contacts = self.stored.children["contacts"].get(listing.id, [])
+            for contact in [row for row in contacts if (row.name, row.email, row.phone) in hidden]:
+                contacts.remove(contact)
+                self.changes.remove(contact)
 
     def _confirm(self, service: Service, on: date) -> None:
         """Record the confirmation that the source reports."""

@@ -11,6 +11,7 @@ from localoffer.models.locations import format_postcode, outcode_of
 from localoffer.providers import editable_fields
 
 ADDRESS_HIDDEN_MESSAGE = "The address is now confidential, as it is in the source."
+LISTING_HIDDEN_MESSAGE = "The listing is now unpublished, because it is not public in the source."
 
 
 def hide_confidential_addresses(

@@ -39,6 +39,8 @@ class ComparisonResult:
     stale_fields: list[str] = field(default_factory=list)
     # Whether an address was made confidential in addition to the accepted changes.
     is_hidden: bool = False
+    # Whether the source has just hidden a listing that was public.
+    is_unpublished: bool = False
     journal: list[Entry] = field(default_factory=list)
     previous_digests: dict[str, str] | None = None
 

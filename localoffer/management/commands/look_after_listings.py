@@ -5,6 +5,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 
 from localoffer.feedback.actions.respond import erase_expired_contacts
+from localoffer.imports.actions.hide import hide_expired_listings
 from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
 from localoffer.print_packs.selectors import erase_expired_addresses
 from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
@@ -20,7 +21,7 @@ from search.models import CrisisContact
 
 class Command(BaseCommand):
     help = (
-        "Ask providers to confirm their listings and hide overdue ones. Erase commenters' contact details "
+        "Ask providers to confirm their listings and hide overdue and expired ones. Erase commenters' contact details "
         "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
         "emails. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
         "and refresh the search index. Run daily."
@@ -28,9 +29,11 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         today = dates.today()
+        # First, so that no provider is asked to confirm an expired listing.
+        expired = hide_expired_listings(today=today)
         send_crisis_contact_reminders(today=today)
         self.stdout.write(str(send_review_requests(today=today)))
-        self.stdout.write(f"{hide_overdue(today=today)} listings hidden")
+        self.stdout.write(f"{hide_overdue(today=today) + expired} listings hidden")
         erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
         self.stdout.write(f"{erased} contacts erased")
         self.stdout.write(
