@@ -44,6 +44,11 @@ LITERAL_BRACKET = re.compile(r"<(?!!|\?xml|/?[a-z][\w:-]*(?:\s[^<>]*)?/?>)", re.
 ENTITY = re.compile(r"&#?\w+;")
 BARE_AMPERSAND = re.compile(r"&(?!#?\w+;)")
 NUMBER = re.compile(r"[+-]?(?:\d{1,15}(?:\.\d*)?|\.\d+)")
+# Text fields that can be all digits, which some publishers then send as numbers.
+DIGIT_FIELDS = frozenset(
+    {"address_1", "address_2", "identifier", "external_identifier", "number", "phone", "bymonthday", "bymonth",
+     "byweekno", "byyearday", "bysetpos", "byday"}
+)  # fmt: skip
 BOOLEANS = {"true": True, "yes": True, "1": True, "false": False, "no": False, "0": False, "": None}
 TIME = re.compile(r"^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?(?:Z|[+-]\d{2}:?\d{2})?$")
 
@@ -184,8 +189,8 @@ class Row:
         value = self.raw(key)
         if value is None:
             return None
-        if isinstance(value, int) and not isinstance(value, bool) and key != "name":
-            value = str(value)  # such as a house number or a charity number
+        if isinstance(value, int) and not isinstance(value, bool) and key in DIGIT_FIELDS:
+            value = str(value)
         if not isinstance(value, str):
             raise InvalidRowError(self.at(key), f"must be text, not {_describe_type(value)}", code="wrong_type")
         value = strip_markup(value) if longest == MAX_TEXT_LENGTH else collapse_whitespace(strip_markup(value))

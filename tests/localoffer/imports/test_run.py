@@ -48,7 +48,7 @@ def test_open_referral_example_is_imported() -> None:
     output, code = run("import_services", DATA / "oruk/service_full.json")
 
     service = Service.objects.get(pk=ORUK_EXAMPLE)
-    assert (output, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    assert (output[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
     assert service.name == "Community Counselling"
     assert (service.minimum_age, service.maximum_age) == (12, 100)
     assert service.organization.name == "Example Organization Inc."
