@@ -58,7 +58,7 @@ class PublicEdition:
         return self.edition.is_past_its_end(self.on)
 
     @property
-    def current(self) -> str:
+    def standing(self) -> str:
         """The edition's status as a sentence."""
         return self.edition.standing_on(self.on)
 

@@ -80,7 +80,7 @@ class Command(BaseCommand):
         self.stdout.write(
             f"{result.found} of {len(judged)} questions have a right answer in the first {evaluation.FIRST}"
             f" ({result.share:.1%}), MRR {result.reciprocal_rank:.3f}, nDCG@{evaluation.DEPTH} {result.gain:.3f}"
-            f"{f', {len(errors)} rows errors' if errors else ''}."
+            f"{f', {len(errors)} rows refused' if errors else ''}."
         )
         return 1 if errors else 0
 
