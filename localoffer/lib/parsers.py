@@ -1,4 +1,4 @@
-"""Parse times, days, opening hours and ages as people write them in forms and spreadsheets.
+"""Parse times, days and opening hours as people write them in forms and spreadsheets.
 
 A value is accepted only if every word of it is understood, because a wrong day sends a family to a locked door."""
 
@@ -50,21 +50,6 @@ FROM_TO = re.compile(r"(?:from )?(\S.*?)\s*(?:-|–|—|\bto\b|\buntil\b|\btill\
 # Two such times are read as 24-hour times, but “10:00” next to “11:30pm” is not.
 CLOCK_24H = re.compile(r"\d{1,2}[:.]?\d{2}")
 CLOCK_12H = re.compile(r"(?:[1-9]|1[0-2])(?:[:.]\d{2})?")
-
-# School years (“Year 3 to 6”) are deliberately not matched.
-YEARS_OLD = re.compile(r"(\d)\s*(?:years?|yrs?)\b\.?(?:\s*olds?\b|\s*of age\b)?")
-MONTHS = re.compile(r"(\d+)\s*(?:months?|mths?)\b\.?(?:\s*olds?\b)?")
-RANGE = re.compile(r"(?:from |between )?(\d{1,2})\s*(?:-|–|—|to|until|up to|and)\s*(\d{1,2})")
-OVER = re.compile(
-    r"(?:from |over )(\d{1,2})|(\d{1,2})\s*(?:\+|plus|(?:and|or|&) (?:over|above|up|older)|upwards|onwards)"
-)
-UP_TO = re.compile(r"(?:up to|under)(?: the age of)? (\d{1,2})s?|(\d{1,2})s?\s*(?:and|or|&) (?:under|younger)")
-ONLY = re.compile(r"(\d{1,2})")
-# Spreadsheets convert “5-11” to 5 November and “11-16” to November 2016.
-MONTH_NAMES = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
-AS_A_DATE = re.compile(rf"(\d{{1,2}})-({'|'.join(MONTH_NAMES)})|({'|'.join(MONTH_NAMES)})-(\d{{2}})")
-
-Ages = tuple[float | None, float | None]
 
 
 def parse_days(text: str) -> tuple[str, str] | None:
@@ -150,25 +135,3 @@ def _candidate_times(text: str) -> list[time | None]:
 
 def _minutes(at: time) -> int:
     return at.hour * 60 + at.minute
-
-
-def parse_ages(text: str) -> Ages | None:
-    """Return the (minimum, maximum) age in “5-11 yrs”, “18 months to 4”, “8+” or “under 12”, or None."""
-    normalised = " ".join(text.lower().split()).removesuffix(".")
-    normalised = re.sub(r"^(?:aged|ages?)\b\s*:?\s*", "", normalised)
-    normalised = re.sub(r"\bbirth\b", "0", normalised)
-    if match := AS_A_DATE.fullmatch(normalised):
-        day, month_after, month_before, year = match.groups()
-        youngest, oldest = sorted((float(day or year), MONTH_NAMES.index(month_after or month_before) + 1.0))
-        return youngest, oldest
-    normalised = YEARS_OLD.sub(r"\1", MONTHS.sub(lambda match: str(int(match[1]) // 12), normalised)).strip()
-    if match := RANGE.fullmatch(normalised):
-        youngest, oldest = sorted(map(float, match.groups()))
-        return youngest, oldest
-    if match := OVER.fullmatch(normalised):
-        return float(match[1] or match[2]), None
-    if match := UP_TO.fullmatch(normalised):
-        return None, float(match[1] or match[2])
-    if match := ONLY.fullmatch(normalised):
-        return float(match[1]), float(match[1])
-    return None

@@ -37,7 +37,7 @@ TOTAL = re.compile(
 FIGURE = re.compile(r"[\W\d]*(?:services|listings|clubs|rows|records)?", re.IGNORECASE)
 FOOTNOTE = re.compile(r"(?:source|notes?) ?:|\* |(?:exported|generated|printed|last updated)\b.*\d", re.IGNORECASE)
 UNIT = re.compile(
-    r"[(\[]?(?:(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|£|%|-|hh:mm|dd/mm/yyyy|24 ?h|"
+    r"[(\[]?(?:(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|[£$€%-]|hh:mm|dd/mm/yyyy|24 ?h|"
     r"y/n|yes/no|text|number|units?|required|optional)[)\]]?",
     re.IGNORECASE,
 )

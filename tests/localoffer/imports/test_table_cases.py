@@ -241,3 +241,11 @@ def test_report_limits_row_warnings_but_keeps_ignored_columns():
 
     lines = str(log).splitlines()
     assert (lines[0], lines[-1]) == ("Ignored: Notes", "Warnings not shown: 2")
+
+
+@pytest.mark.parametrize("cost", ["3.50E+00", "1.200,00", "$3.50"])
+def test_unclear_price_is_reported(import_text, cost):
+    output, _ = import_text(f'Name,Cost\nSunbeams,"{cost}"\n')
+
+    assert Service.objects.get().fees == cost
+    assert output[0].startswith("warning row 2: Cost:")

@@ -23,6 +23,7 @@ NOT_WEEKLY = re.compile(
     r"first|second|third|last|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)|\d(?:st|nd|rd|th)\b|\d/\d",
     re.IGNORECASE,
 )
+FIGURE = re.compile(r"[$€(-]*\d[\d\s.,)-]*(?:e[-+]\d+)?|nan|inf", re.IGNORECASE)
 NO_AGES = AgeRange(None, None)
 
 
@@ -39,6 +40,14 @@ def format_cost(text: str) -> str:
     """Format a bare amount, such as “3.5”, as a price. Other text is unchanged."""
     price = parse_price(text) if text[0].isdigit() else None
     return text if price is None else format_price(float(price))
+
+
+def read_cost(entry: Entry) -> str:
+    """Return the row's cost, and warn about a figure that is not an amount in pounds, such as “1.200,00”."""
+    text = entry.fields.get("fees", "")
+    if FIGURE.fullmatch(text) and parse_price(text) is None:
+        entry.warn("Cost", f"“{text[:40]}” could not be read as a price, so it is shown as written")
+    return text and format_cost(text)
 
 
 def read_ages(entry: Entry) -> Ages:

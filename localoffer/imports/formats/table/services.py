@@ -66,7 +66,7 @@ def _build_service(entries: list[Entry], source: str) -> TableRow:
     service["id at the source"] = own_id
     service |= {oruk_name: "\n".join(_distinct(entries, code)) or None for code, oruk_name in TEXTS.items()}
     service["alternate_name"] = _single(entries, "alternate_name", "Alternative name")
-    service["fees"] = "\n".join(dict.fromkeys(map(cells.format_cost, _distinct(entries, "fees")))) or None
+    service["fees"] = "\n".join(dict.fromkeys(filter(None, map(cells.read_cost, entries)))) or None
     service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))
     ages = [cells.read_ages(entry) for entry in entries]
     _add_ages(service, ages)
