@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any
 
 from django import forms
@@ -87,7 +88,7 @@ def _read_rows(text: str) -> list[Row]:
                     message = f"The heading “{heading}” is repeated or not recognised. Rename or remove that column."
                     raise forms.ValidationError(message, code="unknown_column")
             positions = {column: position for position, column in enumerate(columns)}
-            rows = [Row(row.line, row.cells, positions) for row in table]
+            rows = [replace(row, positions=positions) for row in table]
     except UnreadableInputError as error:
         raise forms.ValidationError(str(error), code="unreadable") from error
     if not 0 < len(rows) <= MAX_PEOPLE:

@@ -196,7 +196,8 @@ def _field_name(key: object) -> str:
 
 def _validate_fields(text: str) -> None:
     """Raise InvalidRowError where YAML would drop text: a repeated field, or a "#" within a value."""
-    pairs = yaml.compose(text, Loader=_Loader).value
+    root = yaml.compose(text, Loader=_Loader)
+    pairs = root.value if root else []
     for name, count in Counter(_field_name(key.value) for key, _ in pairs).items():
         if count > 1:
             raise InvalidRowError(name, "appears more than once", code="repeated_field")
