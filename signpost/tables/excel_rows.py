@@ -20,9 +20,12 @@ MAX_EXCEL_ROWS = 1_048_576
 FIXED_DECIMALS = re.compile(r"0\.(0+)")
 
 
-def read_excel_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tuple[int, list[str]], None, None]:
+def read_excel_rows(
+    file: IO[bytes], expected: Collection[str], skipped_sheets: list[str]
+) -> Generator[tuple[int, list[str]], None, None]:
     """Yield the numbered rows of the visible sheet with the most expected headings, or else of the first.
 
+    Adds the names of the other visible sheets that have content to `skipped_sheets`, before the first row.
     Raises UnreadableInputError or LimitError.
     """
     try:
@@ -32,7 +35,9 @@ def read_excel_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tup
             warnings.simplefilter("ignore", UserWarning)
             workbook = load_workbook(file, read_only=True, data_only=True, keep_links=False)
         sheets = [sheet for sheet in workbook.worksheets if sheet.sheet_state == "visible"]
-        yield from enumerate(_read_sheet(_choose_sheet(sheets, expected)), start=1)
+        chosen = _choose_sheet(sheets, expected)
+        skipped_sheets.extend(sheet.title for sheet in sheets if sheet is not chosen and any(_read_sheet(sheet)))
+        yield from enumerate(_read_sheet(chosen), start=1)
     except (LimitError, UnreadableInputError):
         raise
     except Exception as error:  # openpyxl has no exception class of its own for a damaged file.

@@ -43,6 +43,7 @@ class Table:
 
     `headings` are as written and `columns` are their keys (see `normalise_heading`). `positions` maps each key to its
     first column. `repeated` holds the keys that appear more than once, for the caller to reject if it needs them.
+    `skipped_sheets` names the other sheets of a workbook, which are not read.
     """
 
     def __init__(
@@ -78,6 +79,7 @@ class Table:
         self._rows = chain(first_rows[len(self.skipped_lines) + 1 :], filled)
         self._on_bad_row = on_bad_row
         self.is_workbook = is_workbook
+        self.skipped_sheets: list[str] = []
         # A workbook stores no empty cells at the end of a row.
         self._full_rows = full_rows and not is_workbook
 
@@ -106,7 +108,7 @@ class Table:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions, number)
 
     def describe_ignored(self, used_positions: Collection[int]) -> list[str]:
-        """Return warnings that name the columns that the caller does not use, and any lines above the headings."""
+        """Return warnings that name the unused columns, any lines above the headings and any other sheets."""
         warnings = []
         ignored = [
             f"“{heading}”" if heading else f"column {position + 1} (no heading)"
@@ -118,6 +120,9 @@ class Table:
         if self.skipped_lines:
             lines = ", ".join(map(str, self.skipped_lines))
             warnings.append(f"These lines are above the headings and are ignored: {lines}.")
+        if self.skipped_sheets:
+            names = ", ".join(f"“{name}”" for name in self.skipped_sheets)
+            warnings.append(f"Only one sheet is read. These sheets are ignored: {names}.")
         return warnings
 
     def _reject_row(self, line: int, error: UnreadableInputError) -> None:
@@ -159,9 +164,12 @@ def open_table(
             code="unsupported_format",
         )
     is_workbook = signature == ZIP_SIGNATURE
-    read_rows = read_excel_rows if is_workbook else read_csv_rows
+    skipped_sheets: list[str] = []
+    rows = read_excel_rows(file, expected, skipped_sheets) if is_workbook else read_csv_rows(file, expected)
     try:
-        with closing(read_rows(file, expected)) as rows:
-            yield Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows, on_bad_row=on_bad_row)
+        with closing(rows):
+            table = Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows, on_bad_row=on_bad_row)
+            table.skipped_sheets = skipped_sheets
+            yield table
     except LimitError as error:
         raise UnreadableInputError(f"The file {error}.", code=error.code) from error

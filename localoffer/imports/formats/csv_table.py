@@ -76,6 +76,8 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
         spool = _Spool(buffer)
         with open_table(file, expected=_expected(columns), on_bad_row=reject) as table:
             headings = _unique_headings(table)
+            for sheet in table.skipped_sheets:
+                ignore(f"{sheet} (sheet)")
             mapping = None if is_outpost_export(headings) else _choose_mapping(headings, columns)
             units: dict[str, str] = {}
             for cells in _data_rows(table, headings, units, _find_privacy_columns(headings, mapping)):

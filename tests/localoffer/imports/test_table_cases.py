@@ -1,11 +1,14 @@
 """Tables as people really save them. The files in `cases` are model-written."""
 
 from datetime import time
+from io import StringIO
 from pathlib import Path
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.core.management import call_command
 from django.urls import reverse
+from openpyxl import load_workbook
 
 from localoffer.imports.formats.warnings import MAX_LOGGED_WARNINGS, WarningLog
 from localoffer.models import ImportPlan, Service, Source
@@ -173,6 +176,17 @@ def test_workbook_is_read_whatever_its_name(tmp_path, name):
 
     assert by_name("minimum_age", "maximum_age") == {"Workbook Club": (5, 11)}
     assert numbers("Workbook Club") == ["01632 960116"]
+
+
+def test_sheet_that_is_not_read_is_named(tmp_path):
+    workbook = load_workbook(CASES / "workbook.xlsx")
+    workbook.create_sheet("Holiday clubs").append(["Name"])
+    workbook.save(tmp_path / "clubs.xlsx")
+    output = StringIO()
+
+    call_command("import_services", tmp_path / "clubs.xlsx", stdout=output, stderr=output)
+
+    assert "ignored: Holiday clubs (sheet)" in output.getvalue()
 
 
 def test_outpost_table_is_recognised_with_retyped_headings(client):

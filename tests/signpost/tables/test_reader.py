@@ -103,6 +103,12 @@ def test_reads_the_sheet_with_the_expected_headings():
     assert read(save(workbook)) == [(4, "6", "2025-03-13"), (6, "61.8%", "")]
 
 
+def test_names_the_other_sheets_that_have_content():
+    data = save(build_workbook(North=[["Title", "Due date"]], South=[[], ["Title"], ["Grants"]], Empty=[]))
+    with open_table(BytesIO(data), expected=["title", "due_date"]) as table:
+        assert table.describe_ignored([0, 1]) == ["Only one sheet is read. These sheets are ignored: “South”."]
+
+
 def test_does_not_choose_between_matching_sheets():
     with pytest.raises(UnreadableInputError, match="“Old”, “New”"):
         read(save(build_workbook(Old=[["Title"]], New=[["Title"]])))
