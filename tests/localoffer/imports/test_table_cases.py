@@ -8,7 +8,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 from django.urls import reverse
-from openpyxl import load_workbook
+from openpyxl import Workbook, load_workbook
 
 from localoffer.imports.formats.warnings import MAX_LOGGED_WARNINGS, WarningLog
 from localoffer.models import ImportPlan, Service, Source
@@ -176,6 +176,23 @@ def test_workbook_is_read_whatever_its_name(tmp_path, name):
 
     assert by_name("minimum_age", "maximum_age") == {"Workbook Club": (5, 11)}
     assert numbers("Workbook Club") == ["01632 960116"]
+
+
+def test_afternoon_typed_into_excel_is_not_read_as_early_morning(tmp_path):
+    workbook = Workbook()
+    workbook.active.append(["Name", "Day", "Start time", "End time"])
+    workbook.active.append(["After school", "Monday", time(4, 30), time(6)])
+    workbook.active.append(["Nursery", "Monday", time(6, 30), time(18)])
+    workbook.save(tmp_path / "clubs.xlsx")
+    output = StringIO()
+
+    call_command("import_services", tmp_path / "clubs.xlsx", stdout=output, stderr=output)
+
+    assert "warning row 2: Times: “4:30 to 6:00”" in output.getvalue()
+    assert [sessions(each) for each in Service.objects.order_by("name")] == [
+        [("MO", None, None)],
+        [("MO", time(6, 30), time(18))],
+    ]
 
 
 def test_sheet_that_is_not_read_is_named(tmp_path):

@@ -24,6 +24,9 @@ NOT_WEEKLY = re.compile(
     re.IGNORECASE,
 )
 FIGURE = re.compile(r"[$€(-]*\d[\d\s.,)-]*(?:e[-+]\d+)?|nan|inf", re.IGNORECASE)
+# Excel stores a typed “4:30” as 04:30, although the session is almost always in the afternoon.
+SMALL_HOURS = re.compile(r"0[1-6]:\d\d(?::00)?")
+BEFORE_NOON = re.compile(r"(?:0\d|1[01]):\d\d(?::00)?")
 NO_AGES = AgeRange(None, None)
 
 
@@ -96,7 +99,9 @@ def read_schedules(entry: Entry) -> list[Schedule]:
     if not (day or times or opens or closes):
         return []
     schedules, unread = _read_sessions(day, times)
-    if hours := _read_hours(opens, closes):
+    if SMALL_HOURS.fullmatch(opens) and (not closes or BEFORE_NOON.fullmatch(closes)):
+        unread.append(" to ".join(text[:5].removeprefix("0") for text in (opens, closes) if text))
+    elif hours := _read_hours(opens, closes):
         if any(schedule.get(name, at) != at for schedule in schedules for name, at in hours.items()):
             schedules, unread = [], [day, times]
         schedules = [schedule | hours for schedule in schedules or [{}]]
