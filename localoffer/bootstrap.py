@@ -21,6 +21,7 @@ from localoffer.models import (
     Vocabulary,
 )
 from localoffer.models.schedules import TO_CONFIRM
+from localoffer.models.taxonomy import FORMER_NAMES
 from localoffer.providers.editable_fields import FIELDS
 from signpost.resources import package_path
 
@@ -58,6 +59,18 @@ def set_up_vocabularies() -> None:
                 aliases=[alias for alias in row["aliases"].split("|") if alias],
                 position=position,
             )
+        elif key in terms and terms[key].name == FORMER_NAMES.get(key):
+            _rename_default_term(terms[key], row["name"])
+
+
+def _rename_default_term(term: Term, name: str) -> None:
+    """Give a term its new default name, unless an editor has chosen its name. The old name becomes an alias."""
+    is_edited = term.plain_name or term.merged_into_id or term.history.exclude(name=term.name).exists()
+    if is_edited or Term.objects.filter(vocabulary=term.vocabulary, name__iexact=name).exists():
+        return
+    term.aliases = list(dict.fromkeys([*term.aliases, term.name]))
+    term.name = name
+    term.save()
 
 
 def set_up_calendar() -> None:

@@ -57,12 +57,12 @@ def _count(number: int, unit: str) -> str:
 def format_waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
     """Format the waiting list status, or return an empty string if unknown."""
     known = f" (as of {format_date(as_of)})" if as_of else ""
-    about = f"waiting about {weeks} week{'' if weeks == 1 else 's'}" if weeks else ""
+    about = f"about {_count(weeks, 'week')}" if weeks else ""
     if is_open is None:
-        return f"{about.capitalize()}{known}" if about else ""
+        return f"Waiting time: {about}{known}" if about else ""
     if is_open:
-        return f"List open: {about}{known}" if about else f"Places now{known}"
-    return f"Full: {about}{known}" if about else f"Full now{known}"
+        return f"Waiting list: {about}{known}" if about else f"Spaces available{known}"
+    return f"Full, with a wait of {about}{known}" if about else f"Currently full{known}"
 
 
 def format_price_label(payer: str, option: str) -> str:

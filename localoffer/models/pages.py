@@ -68,8 +68,8 @@ class GuideIndexPage(Page):
 
 class GuideKind(models.TextChoices):
     GUIDE = "guide", "Guide"
-    APPLY = "apply", "A form to fill"
-    CONTACT = "contact", "A team or person"
+    APPLY = "apply", "Form"
+    CONTACT = "contact", "Team or person"
 
 
 class GuidePage(Page):

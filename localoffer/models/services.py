@@ -83,7 +83,7 @@ class Plan(models.TextChoices):
 
 
 class Referral(models.TextChoices):
-    SELF = "self", "Ask yourself"
+    SELF = "self", "You can refer yourself"
     SCHOOL = "school", "Through school"
     GP = "gp", "Through a GP"
     HEALTH_VISITOR = "health_visitor", "Through a health visitor"

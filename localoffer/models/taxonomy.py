@@ -10,6 +10,9 @@ from django.utils.text import slugify
 from localoffer.models.base import History, Tracked
 from localoffer.models.fields import Lines
 
+# Release 1's names for default terms that have since been renamed, by vocabulary and code.
+FORMER_NAMES = {("access", "step_free"): "Step-free way in", ("access", "bus_near"): "Bus stop near"}
+
 
 class Vocabulary(models.Model):
     """A list of terms. Its code is also the name of a search filter, such as need, topic or access."""

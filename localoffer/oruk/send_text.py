@@ -8,6 +8,7 @@ from datetime import date
 
 from localoffer.models import Answer, Season
 from localoffer.schedules.descriptions import join_with_and
+from signpost.dates import format_date
 
 SEASONS = {Season.TERM_TIME: "In term time only.", Season.SCHOOL_HOLIDAYS: "In the school holidays only."}
 
@@ -25,10 +26,20 @@ def describe_access(point: str, answer: str) -> str:
     return f"{point}: {Answer(answer).label.lower()}" if point else ""
 
 
+def describe_release_1_waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
+    """Return the waiting list text that a release 1 feed generates, so that the importer can strip it."""
+    known = f" (as of {format_date(as_of)})" if as_of else ""
+    if weeks:
+        start = {None: "Waiting", True: "List open: waiting", False: "Full: waiting"}[is_open]
+        return f"{start} about {weeks} week{'' if weeks == 1 else 's'}{known}"
+    return "" if is_open is None else f"{'Places now' if is_open else 'Full now'}{known}"
+
+
 def append_generated_text(own: str, generated: str) -> str:
     return "\n".join(filter(None, (own, generated)))
 
 
-def strip_generated_text(text: str, generated: str) -> str:
-    """Reverse `append_generated_text()`."""
+def strip_generated_text(text: str, *wordings: str) -> str:
+    """Reverse `append_generated_text()`, given each wording that the generated text might have."""
+    generated = next((wording for wording in wordings if wording and text.endswith(wording)), "")
     return text.removesuffix(generated).rstrip() if generated else text

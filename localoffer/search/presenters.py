@@ -28,16 +28,16 @@ from search.unmet_needs.summary import sign_summary, summarize_search
 # Facet headings, in the order of the filters column: the most important to families first.
 FACET_NAMES = {
     "need": "Need",
-    "topic": "What it is about",
+    "topic": "Topic",
     "day": "Day",
     "time": "Time of day",
     "season": "Term time or holidays",
     "cost": "Cost",
-    "access": "Access",
-    "kind": "Kind",
-    "referral": "How to get it",
+    "access": "Accessibility",
+    "kind": "Type",
+    "referral": "Referral",
     "diagnosis": "Diagnosis",
-    "delivery": "How it is given",
+    "delivery": "How you can use it",
     "language": "Language",
 }
 INITIALLY_OPEN_FACETS = 1

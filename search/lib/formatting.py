@@ -15,7 +15,7 @@ _NEGATION_AFFIXES = {
 }  # fmt: skip
 # Facets whose names are proper nouns and keep their capitals.
 _PROPER_NOUN_FACETS = frozenset({"day", "language"})
-# The text to strip from labels such as "A form to fill" and "Evening, from 5pm".
+# The text to strip from labels such as "An activity" and "Evening, from 5pm".
 _LABEL_EXTRAS = {"kind": re.compile(r"^An? "), "time": re.compile(r",.*")}
 # A word that can be lower-cased: not "ADHD" or "Down's syndrome".
 _COMMON = re.compile(r"[A-Z][a-z]+(?![\w'\u2019])")

@@ -86,3 +86,28 @@ def test_the_calendar_knows_term_holiday_and_bank_holiday() -> None:
 def test_default_page_urls() -> None:
     assert LocalOfferPage.objects.get().get_url_parts()[2] == "/local-offer/"
     assert GuideIndexPage.objects.get().get_url_parts()[2] == "/local-offer/guides/"
+
+
+def restore_release_1_term(code: str, name: str) -> Term:
+    Term.objects.filter(code=code).update(name=name, aliases=[])
+    Term.history.filter(code=code).update(name=name)
+    return Term.objects.get(code=code)
+
+
+def test_default_term_is_renamed_and_still_found_by_its_old_name() -> None:
+    restore_release_1_term("step_free", "Step-free way in")
+
+    set_up()
+
+    assert Term.objects.get(code="step_free").name == "Step-free access"
+    assert Terms().find("Step-free way in", ("access",)) == ("access", "step_free")
+
+
+def test_old_default_name_stays_if_an_editor_chose_it() -> None:
+    term = restore_release_1_term("bus_near", "Near a bus stop")
+    term.name = "Bus stop near"
+    term.save()
+
+    set_up()
+
+    assert Term.objects.get(code="bus_near").name == "Bus stop near"

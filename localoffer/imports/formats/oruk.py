@@ -33,7 +33,13 @@ from localoffer.models import (
     Status,
     Tier,
 )
-from localoffer.oruk.send_text import describe_access, describe_schedule, strip_generated_text
+from localoffer.models.taxonomy import FORMER_NAMES
+from localoffer.oruk.send_text import (
+    describe_access,
+    describe_release_1_waiting,
+    describe_schedule,
+    strip_generated_text,
+)
 
 # Fields found only on organisations, taxonomies and terms.
 NON_SERVICE_FIELDS = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
@@ -543,14 +549,14 @@ class _Mapper(Mapper):
             send.keep("point")
             point, implied_answer = access_point(description, self.terms)
             answer = answer or implied_answer
-        name = self.terms.public_names.get(("access", point or ""), "")
+        names = [known.get(("access", point or ""), "") for known in (self.terms.public_names, FORMER_NAMES)]
         values = {
             "oruk_id": self.part_id(row),
             "point": point or "",
             "answer": answer or Answer.NOT_ASKED.value,
             "description": description,
             "details": strip_generated_text(
-                row.text("details") or "", describe_access(name, answer or Answer.NOT_ASKED)
+                row.text("details") or "", *(describe_access(name, answer or Answer.NOT_ASKED) for name in names)
             ),
             "url": row.url("url") or "",
             "checked_on": send.day("checked_on"),
@@ -594,8 +600,10 @@ def _with_extension(phone: Values) -> str:
 
 def _strip_generated_wait(values: Values) -> Values:
     """Remove the text that a Signpost feed generates from `send.waiting` from `wait_time`."""
-    generated = format_waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
-    own = strip_generated_text(values.pop("wait_time", ""), generated)
+    waiting = [values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")]
+    own = strip_generated_text(
+        values.pop("wait_time", ""), format_waiting(*waiting), describe_release_1_waiting(*waiting)
+    )
     return values | ({"wait_time": own} if own else {})
 
 

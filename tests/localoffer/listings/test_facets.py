@@ -197,7 +197,7 @@ def test_card_text() -> None:
         "cost": "£2.50 to £6",
         "diagnosis": "You do not need a diagnosis",
         "outside": "Outside Coventry",
-        "waiting": "Full: waiting about 12 weeks (as of 3 November 2026)",
+        "waiting": "Full, with a wait of about 12 weeks (as of 3 November 2026)",
         "when": "Every Saturday, 10am to midday, in term time",
     }
 

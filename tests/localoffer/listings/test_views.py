@@ -107,7 +107,7 @@ def test_summary_shows_the_key_details(client):
     assert summary["What it costs"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
     assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
     assert summary["Where"] == "Quill Hall, CV6"
-    assert summary["How to get it"] == "Ask yourself, through school Ring us first."
+    assert summary["How to get it"] == "You can refer yourself, through school Ring us first."
     assert summary["Details confirmed"] == "Details confirmed by the provider (manager) 3 weeks ago"
     assert text(soup.h1) == "Sunbeams"
     assert "Run by Sunbeams CIC" in text(soup)
@@ -117,7 +117,7 @@ def test_unknown_details_are_labelled(client):
     shown = summary_rows(page(client, publish_listing()))
 
     assert shown["What it costs"] == "We do not know."
-    assert shown["Details confirmed"] == "Not confirmed by a person yet"
+    assert shown["Details confirmed"] == "We have not checked these details"
     assert "Contact" not in shown
 
 
@@ -306,7 +306,9 @@ def test_virtual_venue_details_are_shown_with_the_listing(client):
 def test_full_listing_shows_a_warning_and_interim_support(client):
     soup = page(client, publish_listing(**FULL))
 
-    assert "Full: waiting about 12 weeks (as of 3 November 2026)." in text(soup.select_one(".govuk-warning-text"))
+    assert "Full, with a wait of about 12 weeks (as of 3 November 2026)." in text(
+        soup.select_one(".govuk-warning-text")
+    )
     assert "Come to the open day." in text(soup)
 
 
@@ -610,3 +612,17 @@ def test_refuge_page_has_an_exit_button(client):
 
     assert page(client, refuge.get_absolute_url()).select(".govuk-exit-this-page")
     assert not page(client, club.get_absolute_url()).select(".govuk-exit-this-page")
+
+
+@pytest.mark.parametrize(
+    ("waiting", "generated"),
+    [({"open": True}, "Places now"), ({"open": True, "weeks": 14}, "List open: waiting about 14 weeks")],
+)
+def test_text_generated_by_a_release_1_feed_is_not_imported(waiting, generated):
+    ramp = {"id": key("ramp"), "details": "Side door.\nStep-free way in: yes", "send": {"point": "step_free", "answer": "yes"}}  # fmt: skip
+    hall = at("CV6 1AA", 52.428, -1.508, "Quill Hall", accessibility=[ramp])
+
+    publish_listing(wait_time=f"Ask Jo.\n{generated}", send={"waiting": waiting}, service_at_locations=[hall])
+
+    assert Service.objects.get().wait_time == "Ask Jo."
+    assert Location.objects.get().accessibility.get().details == "Side door."

@@ -152,7 +152,7 @@ def test_waiting_text_is_exported_and_stripped_on_import(client):
     full.save()
 
     data = get(client, f"/services/{full.pk}")
-    assert data["wait_time"] == "Ask Jo.\nFull: waiting about 12 weeks (as of 3 November 2026)"
+    assert data["wait_time"] == "Ask Jo.\nFull, with a wait of about 12 weeks (as of 3 November 2026)"
     assert read_listing(data, terms=Terms(source="us"), source="us").values["wait_time"] == "Ask Jo."
     data["wait_time"] = data["wait_time"].removeprefix("Ask Jo.\n")
     assert "wait_time" not in read_listing(data, terms=Terms(source="us"), source="us").values

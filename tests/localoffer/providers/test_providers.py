@@ -384,9 +384,9 @@ def test_price_label_does_not_repeat_the_payer() -> None:
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
     url = url_for("provider-places", swimming.slug)
     send(signed_in, url, act="space", weeks="")
-    assert "Places now (as of 24 November 2026)" in text(page(client, swimming.get_absolute_url()).main)
+    assert "Spaces available (as of 24 November 2026)" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="full", weeks="8")
-    assert "Full: waiting about 8 weeks (as of 24 November 2026)" in text(
+    assert "Full, with a wait of about 8 weeks (as of 24 November 2026)" in text(
         page(client, swimming.get_absolute_url()).main
     )
     assert "Write the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()

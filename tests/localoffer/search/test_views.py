@@ -463,7 +463,7 @@ def test_card_shows_key_details(client):
         "Free",
         "Ages 5 to 11",
         "CV6",
-        "Full: waiting about 12 weeks (as of 3 November 2026).",
+        "Full, with a wait of about 12 weeks (as of 3 November 2026).",
         "You do not need a diagnosis.",
         "A parent or carer stays.",
         "Details confirmed by the provider 3 weeks ago",
@@ -474,7 +474,7 @@ def test_card_shows_key_details(client):
 def test_unconfirmed_listing_is_labelled(client):
     soup = page(client, q="advice line")
 
-    assert "Not confirmed by a person yet" in text(soup.select_one(".card"))
+    assert "We have not checked these details" in text(soup.select_one(".card"))
 
 
 def test_closed_and_out_of_area_are_labelled(client):
@@ -493,7 +493,7 @@ def test_distance_is_shown_with_a_location(client):
 def test_location_filter_keeps_remote_services(client):
     soup = page(client, q="swimming", near="CV6 1AA", miles="1")
 
-    group = soup.find("h2", string="Reaches you anywhere")
+    group = soup.find("h2", string="Online, by phone or at home")
     assert text(group.find_next("p")) == "1 service that comes to you, or works by phone or online."
     assert text(group.find_next("ul")).startswith("Swimming advice line")
     assert "Swimming teachers" not in titles(soup)
@@ -520,7 +520,7 @@ def test_unlocated_venue_is_not_treated_as_remote(client):
 
     unplaced = soup.find("h2", string="We do not know how far these are").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess club"]
-    anywhere = soup.find("h2", string="Reaches you anywhere").find_next("ul")
+    anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess by phone"]
 
 
@@ -533,14 +533,14 @@ def test_listing_without_a_venue_is_remote_unless_in_person(client):
 
     soup = page(client, q="chess", near="CV6 1AA")
 
-    anywhere = soup.find("h2", string="Reaches you anywhere").find_next("ul")
+    anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess helpline"]
     unplaced = soup.find("h2", string="We do not know how far these are").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess mornings"]
 
 
 def test_no_remote_group_without_a_location(client):
-    assert page(client, q="swimming").find("h2", string="Reaches you anywhere") is None
+    assert page(client, q="swimming").find("h2", string="Online, by phone or at home") is None
 
 
 def test_partial_matches_have_their_own_heading(client):
@@ -662,8 +662,8 @@ def test_referral_facet_labels(client):
     import_services([a_service("Therapy", send={"referral": ["self", "gp"]})], source="more")
     search.indexing.actions.rebuild()
 
-    facet = page(client).find("summary", string="How to get it").parent
-    assert [text(choice.a) for choice in facet.select("li")] == ["Ask yourself", "Through a GP"]
+    facet = page(client).find("summary", string="Referral").parent
+    assert [text(choice.a) for choice in facet.select("li")] == ["You can refer yourself", "Through a GP"]
 
 
 def test_the_title_names_the_search_and_the_page(client):
@@ -918,7 +918,7 @@ def test_duplicate_with_a_venue_is_shown_on_top(client):
     [card] = shown.select("#results > ul.cards > li")
     assert card.select_one("h2 a, h3 a")["href"].startswith("/placed/")
     assert "and 1 more like this" in text(card.select_one("details summary"))
-    assert shown.find("h2", string="Reaches you anywhere") is None
+    assert shown.find("h2", string="Online, by phone or at home") is None
 
 
 def test_negated_and_range_parameters_are_shown_as_filters(client):

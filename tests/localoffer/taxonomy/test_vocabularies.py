@@ -357,7 +357,7 @@ def test_merged_access_point_keeps_its_facts(client: Client, sand: Term, merge_u
     assert {fact["send"]["point"] for fact in api_access_facts(client, listing)} == {"step_free"}
     assert {fact["description"] for fact in api_access_facts(client, listing)} == {"Ask at the kiosk", "A ramp"}
     again = a_beach("Rock pools", {"send": {"point": sand.code, "answer": "yes"}})
-    assert access_table(client, again)["Step-free way in"] == "Yes"
+    assert access_table(client, again)[Term.objects.get(code="step_free").name] == "Yes"
     waiting = f"access-{again.places.get().location_id.hex}-{sand.code}"
     assert read(load_listing(again.pk), waiting) == {"answer": "yes", "words": ""}
     restore(service=listing, at=before, by=merge_user)
@@ -373,7 +373,7 @@ def test_source_can_update_a_merged_access_point(client: Client, sand: Term, mer
 
     a_beach("Beach day", {"send": {"point": sand.code, "answer": "no"}})
 
-    assert access_table(client, listing)["Step-free way in"] == "No"
+    assert access_table(client, listing)[Term.objects.get(code="step_free").name] == "No"
 
 
 @pytest.mark.slow
@@ -385,7 +385,7 @@ def test_import_undo_resolves_merged_access_point(client: Client, sand: Term, me
 
     undo_import(plan=ImportPlan.objects.latest("pk"), by=merge_user)
 
-    assert access_table(client, listing)["Step-free way in"] == "Yes"
+    assert access_table(client, listing)[Term.objects.get(code="step_free").name] == "Yes"
 
 
 def test_migration_converts_access_codes_to_terms(council: None) -> None:

@@ -73,7 +73,7 @@ def test_default_is_next_seven_days_in_order(client: Client) -> None:
     assert [text(each) for each in soup.select(".session")] == [
         "9am to 10am Chess Chess hall, CV6",
         "10am to midday Friday club Friday club hall, CV6",
-        "10am to midday Saturday swimming Quill Pool, CV6 | Ages 5 to 11 | Free | Full now",
+        "10am to midday Saturday swimming Quill Pool, CV6 | Ages 5 to 11 | Free | Currently full",
     ]
     assert [text(each) for each in soup.select("h3.govuk-heading-m")] == ["Friday 27 November", "Saturday 28 November"]
     assert text(soup.select_one("[aria-current=page].chip")) == "Next 7 days"
