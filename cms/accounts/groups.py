@@ -41,6 +41,7 @@ ROLES = (
             "search.synonymgroup": (*EDIT, "delete"),
             "search.practicequestion": (*EDIT, "delete"),
             "search.unmetneed": VIEW,
+            "simple_translation": ("submit",),
         },
         without=("localoffer.webhook", "localoffer.webhookmessage"),
         pages={"home": PUBLISH},
@@ -75,6 +76,7 @@ ROLES = (
         {
             "cms": (*EDIT, "delete"),
             "wagtailcore": VIEW,
+            "wagtailcore.locale": (*EDIT, "delete"),
             "localoffer.reviewrule": EDIT,
             "localoffer.webhook": (*EDIT, "delete"),
             "localoffer.webhookmessage": VIEW,

@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 
 MEDIA = ("images", "documents", "snippets", "forms")
-ADVANCED_SETTINGS = ("sites", "collections", "workflows", "workflow-tasks")
+ADVANCED_SETTINGS = ("sites", "locales", "collections", "workflows", "workflow-tasks")
 
 
 def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:

@@ -83,12 +83,29 @@ class StandardPage(OrdinaryPageMixin, Page):
         default=False,
         help_text="For pages about danger or abuse. Also adds an “Exit this page” button.",
     )
+    version_of = models.ForeignKey(
+        "governance.Document",
+        verbose_name="document",
+        null=True,
+        blank=True,
+        on_delete=models.PROTECT,
+        related_name="+",
+        help_text="This page is labelled as not the approved text. It links to the document, which links back.",
+    )
+    is_easy_read = models.BooleanField(
+        "easy read version", default=False, help_text="Leave unticked if this page is a translation of the document."
+    )
 
     content_panels = [
         *Page.content_panels,
         FieldPanel("introduction"),
         FieldPanel("body"),
         MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the body"),
+        MultiFieldPanel(
+            [FieldPanel("version_of"), FieldPanel("is_easy_read")],
+            heading="Translation or easy read version of a strategy or plan",
+            classname="collapsed",
+        ),
     ]
 
     class Meta:
