@@ -28,6 +28,7 @@ def test_edit_and_confirm_listing_by_keyboard(editor: Page) -> None:
     choose(editor.get_by_label("Overdue for a check"))
     expect(editor.get_by_text("There is 1 match")).to_be_visible()
     editor.keyboard.press("Escape")
+    editor.wait_for_load_state("networkidle")  # The list is replaced each time a filter changes.
     overdue = editor.locator("table.listing tbody .title a").first
     name = overdue.inner_text()
 

@@ -189,7 +189,7 @@ def test_form_rejects_missing_or_unsupported_file(editor: Client, source: Source
 def test_import_without_changes_leaves_no_plan(editor: Client, source: Source) -> None:
     import_services([], source="Avonford")
 
-    page = upload(editor, source, "clubs.ndjson", "\n")
+    page = upload(editor, source, "clubs.json", "[]")
 
     assert "No changes found" in page.content.decode()
     assert not ImportPlan.objects.exists()

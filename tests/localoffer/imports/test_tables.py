@@ -406,7 +406,7 @@ def test_version_1_service_is_imported(directory: None) -> None:
     assert service.eligibility_description == "With a referral"
     assert list(service.schedules.order_by("opens_at").values_list("freq", "byday", "description")) == [
         ("WEEKLY", "SA", ""),
-        ("", "", "DAILY"),
+        ("WEEKLY", "MO,TU,WE,TH,FR,SA,SU", ""),
     ]
     assert [link.term.code for link in service.terms.all()] == ["autism"]
     assert service.languages.get().name == "Polish"
