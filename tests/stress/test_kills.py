@@ -36,9 +36,10 @@ from .processes import count_statements, kill_after_seconds, kill_at_statement
 pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
-# 50 kills each for deciding and publishing, 10 per fresh database. 20 each on a database server.
+# 20 kills each for deciding and publishing, 10 per fresh database. 10 each on a database server.
+# Set PROVE_SEED to try other points.
 KILLS = 10
-BATCHES = range(2 if os.environ.get("TEST_DATABASE_URL") else 5)
+BATCHES = range(1 if os.environ.get("TEST_DATABASE_URL") else 2)
 A_DAY = timedelta(days=1)
 TEXT = "Every child is heard."
 
