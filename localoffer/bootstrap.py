@@ -12,13 +12,17 @@ from localoffer.models import (
     ChangeRule,
     ConsultedGroup,
     CoverageRow,
+    GlossaryEntry,
+    GlossaryPage,
     GuideIndexPage,
     Kind,
     LocalOfferPage,
     ReviewRule,
     SchoolTerm,
     Term,
+    TopicIndexPage,
     Vocabulary,
+    YoungPeoplePage,
 )
 from localoffer.models.schedules import TO_CONFIRM
 from localoffer.models.taxonomy import FORMER_NAMES
@@ -109,7 +113,7 @@ def set_up_change_rules() -> None:
 
 
 def set_up_pages() -> None:
-    """Create the Local Offer page and the guide index, once the site has a home page."""
+    """Create the Local Offer page and its sections, once the site has a home page."""
     site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
     if site is None or site.root_page.depth < 2:
         return
@@ -131,6 +135,32 @@ def set_up_pages() -> None:
             introduction="Money, rights and how things work, step by step.",
         ),
     )
+    _set_up_browse_pages(offer)
+
+
+def _set_up_browse_pages(offer: Page) -> None:
+    """Create the topic index, the page for young people and the glossary. Renamed pages are recognised by type."""
+    if not TopicIndexPage.objects.exists():
+        introduction = "Choose a topic to find out where to start and who can help."
+        _get_or_create_child(offer, TopicIndexPage(title="Topics", slug="topics", introduction=introduction))
+    if not YoungPeoplePage.objects.exists():
+        young_people = YoungPeoplePage(
+            title="For young people",
+            slug="young-people",
+            summary="Help with college, work, money, friends and having your say, up to age 25.",
+            body=(DATA / "young_people.md").read_text(encoding="utf-8"),
+            topic=Term.everything.of("topic").filter(code="preparing-for-adulthood-and-work").first(),
+        )
+        _get_or_create_child(offer, young_people)
+    if not GlossaryPage.objects.exists():
+        glossary = GlossaryPage(
+            title="A to Z of SEND terms",
+            slug="glossary",
+            introduction="What the words and abbreviations used about special educational needs and disabilities "
+            "(SEND) mean.",
+            entries=[GlossaryEntry(**row) for row in _read_csv("glossary.csv")],
+        )
+        _get_or_create_child(offer, glossary)
 
 
 def _get_or_create_child(parent: Page, page: Page) -> Page:

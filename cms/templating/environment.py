@@ -21,6 +21,7 @@ from governance.files import snapshot_html
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
+from localoffer.topics import selectors as topic_selectors
 from signpost.blocks import contents
 
 CACHE_KEY = "cms.site-settings"
@@ -76,6 +77,9 @@ def environment(**options: Any) -> Environment:
         "my_list": _context_my_list,
         "browse_links": browse.get_browse_links,
         "guides_by_topic": browse.group_guides_by_topic,
+        "topic_content": topic_selectors.get_topic_content,
+        "topic_pages": topic_selectors.get_topic_pages,
+        "section_links": topic_selectors.get_section_links,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,

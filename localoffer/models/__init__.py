@@ -1,5 +1,7 @@
 """Models for the directory, based on Open Referral UK 3.0, and for its pages."""
 
+from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
+from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (
     Choice,
@@ -121,12 +123,16 @@ __all__ = [
     "Duty",
     "Flag",
     "Frequency",
+    "GlossaryEntry",
+    "GlossaryPage",
     "Ground",
     "GuideIndexPage",
     "GuideKind",
     "GuidePage",
     "GuideTerm",
     "ImportPlan",
+    "KeyGuide",
+    "KeyService",
     "Kind",
     "Language",
     "ListingChange",
@@ -183,10 +189,13 @@ __all__ = [
     "TermMerge",
     "Theme",
     "Tier",
+    "TopicIndexPage",
+    "TopicPage",
     "Trust",
     "Vocabulary",
     "Way",
     "WebLink",
     "Webhook",
     "WebhookMessage",
+    "YoungPeoplePage",
 ]

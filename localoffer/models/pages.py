@@ -28,7 +28,12 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
 
     template = "localoffer/search/landing_page.html"
     max_count_per_parent = 1
-    subpage_types = ["localoffer.GuideIndexPage"]
+    subpage_types = [
+        "localoffer.GuideIndexPage",
+        "localoffer.TopicIndexPage",
+        "localoffer.YoungPeoplePage",
+        "localoffer.GlossaryPage",
+    ]
 
     introduction = models.TextField(blank=True)
 

@@ -1,0 +1,1 @@
+"""Pages for browsing: topics, the page for young people and the glossary."""

@@ -1,0 +1,103 @@
+"""Topic pages, their index, and the page for young people."""
+
+from django import forms
+from django.db import models
+from modelcluster.fields import ParentalKey
+from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
+from wagtail.models import Orderable, Page
+
+from localoffer.models.fields import MarkdownContentField
+from localoffer.models.pages import GuidePage
+from localoffer.models.services import Service
+from localoffer.models.taxonomy import Term
+
+
+class TopicIndexPage(Page):
+    """The parent page of all topic pages."""
+
+    template = "localoffer/topics/index.html"
+    max_count_per_parent = 1
+    parent_page_types = ["localoffer.LocalOfferPage"]
+    subpage_types = ["localoffer.TopicPage"]
+
+    introduction = models.TextField(blank=True)
+
+    content_panels = [*Page.content_panels, FieldPanel("introduction")]
+
+    class Meta:
+        verbose_name = "topics"
+
+
+class TopicPage(Page):
+    """An introduction to a subject, the guides and services that an editor chose, then the rest from search."""
+
+    template = "localoffer/topics/topic.html"
+    parent_page_types = ["localoffer.TopicIndexPage"]
+    subpage_types: list[str] = []
+
+    summary = models.CharField(max_length=200, help_text="One short sentence. Shown under the title and in links.")
+    body = MarkdownContentField(blank=True)
+    topic = models.ForeignKey(
+        Term,
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        limit_choices_to={"vocabulary__code": "topic", "merged_into": None},
+    )
+    need = models.ForeignKey(
+        Term,
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        limit_choices_to={"vocabulary__code": "need", "merged_into": None},
+    )
+    search_words = models.CharField(
+        max_length=100, blank=True, help_text="For a subject that has no category, such as “EHC plan”."
+    )
+
+    content_panels = [
+        *Page.content_panels,
+        FieldPanel("summary"),
+        FieldPanel("body", heading="Introduction"),
+        InlinePanel("key_guides", heading="Key guides", label="guide"),
+        InlinePanel("key_services", heading="Key services", label="service"),
+        MultiFieldPanel(
+            [
+                FieldPanel("topic", widget=forms.Select),
+                FieldPanel("need", widget=forms.Select),
+                FieldPanel("search_words"),
+            ],
+            heading="Other guides and services",
+            help_text="The page also lists everything that matches all the fields you fill in here.",
+        ),
+    ]
+
+    class Meta:
+        verbose_name = "topic page"
+
+
+class YoungPeoplePage(TopicPage):
+    """A topic page that speaks to young people instead of their parents."""
+
+    template = "localoffer/topics/young_people.html"
+    max_count_per_parent = 1
+    parent_page_types = ["localoffer.LocalOfferPage"]
+
+    class Meta:
+        verbose_name = "page for young people"
+
+
+class KeyGuide(Orderable):
+    page = ParentalKey(TopicPage, on_delete=models.CASCADE, related_name="key_guides")
+    guide = models.ForeignKey(GuidePage, on_delete=models.CASCADE, related_name="+")
+
+    panels = [FieldPanel("guide")]
+
+
+class KeyService(Orderable):
+    page = ParentalKey(TopicPage, on_delete=models.CASCADE, related_name="key_services")
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
+
+    panels = [FieldPanel("service", help_text="Shown only while the listing is public.")]
