@@ -3,7 +3,9 @@
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
-from localoffer.lib.formatting import format_age_range, format_price, format_time, format_waiting
+from django.template.defaultfilters import pluralize
+
+from localoffer.lib.formatting import format_age_range, format_price, format_time
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
@@ -16,6 +18,9 @@ from signpost.dates import format_weekday_day_month
 MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
 CANCELLED_SHOWN = 2
+WEEKS_IN_YEAR = 52
+MAX_WAIT_IN_WEEKS = 8
+MAX_WAIT_IN_MONTHS = 23
 CARERS = {
     Carer.FREE: "A carer comes free",
     Carer.MUST_STAY: "A parent or carer stays",
@@ -23,14 +28,14 @@ CARERS = {
     Carer.PAYS: "A carer pays too",
 }
 DIAGNOSES = {
-    Diagnosis.NOT_NEEDED: "You do not need a diagnosis",
-    Diagnosis.WAITING_IS_ENOUGH: "You can come while you wait for a diagnosis",
-    Diagnosis.NEEDED: "You need a diagnosis",
+    Diagnosis.NOT_NEEDED: "No diagnosis needed",
+    Diagnosis.WAITING_IS_ENOUGH: "Open to people waiting for a diagnosis",
+    Diagnosis.NEEDED: "Diagnosis needed",
 }
 
 # For an in-person service whose location is unknown.
 DISTANCE_UNKNOWN = "Distance not known"
-FLAGGED_WARNING = "Something here may be wrong now. Call first"
+FLAGGED_WARNING = "These details may be out of date. Call first"
 SCHOOL_DATES = "School dates may differ. Call first"
 
 
@@ -41,7 +46,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
-        "waiting": format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
+        "waiting": format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
         "carer": CARERS.get(Carer(service.carer), ""),
         "diagnosis": DIAGNOSES.get(Diagnosis(service.diagnosis), ""),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
@@ -86,6 +91,28 @@ def format_cost(service: Service, on: date) -> str:
     if amounts:
         return f"{format_price(amounts[0])} to {format_price(amounts[-1])}"
     return service.fees if 0 < len(service.fees) <= 60 else ""
+
+
+def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
+    """Return "Waiting list: about 2 years (November 2026)", "Spaces available", or "" if unknown."""
+    if weeks:
+        text = f"{'Full, with a wait of' if is_open is False else 'Waiting list:'} about {_format_weeks(weeks)}"
+    elif is_open is None:
+        return ""
+    else:
+        text = "Spaces available" if is_open else "Currently full"
+    return f"{text} ({as_of:%B %Y})" if as_of else text
+
+
+def _format_weeks(weeks: int) -> str:
+    """Round a wait to the unit that people would use: "6 weeks", "3 months", "2 and a half years"."""
+    if weeks <= MAX_WAIT_IN_WEEKS:
+        return f"{weeks} week{pluralize(weeks)}"
+    months = round(weeks * 12 / WEEKS_IN_YEAR)
+    if months <= MAX_WAIT_IN_MONTHS:
+        return "1 year" if months == 12 else f"{months} months"
+    years, half = divmod(round(months / 6), 2)
+    return f"{years}{' and a half' if half else ''} years"
 
 
 def format_times(timetable: Collection[Schedule], on: date) -> str:
@@ -135,8 +162,8 @@ def format_outside_area(service: Service) -> str:
 
 def format_venue_count(service: Service) -> str:
     """Return the text shown beside the venue name when there are several venues."""
-    count = len(service.places.all())
-    return f"one of {count} places" if count > 1 else ""
+    others = len(service.places.all()) - 1
+    return f"and {others} other venue{pluralize(others)}" if others > 0 else ""
 
 
 def format_contact(service: Service, places: Iterable[ServiceAtLocation]) -> str:
@@ -148,7 +175,7 @@ def format_contact(service: Service, places: Iterable[ServiceAtLocation]) -> str
     ]
     options = [option for option in map(_format_phone, numbers) if option]
     addresses = [row.email for part in parts for row in part.contacts.all() if row.email] + [service.email]
-    return next(iter(options + [f"E-mail {address}" for address in addresses if address]), "")
+    return next(iter(options + [f"Email {address}" for address in addresses if address]), "")
 
 
 def _format_phone(part: Phone | Contact) -> str:

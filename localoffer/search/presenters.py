@@ -17,7 +17,7 @@ from search import registry
 from search.crisis.detection import Urgent
 from search.lib import dates
 from search.parser import Part
-from search.pipeline.explanations import lacks_words, reasons, unmatched_filters
+from search.pipeline.explanations import lacks_words, unmatched_filters
 from search.pipeline.more_like_this import find_related
 from search.pipeline.parameters import HELP_NOW, MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.relaxations import Relaxation, relaxations
@@ -41,6 +41,7 @@ FACET_NAMES = {
     "language": "Language",
 }
 INITIALLY_OPEN_FACETS = 1
+SESSION_KINDS = ("activity", "event", "support_group")
 MAX_HEADING_WORDS = 9
 MAX_PROMINENT_RELAXATIONS = 2
 DISTANCES = (1, 2, 3, 5, 10, 20)
@@ -51,10 +52,10 @@ Terms = Mapping[str, Mapping[str, registry.Term]]
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """A facet value. Its link toggles the filter."""
+    """A facet value. It is shown as a checkbox."""
 
     text: str
-    href: str
+    code: str
     count: int | None
     selected: bool
     is_child: bool = False  # a child of the preceding choice
@@ -86,7 +87,6 @@ class Card:
     hit: Hit
     kind_name: str
     freshness: Freshness
-    why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
     lacks_words: bool = False
     is_public_holiday: bool = False  # the next session is on a public holiday
@@ -96,6 +96,11 @@ class Card:
     @property
     def can_be_confirmed(self) -> bool:
         return self.hit.kind not in INFORMATION_KINDS
+
+    @property
+    def has_sessions(self) -> bool:
+        """Whether its schedule lists sessions to go to, as opposed to opening hours."""
+        return self.hit.kind in SESSION_KINDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,6 +143,12 @@ class Results:
     guides: tuple[Hit, ...]  # with no results: guides about the query, or the common ones
     question: QueryString
 
+    @property
+    def filter_form_fields(self) -> tuple[tuple[str, str], ...]:
+        """The hidden fields of the filter form: every parameter that is not one of its checkboxes."""
+        checkboxes = {(facet.name, choice.code) for facet in self.facets for choice in facet.choices}
+        return tuple(parameter for parameter in self.question.hidden("page") if parameter not in checkboxes)
+
 
 def build_results(asked: SearchParameters, answer: SearchResponse, *, today: date, calendar: SchoolCalendar) -> Results:
     """Return the results page for a parsed query and its search result."""
@@ -145,9 +156,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
     review_rules = load_rules()
     cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits]
-    support = tuple(
-        replace(card, why=(), lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids
-    )
+    support = tuple(replace(card, lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids)
     cards = [card for card in cards if card.hit.id not in answer.support_ids]
     # After the first partial match, the ranking mixes results that only pass the filters with text matches.
     full_match_ids = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
@@ -181,7 +190,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         chosen_count=sum(len(codes) for codes in request.filters.values())
         + (request.age is not None)
         + len(asked.demanded),
-        facets=_facets(query_string, answer, terms),
+        facets=_facets(answer, terms),
         support=support,
         cards=tuple(card for card in grouped if card.hit.id in full_match_ids and not _lacks_distance(card, answer)),
         anywhere=anywhere,
@@ -208,7 +217,6 @@ def _build_card(
         hit,
         _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
-        why=reasons(hit, asked) if asked.query else (),
         lacks=unmatched_filters(hit, asked),
         lacks_words=lacks_words(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
@@ -320,12 +328,12 @@ def _active_filters(query_string: QueryString, asked: SearchParameters, terms: T
     return tuple(links)
 
 
-def _facets(query_string: QueryString, answer: SearchResponse, terms: Terms) -> tuple[Facet, ...]:
+def _facets(answer: SearchResponse, terms: Terms) -> tuple[Facet, ...]:
     facets = [
         Facet(
             name,
             title,
-            tuple(_choices(query_string, answer, name, terms)),
+            tuple(_choices(answer, name, terms)),
             is_open=position < INITIALLY_OPEN_FACETS or name in answer.request.filters,
         )
         for position, (name, title) in enumerate(FACET_NAMES.items())
@@ -333,7 +341,7 @@ def _facets(query_string: QueryString, answer: SearchResponse, terms: Terms) -> 
     return tuple(facet for facet in facets if facet.choices)
 
 
-def _choices(query_string: QueryString, answer: SearchResponse, facet: str, terms: Terms) -> Iterable[Choice]:
+def _choices(answer: SearchResponse, facet: str, terms: Terms) -> Iterable[Choice]:
     """Yield the facet's choices that have results or are selected, in vocabulary order."""
     counts = {item.value: item.count for item in answer.result.facets.get(facet, ())}
     chosen = answer.request.filters.get(facet, ())
@@ -343,7 +351,7 @@ def _choices(query_string: QueryString, answer: SearchResponse, facet: str, term
         term = terms[facet].get(code)
         yield Choice(
             text=_term_name(terms, facet, code),
-            href=(query_string.without(facet, code) if code in chosen else query_string.with_value(facet, code)).href,
+            code=code,
             count=counts.get(code, 0),
             selected=code in chosen,
             is_child=bool(term and term.parent),

@@ -38,10 +38,12 @@ def test_a_parent_with_a_phone_searches_filters_and_finds_the_number(live_demons
 
     phone.get_by_role("link", name=re.compile("^Filters")).click()
     expect(phone.locator("#filters")).to_be_visible()
-    phone.locator("#filters").get_by_role("link", name="Physical disability").click()
+    phone.locator("#filters").get_by_role("checkbox", name="Physical disability").check()
+    expect(phone.locator(".results-chosen")).to_contain_text("Physical disability")
+    phone.get_by_role("button", name="Apply filters").click()
 
     expect(phone.locator("#filters")).to_be_hidden()
-    expect(phone.locator(".results-chosen")).to_contain_text("Physical disability")
+    expect(phone.locator("#results-summary")).to_be_focused()
     expect(phone.get_by_role("link", name=re.compile("^Filters"))).to_contain_text("(1")
 
     phone.get_by_role("link", name="Quiet swim with hoist and pool lift").click()
@@ -66,7 +68,7 @@ def test_search_and_filter_by_keyboard(live_demonstration, desktop):
     press_tab_until(desktop, "Cost")
     desktop.keyboard.press("Enter")
     press_tab_until(desktop, "Under £5")
-    desktop.keyboard.press("Enter")
+    desktop.keyboard.press("Space")
     expect(desktop.locator(".results-chosen")).to_contain_text("Under £5")
 
     press_tab_until(desktop, "Quiet swim with hoist and pool lift")
@@ -92,19 +94,38 @@ def test_filters_work_without_javascript(live_demonstration, open_page, size):
     if size == "phone":
         page.get_by_role("link", name=re.compile("^Filters")).click()
 
-    page.locator("#filters summary", has_text="Kind").click()
-    page.locator("#filters").get_by_role("link", name="Activity").click()
+    page.locator("#filters summary", has_text="Type").click()
+    page.locator("#filters").get_by_role("checkbox", name="Activity").check()
+    follow(page.get_by_role("button", name="Apply filters"))
 
     expect(page.locator(".results-chosen")).to_contain_text("Activity")
-    assert set(page.locator(".card__tags").all_inner_texts()) == {"Activity"}
+    assert {tags.strip() for tags in page.locator(".card__tags").all_inner_texts()} == {"Activity"}
 
 
-def test_results_begin_on_a_phones_first_screen(live_demonstration, phone):
-    phone.goto(live_demonstration + "/local-offer/search/?q=swimming")
+@pytest.mark.parametrize("query", ["q=swimming", "q=autism+assessment", "need=autism&age=7&near=CV6+1AA&miles=3"])
+def test_results_start_near_the_top_and_cards_are_short(live_demonstration, phone, query):
+    phone.goto(f"{live_demonstration}/local-offer/search/?{query}")
 
-    box = phone.locator(".card h2").first.bounding_box()
-    assert box is not None
-    assert box["y"] + box["height"] < 740
+    cards = [card.bounding_box() for card in phone.locator(".card:visible").all()]
+    assert cards[0]["y"] - phone.locator(".site-phase").bounding_box()["height"] <= 400
+    assert max(card["height"] for card in cards) <= 300
+
+
+def test_filters_update_the_results_in_place(live_demonstration, desktop):
+    desktop.goto(live_demonstration + "/local-offer/search/?q=swimming")
+    desktop.evaluate("window.isSamePage = true")
+    desktop.locator("#filters summary", has_text="Type").click()
+    checkbox = desktop.get_by_role("checkbox", name="Activity")
+    count = desktop.locator("label[for=filter-kind-activity] .facet__count").text_content()
+
+    checkbox.check()
+
+    expect(desktop.locator("#results-status")).to_contain_text(count)
+    expect(desktop.locator(".results-chosen")).to_contain_text("Activity")
+    expect(desktop.locator("form[role=search] [name=kind]")).to_have_value("activity")
+    expect(checkbox).to_be_focused()
+    assert desktop.url.endswith("?q=swimming&kind=activity")
+    assert desktop.evaluate("window.isSamePage")
 
 
 def test_place_and_age_filters_work_on_a_phone(live_demonstration, phone):

@@ -195,9 +195,9 @@ def test_card_text() -> None:
         "carer": "A parent or carer stays",
         "confirmed_by": "the provider",
         "cost": "£2.50 to £6",
-        "diagnosis": "You do not need a diagnosis",
+        "diagnosis": "No diagnosis needed",
         "outside": "Outside Coventry",
-        "waiting": "Full, with a wait of about 12 weeks (as of 3 November 2026)",
+        "waiting": "Full, with a wait of about 3 months (November 2026)",
         "when": "Every Saturday, 10am to midday, in term time",
     }
 

@@ -80,7 +80,7 @@ def test_empty_results_link_to_the_feed(client):
     soup = page(client, q="swimming", need="deafness", day="monday")
     assert soup.find("h2", string="Nothing fits all of that. You could try:")
 
-    following = soup.find("a", string="Follow this search")["href"]
+    following = soup.find("a", string="Subscribe to feed")["href"]
 
     assert titles(ElementTree.fromstring(client.get(following).content)) == []
 

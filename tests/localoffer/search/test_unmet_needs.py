@@ -32,7 +32,7 @@ def test_button_counts_the_parsed_filters(client):
 
     assert text(form.button) == "I could not find what I needed"
     assert set(fields) == {"seal"}
-    assert "Thank you. We have counted this" in text(back.select_one("#could-not-find [role=status]"))
+    assert "Thank you. Your feedback helps" in text(back.select_one("#could-not-find [role=status]"))
     assert back.select_one("#could-not-find form") is None
     assert back.select_one("#q")["value"] == "trampolining for girl 9 with autism on saturday near CV6 1AA"
     rows = set(UnmetNeed.objects.values_list("facet", "code", "area", "age_band", "times"))
@@ -75,7 +75,7 @@ def test_rate_limited_submission_is_explained(client, monkeypatch):
     _, _, response = tap(client, q="swimming for autism")
 
     status = page(client, response["Location"].partition("#")[0]).select_one("#could-not-find [role=status]")
-    assert "We could not count that" in text(status)
+    assert "We could not record your feedback" in text(status)
     assert UnmetNeed.objects.get(facet="").times == 1
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qs, urlencode, urlsplit
 
 import jsonschema
 import pytest
@@ -10,7 +10,7 @@ import pytest
 import search.bootstrap
 import search.indexing.actions
 from localoffer.imports.actions.run import import_services
-from localoffer.models import Schedule
+from localoffer.models import Schedule, Service
 from search.backends import engine
 from search.documents import DocumentPlace, Point, SearchDocument
 from search.lib import dates
@@ -138,14 +138,16 @@ def test_card_with_several_venues_describes_one(client):
     for place, day, number in ((near, "FR", "01632 960301"), (far, "WE", "01632 960302")):
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
         place["phones"] = [{"id": key(number), "number": number}]
-    import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
+    import_services([a_service("Yoga", send={"kind": "activity"}, service_at_locations=[near, far])], source="yoga")
     search.indexing.actions.rebuild()
 
     from_home = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
     from_nowhere = text(page(client, q="yoga").select_one(".card"))
 
-    assert "Next: Friday 27 November, 10am less than 0.1 miles, CV6, one of 2 places" in from_home
-    assert "Next: Wednesday 25 November, 10am CV1, one of 2 places" in from_nowhere
+    assert "Next: Friday 27 November, 10am" in from_home
+    assert "less than 0.1 miles, CV6 and 1 other venue" in from_home
+    assert "Next: Wednesday 25 November, 10am" in from_nowhere
+    assert "CV1 and 1 other venue" in from_nowhere
     assert ("01632 960301" in from_home, "01632 960302" in from_nowhere) == (True, True)
 
 
@@ -153,12 +155,13 @@ def test_venue_without_dates_shows_its_own_days(client):
     near, far = at("CV6 1AA", 52.428, -1.508, "Near hall"), at("CV1 5LP", 52.35, -1.505, "Far hall")
     near["schedules"] = [{"id": key("no time"), "freq": "WEEKLY", "byday": "MO"}]
     far["schedules"] = [{"id": key("with time"), "freq": "WEEKLY", "byday": "WE", "opens_at": "10:00"}]
-    import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
+    import_services([a_service("Yoga", send={"kind": "activity"}, service_at_locations=[near, far])], source="yoga")
     search.indexing.actions.rebuild()
 
     card = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
 
-    assert "Every Monday less than 0.1 miles, CV6" in card
+    assert "Every Monday" in card
+    assert "less than 0.1 miles, CV6" in card
     assert "Wednesday" not in card
 
 
@@ -166,7 +169,7 @@ def test_card_shows_cancelled_dates_for_its_venue(client):
     near, far = at("CV6 1AA", 52.428, -1.508, "Near hall"), at("CV1 5LP", 52.35, -1.505, "Far hall")
     for place, day in ((near, "FR"), (far, "WE")):
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
-    import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
+    import_services([a_service("Yoga", send={"kind": "activity"}, service_at_locations=[near, far])], source="yoga")
     Schedule.objects.filter(byday="FR").update(except_dates=["2026-11-20", "2026-11-27", "2026-12-04", "2026-12-11"])
     search.indexing.actions.rebuild()
 
@@ -231,7 +234,9 @@ def test_nearest_activity_ranks_first_regardless_of_title(client):
 
 def test_session_under_way_shows_its_times(client, monkeypatch):
     times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
-    import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")
+    import_services(
+        [a_service("Yoga", send={"kind": "activity"}, schedules=[{"id": key("tuesdays")} | times])], source="yoga"
+    )
     search.indexing.actions.rebuild()
     noon = dates.now().replace(hour=12)
     monkeypatch.setattr(dates, "now", lambda: noon)
@@ -273,7 +278,9 @@ def test_partial_matches_are_labelled(client):
 
 def test_next_date_on_a_public_holiday_has_a_warning(client):
     times = {"freq": "WEEKLY", "byday": "FR", "opens_at": "10:00", "valid_from": "2026-12-25"}
-    import_services([a_service("Yoga", schedules=[{"id": key("fridays")} | times])], source="yoga")
+    import_services(
+        [a_service("Yoga", send={"kind": "activity"}, schedules=[{"id": key("fridays")} | times])], source="yoga"
+    )
     search.indexing.actions.rebuild()
 
     card = text(page(client, q="yoga").select_one(".card"))
@@ -429,19 +436,34 @@ def parsed_filter_text(soup):
     return " ".join(text(chip) for chip in soup.select("[aria-labelledby=understood] .chip"))
 
 
-def test_match_in_the_body_is_explained(client):
-    import_services([a_service("Minibus", description="Door to door.", fees="Half price to the zoo.")], source="bus")
+@pytest.mark.parametrize(
+    ("kind", "lead", "has_hours"),
+    [
+        ("service", "Waiting list: about 2 years", True),
+        ("helpline", "Call 01632 960301", True),
+        ("activity", "Next: Monday 30 November, 9am", False),
+    ],
+)
+def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead, has_hours):
+    hours = {"id": key("mondays"), "freq": "WEEKLY", "byday": "MO", "opens_at": "09:00", "closes_at": "17:00"}
+    listing = a_service("Yoga", send={"kind": kind}, schedules=[hours], phones=[{"number": "01632 960301"}])
+    import_services([listing], source="yoga")
+    Service.objects.filter(name="Yoga").update(waiting_open=True, waiting_weeks=104, waiting_as_of="2026-11-03")
     search.indexing.actions.rebuild()
 
-    assert "Why it is here: mentions zoo" in text(page(client, q="zoo").select_one(".card"))
+    card = page(client, q="yoga").select_one(".card")
+
+    assert text(card.select_one(".card__lead strong")) == lead
+    assert ("Open: Every Monday, 9am to 5pm" in text(card)) == has_hours
+    assert bool(card.select("a[href^='tel:']")) == (kind == "helpline")
 
 
-def test_card_explains_matches_and_mismatches(client):
+def test_card_says_what_does_not_match(client):
     soup = page(client, q="swimming on saturday")
 
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
-    assert "Why it is here: swimming, Saturday" in cards["Saturday swimming"]
-    assert "It may not fit. You asked for: Saturday" in cards["Swimming teachers"]
+    assert "Does not match" not in cards["Saturday swimming"]
+    assert "Does not match: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
@@ -463,10 +485,9 @@ def test_card_shows_key_details(client):
         "Free",
         "Ages 5 to 11",
         "CV6",
-        "Full, with a wait of about 12 weeks (as of 3 November 2026).",
-        "You do not need a diagnosis.",
-        "A parent or carer stays.",
-        "Details confirmed by the provider 3 weeks ago",
+        "Full, with a wait of about 3 months (November 2026)",
+        "No diagnosis needed",
+        "Confirmed by the provider 3 weeks ago",
     ):
         assert expected in content
 
@@ -518,7 +539,7 @@ def test_unlocated_venue_is_not_treated_as_remote(client):
 
     soup = page(client, q="chess", near="CV6 1AA", miles="3")
 
-    unplaced = soup.find("h2", string="We do not know how far these are").find_next("ul")
+    unplaced = soup.find("h2", string="Distance not known").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess club"]
     anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess by phone"]
@@ -535,7 +556,7 @@ def test_listing_without_a_venue_is_remote_unless_in_person(client):
 
     anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess helpline"]
-    unplaced = soup.find("h2", string="We do not know how far these are").find_next("ul")
+    unplaced = soup.find("h2", string="Distance not known").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess mornings"]
 
 
@@ -601,17 +622,25 @@ def test_age_filter(client):
     assert "Saturday swimming" not in titles(page(client, q="swimming", age="17"))
 
 
-def test_a_filter_is_a_link_that_toggles(client):
+def test_a_filter_is_a_checkbox_that_toggles(client):
     soup = page(client, q="swimming")
     autism = option(soup, "Autism")
 
-    chosen = page(client, autism.a["href"])
-    again = page(client, option(chosen, "Autism").a["href"])
+    chosen = toggle(client, autism)
+    again = toggle(client, option(chosen, "Autism"))
 
     assert text(autism) == "Autism 2 results"
     assert len(titles(chosen)) == 2
-    assert text(option(chosen, "Autism")).startswith("Remove: Autism")
+    assert option(chosen, "Autism").input.has_attr("checked")
     assert titles(again) == titles(soup)
+
+
+def test_the_filter_form_keeps_the_rest_of_the_search(client):
+    form = page(client, q="swimming", near="cv6", need="autism", sort="az", page="2").select_one("#filters form")
+
+    hidden = {(field["name"], field["value"]) for field in form.select("input[type=hidden]")}
+    assert hidden == {("q", "swimming"), ("near", "cv6"), ("sort", "az")}
+    assert [text(button) for button in form.select("button")] == ["Apply filters"]
 
 
 def test_each_selected_filter_value_can_be_removed(client):
@@ -625,10 +654,10 @@ def test_each_selected_filter_value_can_be_removed(client):
 @pytest.mark.slow
 def test_facet_counts_match_results(client):
     soup = page(client)
-    for link in soup.select(".facet__option"):
-        count = int(link.select_one(".facet__count").find(string=True))
+    for choice in soup.select(".filters__option"):
+        count = int(choice.select_one(".facet__count").find(string=True))
 
-        assert f"{count} result" in text(page(client, link.a["href"]).h1)
+        assert f"{count} result" in text(toggle(client, choice).h1)
 
 
 def test_a_filter_that_would_find_nothing_is_not_offered(client):
@@ -663,7 +692,7 @@ def test_referral_facet_labels(client):
     search.indexing.actions.rebuild()
 
     facet = page(client).find("summary", string="Referral").parent
-    assert [text(choice.a) for choice in facet.select("li")] == ["You can refer yourself", "Through a GP"]
+    assert [text(name) for name in facet.select(".filters__name")] == ["You can refer yourself", "Through a GP"]
 
 
 def test_the_title_names_the_search_and_the_page(client):
@@ -771,7 +800,7 @@ def test_crisis_is_detected_at_the_end_of_a_long_query(client):
     assert "exit-this-page" in str(soup)
     assert soup.select_one("#q")["value"] == message
     assert not [box for box in soup.select("#q, #q ~ *") if box.has_attr("maxlength")]
-    one_step_on = page(client, soup.select_one(".facet__option a")["href"])
+    one_step_on = toggle(client, soup.select_one(".filters__option"))
     assert one_step_on.select_one(".urgent")
     assert page(client, **form_data(one_step_on, near="CV6 1AA")).select_one(".urgent")
     assert not page(client, **form_data(one_step_on, q="swimming")).select_one(".urgent")
@@ -862,9 +891,19 @@ def test_page_sets_no_cookie_and_loads_nothing_external(client):
 
 def option(soup, name):
     return next(
-        (li for li in soup.select(".facet__option") if text(li.a).removeprefix("Remove: ").removesuffix(" ✕") == name),
-        None,
+        (item for item in soup.select(".filters__option") if text(item.select_one(".filters__name")) == name), None
     )
+
+
+def toggle(client, item):
+    """Tick or clear one checkbox, and submit the filter form."""
+    form = item.find_parent("form")
+    fields = [
+        (field["name"], field["value"])
+        for field in form.select("input")
+        if field["type"] == "hidden" or field.has_attr("checked") != (field is item.input)
+    ]
+    return page(client, f"{form['action']}?{urlencode(fields)}")
 
 
 def test_near_duplicates_are_grouped_and_still_counted(client):

@@ -82,8 +82,8 @@ def test_default_is_next_seven_days_in_order(client: Client) -> None:
 def test_flagged_listing_has_a_warning(client: Client) -> None:
     flag(service=Service.objects.get(name="Saturday swimming"), reason=Flag.Reason.CHANGED)
 
-    assert "may be wrong now. Call first" in text(page(client, WHATS_ON).select_one(".session"))
-    assert "may be wrong now. Call first" in calendar_of(client).vevent.description.value
+    assert "may be out of date. Call first" in text(page(client, WHATS_ON).select_one(".session"))
+    assert "may be out of date. Call first" in calendar_of(client).vevent.description.value
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,63 @@
+// Applies the search filters without reloading the page. It fetches the page that the form would open and copies in
+// each element marked data-updates. Without this script the form is an ordinary GET form.
+const panel = document.getElementById("filters");
+const status = document.getElementById("results-status");
+let shownQuery = location.search;
+let controller = new AbortController();
+
+// Copy in the new content, keeping the expanded facets, the focused control and its position on the screen.
+function replaceContent(page) {
+  for (const facet of panel.querySelectorAll("details")) {
+    const replacement = page.getElementById(facet.id);
+    if (replacement) replacement.open = facet.open;
+  }
+  const focused = panel.contains(document.activeElement) ? document.activeElement : null;
+  const top = focused && focused.getBoundingClientRect().top;
+  for (const region of document.querySelectorAll("[data-updates]")) {
+    const replacement = page.getElementById(region.id);
+    region.textContent = "";
+    if (replacement) region.append(...replacement.childNodes);
+  }
+  document.title = page.title;
+  if (!focused) return;
+  // A cleared checkbox is no longer offered if it has no results.
+  const control = document.getElementById(focused.id) || panel.querySelector("summary");
+  if (control) {
+    control.focus({ preventScroll: true });
+    scrollBy(0, control.getBoundingClientRect().top - top);
+  }
+}
+
+// Return whether the results were updated.
+async function applyFilters(form) {
+  controller.abort();
+  controller = new AbortController();
+  const url = `${form.action}?${new URLSearchParams(new FormData(form))}`;
+  try {
+    const response = await fetch(url, { signal: controller.signal });
+    if (!response.ok) throw new Error(response.statusText);
+    replaceContent(new DOMParser().parseFromString(await response.text(), "text/html"));
+  } catch (error) {
+    if (error.name !== "AbortError") location.assign(url); // let the browser show what went wrong
+    return false;
+  }
+  history.replaceState(null, "", url + location.hash);
+  shownQuery = location.search;
+  status.textContent = document.querySelector("#results-summary h1").textContent;
+  document.dispatchEvent(new CustomEvent("results-updated"));
+  return true;
+}
+
+if (panel) {
+  panel.addEventListener("change", (event) => applyFilters(event.target.form));
+  panel.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    // On a phone the panel covers the results. Moving to another fragment closes it and focuses the count.
+    const isCollapsible = document.getElementById("close-filters").offsetParent !== null;
+    if ((await applyFilters(event.target)) && isCollapsible) location.replace("#results-summary");
+  });
+  // Opening the panel adds a history entry, which still has the earlier filters.
+  addEventListener("popstate", () => {
+    if (location.search !== shownQuery) location.reload();
+  });
+}
