@@ -250,6 +250,13 @@ CONTENT_SECURITY_POLICY = {
     }
 }
 
+# Maps. The headers middleware adds the tile server to the Content Security Policy of pages that have a map.
+
+MAP_TILE_URL = env("MAP_TILE_URL", default="https://tile.openstreetmap.org/{z}/{x}/{y}.png")
+MAP_ATTRIBUTION = env(
+    "MAP_ATTRIBUTION", default='© <a href="https://www.openstreetmap.org/copyright">OpenStreetMap</a> contributors'
+)
+
 # Wagtail
 
 WAGTAIL_SITE_NAME = "Signpost"

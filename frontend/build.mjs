@@ -1,4 +1,4 @@
-// Builds cms/static/cms/ from the sources here: `npm ci && npm run build`, or `make assets`.
+// Builds cms/static/cms/ and the map's libraries: `npm ci && npm run build`, or `make assets`.
 // The output is committed, so that running the site needs no Node.
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -33,3 +33,27 @@ writeFileSync(
     script.replace(/\n?\/\/# sourceMappingURL=.*\s*$/, "\n"),
 );
 copyFileSync(join(here, "..", "licenses", "govuk-frontend.txt"), join(out, "LICENCE-govuk-frontend.txt"));
+
+// Leaflet and its clustering plugin, as one script and one stylesheet. Django's static files storage fails on a URL
+// that it cannot find, so remove those of the source maps and of the default icons, which the map does not use.
+const leaflet = join(here, "..", "localoffer", "static", "localoffer", "leaflet");
+const bundle = (...files) =>
+  "/*! Leaflet (BSD 2-Clause) and Leaflet.markercluster (MIT): see the LICENCE files in this folder */\n" +
+  files
+    .map((file) => readFileSync(join(here, "node_modules", file), "utf8"))
+    .join("\n")
+    .replace(/\r/g, "")
+    .replace(/^\/\/# sourceMappingURL=.*$/gm, "")
+    .replace(/^\s*(background-image|behavior): url\(.*\n/gm, "");
+mkdirSync(leaflet, { recursive: true });
+writeFileSync(
+  join(leaflet, "leaflet.js"),
+  bundle("leaflet/dist/leaflet.js", "leaflet.markercluster/dist/leaflet.markercluster.js"),
+);
+writeFileSync(
+  join(leaflet, "leaflet.css"),
+  bundle("leaflet/dist/leaflet.css", "leaflet.markercluster/dist/MarkerCluster.css"),
+);
+for (const name of ["leaflet.txt", "leaflet-markercluster.txt"]) {
+  copyFileSync(join(here, "..", "licenses", name), join(leaflet, `LICENCE-${name}`));
+}

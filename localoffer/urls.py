@@ -6,6 +6,7 @@ from django.views.generic import RedirectView
 from localoffer.coverage import views as coverage_views
 from localoffer.feedback import views as feedback_views
 from localoffer.listings import views as listing_views
+from localoffer.maps import views as map_views
 from localoffer.print_packs import views as print_pack_views
 from localoffer.providers import views as provider_views
 from localoffer.reports import views as report_views
@@ -20,6 +21,7 @@ app_name = "localoffer"
 urlpatterns = [
     path("search/", search_views.search, name="search"),
     path("search/suggestions.json", search_views.suggestions_json, name="suggestions"),
+    path("search/map.json", map_views.search_map, name="search-map"),
     path("search/openapi.json", search_views.search_openapi, name="search-openapi"),
     path("search/could-not-find/", search_views.could_not_find, name="could-not-find"),
     path("search.json", search_views.search_json, name="search-json"),
@@ -27,6 +29,7 @@ urlpatterns = [
     path("changes.atom", webhook_views.changes_atom, name="changes-atom"),
     path("vocabularies/<slug:code>.jsonld", taxonomy_views.vocabulary_skos, name="vocabulary"),
     path("whats-on/", whats_on_views.whats_on, name="whats-on"),
+    path("whats-on/map.json", map_views.whats_on_map, name="whats-on-map"),
     path("whats-on/calendar.ics", whats_on_views.whats_on_calendar, name="whats-on-calendar"),
     path("my-list/", shortlist_views.my_list, name="my-list"),
     path("my-list/add/", shortlist_views.add, name="my-list-add"),
@@ -75,5 +78,6 @@ urlpatterns = [
     # The listing page has print styles that expand its collapsed sections.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),
     path("services/<slug:slug>/calendar.ics", listing_views.service_calendar, name="service-calendar"),
+    path("services/<slug:slug>/map.json", map_views.service_map, name="service-map"),
     path("services/<slug:slug>/like.json", listing_views.similar_listings_json, name="like-json"),
 ]

@@ -21,15 +21,21 @@ _MAX_NAME_WORDS = 5
 _AGE = re.compile(r"\d{1,2}(?: (?:and|or|to) \d{1,2})?(?: (?:yo|months?|(?:yrs?|years?)(?! \d))|yrs? olds?)\b")
 _OUTCODE = re.compile(r"[A-Z]{1,2}\d[A-Z\d]?")
 _SECTOR = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?(\d)")
+# "Use my location" sends a latitude and longitude, such as "52.43,-1.51". Two decimal places is about 1 km.
+_COORDINATES = re.compile(r"(-?[0-8]?[0-9]\.[0-9]+), ?(-?(?:1[0-7]|[0-9])?[0-9]\.[0-9]+)")
+_COORDINATE_DECIMALS = 2
 # Words that may precede a place: "near CV6", "around Foleshill".
 _PLACE_PREFIXES = {"near", "around", "in", "by", "close", "to", "at", "from", "the"}
 
 
 def find_place(text: str) -> Near | None:
-    """Geocode a full or partial postcode, a district or a landmark. Return None if it is unknown.
+    """Geocode a full or partial postcode, a district, a landmark or coordinates. Return None if it is unknown.
 
     Case, spaces, punctuation and a leading "near" are ignored.
     """
+    if coordinates := _COORDINATES.fullmatch(text[:MAX_PLACE_LENGTH]):
+        latitude, longitude = (round(float(degrees), _COORDINATE_DECIMALS) for degrees in coordinates.groups())
+        return Near(Point(latitude, longitude), "your location")
     words = plain(text[:MAX_PLACE_LENGTH])
     while words and words[0] in _PLACE_PREFIXES and len(words) > 1:
         words = words[1:]

@@ -1,9 +1,10 @@
-"""Set Permissions-Policy, Cache-Control and the admin's additions to the Content Security Policy.
+"""Set Permissions-Policy, Cache-Control and the additions to the Content Security Policy for the admin and maps.
 
 The base policy is in the settings.
 """
 
 from collections.abc import Callable
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.http import HttpRequest
@@ -11,7 +12,11 @@ from django.http.response import HttpResponseBase
 
 from localoffer.shortlist import cookie
 
-# No page needs these features. Even "self" is denied, so that an injected script cannot use them.
+# The views with "Use my location", and those with "Show on a map".
+LOCATION_VIEWS = frozenset({"localoffer:search", "localoffer:whats-on"})
+MAP_VIEWS = LOCATION_VIEWS | {"localoffer:service"}
+
+# Even "self" is denied, so that an injected script cannot use these features.
 PERMISSIONS_POLICY = ", ".join(
     f"{feature}=()"
     for feature in (
@@ -27,6 +32,7 @@ PERMISSIONS_POLICY = ", ".join(
         "usb",
     )
 )
+LOCATION_PERMISSIONS_POLICY = PERMISSIONS_POLICY.replace("geolocation=()", "geolocation=(self)")
 
 # Additions to the public policy that Wagtail's admin needs.
 ADMIN_POLICY: dict[str, list[str]] = {
@@ -45,10 +51,21 @@ class HeadersMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self.get_response(request)
-        response.headers.setdefault("Permissions-Policy", PERMISSIONS_POLICY)
+        view = request.resolver_match.view_name if request.resolver_match else ""
+        response.headers.setdefault(
+            "Permissions-Policy", LOCATION_PERMISSIONS_POLICY if view in LOCATION_VIEWS else PERMISSIONS_POLICY
+        )
+        if view in MAP_VIEWS:
+            response._csp_update = {"img-src": [_get_tile_source()]}  # type: ignore[attr-defined]
         if request.path.startswith("/admin/"):
             response._csp_update = ADMIN_POLICY  # type: ignore[attr-defined]  # the attribute that django-csp reads
         if {settings.SESSION_COOKIE_NAME, cookie.COOKIE} & request.COOKIES.keys():
             # Stop proxies and shared computers from showing one user's pages to another.
             response.headers.setdefault("Cache-Control", "private, no-cache")
         return response
+
+
+def _get_tile_source() -> str:
+    """Return the tile server as a policy source. In a tile URL, {s} stands for any subdomain."""
+    url = urlsplit(settings.MAP_TILE_URL)
+    return f"{url.scheme}://{url.netloc.replace('{s}', '*')}" if url.netloc else "'self'"

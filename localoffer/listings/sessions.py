@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from types import MappingProxyType
+from uuid import UUID
 
 from django.db.models import Prefetch, Q
 
@@ -41,6 +42,8 @@ class ListingSession:
     is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""
     is_cancelled: bool = False
+    service_id: UUID | None = field(default=None, compare=False)
+    location_ids: tuple[UUID, ...] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -229,6 +232,8 @@ def _expand_schedule(
                 is_public_holiday=calendar.is_public_holiday(session.starts.date()),
                 doubt=warning or ("" if calendar.is_certain(schedule.season, session.starts.date()) else SCHOOL_DATES),
                 is_cancelled=session.is_cancelled,
+                service_id=service.pk,
+                location_ids=tuple(location.pk for location in locations),
             )
 
 

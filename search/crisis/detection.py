@@ -13,13 +13,15 @@ from functools import cache, lru_cache
 from itertools import pairwise
 
 from search.crisis import classifier, long_text
+from search.crisis.contact_choice import choose_helplines
 from search.lexicon import typos, word_frequency
 from search.lib import analysis
 from search.lib.data_files import lines
 from search.lib.request_cache import cache_per_request
 from search.models import CrisisContact
 
-TITLE = "Someone is in danger, or you can't cope?"
+TITLE = "Get urgent help"
+EMERGENCY_NUMBER = "999"
 # The number of characters examined. A crisis may be mentioned anywhere in a long message.
 MAX_MESSAGE_LENGTH = 20_000
 # The sentence classifier is slow, so it reads at most this many passages of this many words.
@@ -77,6 +79,7 @@ class Contact:
     phone: str = ""
     url: str = ""
     hours: str = ""
+    slug: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +88,14 @@ class Urgent:
 
     title: str
     contacts: tuple[Contact, ...]
+    themes: frozenset[str] = frozenset()
+
+    @property
+    def main_contacts(self) -> tuple[Contact, ...]:
+        """999, even if the site has removed it, then the contacts that best suit the themes."""
+        emergency = next(item for item in (*self.contacts, *_default_contacts()) if item.phone == EMERGENCY_NUMBER)
+        others = {item.slug: item for item in self.contacts if item.phone != EMERGENCY_NUMBER}
+        return (emergency, *(others[slug] for slug in choose_helplines(self.themes, list(others))))
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +135,8 @@ class Phrase:
 def urgent(text: str) -> Urgent | None:
     """Return the crisis panel if `text` suggests danger, or else None. Never raises."""
     try:
-        return help_now() if detect_themes(text) else None
+        themes = detect_themes(text)
+        return Urgent(TITLE, contacts(), themes) if themes else None
     except Exception:
         logger.exception("Crisis detection failed; showing the default contacts.")
         return Urgent(TITLE, _default_contacts())
@@ -331,7 +343,7 @@ def contacts() -> tuple[Contact, ...]:
     """Return the site's contacts in order, or the defaults if it has none."""
     stored = CrisisContact.objects.all()
     return (
-        tuple(Contact(contact.name, contact.text, contact.phone, contact.url, contact.hours) for contact in stored)
+        tuple(Contact(row.name, row.text, row.phone, row.url, row.hours, row.slug) for row in stored)
         or _default_contacts()
     )
 
@@ -425,4 +437,4 @@ def _rows(file_name: str) -> list[dict[str, str]]:
 
 
 def _default_contacts() -> tuple[Contact, ...]:
-    return tuple(Contact(**{key: row[key] for key in row if key != "slug"}) for row in contact_rows())
+    return tuple(Contact(**row) for row in contact_rows())

@@ -740,7 +740,8 @@ def test_crisis_query_shows_contacts_first(client):
     assert first is panel
     assert panel["role"] == "region"
     links = {link["href"] for link in panel.select("a")}
-    assert {"tel:999", "tel:111", "tel:116123", "tel:08001111", "sms:85258"} <= links
+    assert {"tel:999", "tel:111", "tel:116123", "/help-now/"} <= links
+    assert len(panel.select(".urgent__contacts li")) == 3
     assert any(link.startswith("https://") for link in links)
     assert soup.select_one(".govuk-exit-this-page") is not None
 

@@ -103,7 +103,7 @@ def test_crisis_words_bring_the_contacts(source):
     assert urgent["contacts"][0] == {
         "name": "Emergency services",
         "phone": "999",
-        "text": "Someone is in danger now. If you cannot speak, press 55 on a mobile.",
+        "text": "Call if someone is in danger now. If you cannot speak, press 55 on a mobile.",
         "hours": "Any time",
     }
 

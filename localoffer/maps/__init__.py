@@ -1,0 +1,1 @@
+"""Maps of search results, sessions and listings."""

@@ -1,0 +1,95 @@
+"""The data behind "Show on a map". Each view takes the same parameters as the page that it belongs to."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict
+from itertools import islice
+from uuid import UUID
+
+from django.conf import settings
+from django.http import HttpRequest, JsonResponse
+from django.shortcuts import get_object_or_404
+from django.views.decorators.http import require_safe
+
+from localoffer.listings.sessions import get_sessions
+from localoffer.maps.markers import Marker, build_markers
+from localoffer.models import Reach, Service
+from localoffer.schedules.school_calendar import school_breaks, school_calendar
+from localoffer.whats_on.filters import parse_selection
+from search.lib import dates
+from search.lib.request_cache import request_cache_scope
+from search.pipeline.parameters import drop_stale_parameters, read_parameters
+from search.pipeline.run import MAX_PAGES, execute_search, iter_full_matches
+from search.query import PAGE_SIZE
+
+MAX_LISTINGS = MAX_PAGES * PAGE_SIZE
+
+
+@require_safe
+@request_cache_scope()
+def search_map(request: HttpRequest) -> JsonResponse:
+    parameters = drop_stale_parameters(request.GET).copy()
+    parameters.pop("page", None)
+    query = read_parameters(parameters).request
+    response = execute_search(query)
+    hits = list(iter_full_matches(response))
+    services = _load_services(_parse_listing_ids(hit.id for hit in hits))
+    # A helpline's head office is not somewhere to visit.
+    markers = build_markers(
+        (service for service in services if service.reach == Reach.PLACE), near=query.near, miles=query.miles
+    )
+    return _respond(markers, considered=len(hits), is_limited=response.result.total > MAX_LISTINGS)
+
+
+@require_safe
+@request_cache_scope()
+def whats_on_map(request: HttpRequest) -> JsonResponse:
+    parsed = parse_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
+    span, filters = parsed.span, parsed.narrowed
+    venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
+    for session in get_sessions(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):
+        if session.service_id:
+            venues[session.service_id].update(session.location_ids)
+    services = _load_services(islice(venues, MAX_LISTINGS))
+    markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)
+    return _respond(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
+
+
+@require_safe
+@request_cache_scope()
+def service_map(request: HttpRequest, slug: str) -> JsonResponse:
+    service = get_object_or_404(Service.objects.published().with_secrets(), slug=slug)
+    return _respond(build_markers([service]), considered=1)
+
+
+def _parse_listing_ids(document_ids: Iterable[str]) -> list[UUID]:
+    ids = []
+    for document_id in document_ids:
+        try:
+            ids.append(UUID(document_id))
+        except ValueError:
+            continue  # a guide or a decision
+    return ids
+
+
+def _load_services(ids: Iterable[UUID]) -> list[Service]:
+    return list(Service.objects.published().filter(pk__in=list(ids)).with_secrets().order_by("name"))
+
+
+def _respond(markers: Sequence[Marker], *, considered: int, is_limited: bool = False) -> JsonResponse:
+    shown = len({listing["url"] for marker in markers for listing in marker.listings})
+    summary = [f"The map shows {len(markers)} {'place' if len(markers) == 1 else 'places'}."]
+    if not markers:
+        summary = ["There are no places to show on a map."]
+    elif missing := considered - shown:
+        summary.append(f"{missing} {'result has' if missing == 1 else 'results have'} no address that we can show.")
+    if is_limited:
+        summary.append(f"Only the first {MAX_LISTINGS} results are included. Use the filters to see others.")
+    return JsonResponse(
+        {
+            "tiles": {"url": settings.MAP_TILE_URL, "attribution": settings.MAP_ATTRIBUTION},
+            "summary": " ".join(summary),
+            "markers": [asdict(marker) for marker in markers],
+        },
+        headers={"Cache-Control": "no-store"},
+    )
