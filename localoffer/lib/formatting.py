@@ -69,4 +69,5 @@ def format_price_label(payer: str, option: str) -> str:
     """Combine payer and option without repetition: “Parent or carer (who helps in the water)”."""
     if not payer or not option or option.lower() in f"{payer.lower()} free":
         return payer or option
-    return option if payer.lower() in option.lower() else f"{payer} ({option})"
+    names_payer = payer.lower() in option.lower() or option.lower().partition(" ")[0] in payer.lower().split(" or ")
+    return option if names_payer else f"{payer} ({option})"

@@ -69,4 +69,4 @@ def _build_description(session: ListingSession) -> str:
         "This is a public holiday. Many places are closed: call before you go." if session.is_public_holiday else ""
     )
     facts = [session.doubt, holiday, session.ages, session.cost, "Currently full" if session.is_full else ""]
-    return "\n".join([*filter(None, facts), "Call before you go the first time: times can change."])
+    return "\n".join([*filter(None, facts), "Times can change, so check before your first visit."])

@@ -7,6 +7,7 @@ from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.presenters.listing import get_related_search_links, present_listing
+from localoffer.listings.presenters.structured_data import build_structured_data
 from localoffer.listings.related import get_similar_listings
 from localoffer.listings.sessions import get_listing_sessions
 from localoffer.models import Service, ServiceSlug
@@ -30,6 +31,7 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
         return _not_available(request, instance)
     listing = present_listing(instance, now=dates.now(), calendar=school_calendar())
     context = {"listing": listing, "slug": slug, "hits": get_similar_listings(instance), "today": dates.today()}
+    context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)
 
 

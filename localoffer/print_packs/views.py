@@ -17,23 +17,23 @@ CHOICES = {"need": "Any need", "topic": "Anything"}
 class PackForm(forms.Form):
     """The filters for a print pack."""
 
-    need = forms.ChoiceField(label="What kind of need?", required=False)
+    need = forms.ChoiceField(label="Type of need", required=False)
     topic = forms.ChoiceField(label="What are you looking for?", required=False)
     age = forms.IntegerField(
-        label="How old?",
+        label="Age of the child or young person",
         min_value=0,
         max_value=25,
         required=False,
-        error_messages=dict.fromkeys(("invalid", "min_value", "max_value"), "Write the age as a number from 0 to 25."),
+        error_messages=dict.fromkeys(("invalid", "min_value", "max_value"), "Enter an age from 0 to 25."),
     )
     area = forms.RegexField(
         r"^\s*[A-Za-z]{1,2}[0-9][A-Za-z0-9]?\s*$",
         label="First half of the postcode",
         help_text="For example, SW1A",
         required=False,
-        error_messages={"invalid": "Write the first half of a postcode, like SW1A."},
+        error_messages={"invalid": "Enter the first half of a postcode, like SW1A."},
     )
-    large = forms.BooleanField(label="In large print", required=False)
+    large = forms.BooleanField(label="Use large print", required=False)
 
     def __init__(self, data: QueryDict) -> None:
         data, terms = data.copy(), {name: registry.vocabulary(name) for name in CHOICES}

@@ -84,7 +84,7 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
     asked = read_parameters(_only(SEARCH_PARAMETERS, parameters))
     # Sessions can be filtered only by codes and a single age.
     problems += [
-        Problem(hard_filter.filter, f"What's on cannot be narrowed to “{hard_filter.name}”, so we left it out.")
+        Problem(hard_filter.filter, f"You cannot filter What's on by “{hard_filter.name}”, so we left it out.")
         for hard_filter in asked.demanded
     ]
     asked = replace(asked, demanded=(), request=replace(asked.request, demands=()))
@@ -129,7 +129,7 @@ def _parse_named_range(
     named = {span.code: span for span in get_named_ranges(today, breaks)}
     code = parameters.get("when", "")
     if code and code not in named:
-        problems.append(Problem("when", "We do not know when that is. This is what is on in the next 7 days."))
+        problems.append(Problem("when", "We did not recognise those dates. Showing the next 7 days."))
     return named.get(code, named["week"])
 
 
@@ -144,12 +144,12 @@ def _parse_custom_range(parameters: QueryDict, today: date, problems: list[Probl
     if last < first:
         first, last = last, first
     if last < today:
-        problems.append(Problem("from", "Those days are over. This is what is on today."))
+        problems.append(Problem("from", "Those dates are in the past. Showing what's on today."))
         return DateRange(today, today, "Today")
     first = max(first, today)
     if (last - first).days >= MAX_DAYS:
         last = first + timedelta(days=MAX_DAYS - 1)
-        problems.append(Problem("to", f"That is a long time. These are the first {MAX_DAYS} days of it."))
+        problems.append(Problem("to", f"That date range is too long. Showing the first {MAX_DAYS} days."))
     return DateRange(first, last, "")
 
 
@@ -158,9 +158,9 @@ def _parse_date(name: str, text: str, problems: list[Problem]) -> date | None:
         day = date.fromisoformat(text) if text else None
     except ValueError:
         day = None
-        problems.append(Problem(name, f"We could not read the day “{text[:40]}”. Write it as 2026-11-28."))
+        problems.append(Problem(name, f"We did not recognise the date “{text[:40]}”. Enter a date like 2026-11-28."))
     if day is not None and not 1900 < day.year < 3000:
-        problems.append(Problem(name, "That day is too far away."))
+        problems.append(Problem(name, "That date is too far ahead."))
         return None
     return day
 

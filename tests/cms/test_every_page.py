@@ -34,7 +34,7 @@ def _find_problems(response, text, queries):
     problems += [
         f"has the id {name} twice" for name, times in Counter(re.findall(r' id="([^"]+)"', text)).items() if times > 1
     ]
-    if re.search(r'<script(?![^>]* src=)(?![^>]*application/json)|<style| style="| on[a-z]+="', text):
+    if re.search(r'<script(?![^>]* src=)(?![^>]*application/(?:ld\+)?json)|<style| style="| on[a-z]+="', text):
         problems.append("has an inline script or style")
     if queries > MAX_QUERIES:
         problems.append(f"makes {queries} queries")

@@ -9,7 +9,7 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.lib.formatting import format_age_range
-from localoffer.listings.cards import format_outside_area
+from localoffer.listings.cards import format_outside_area, format_wait
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
@@ -18,19 +18,25 @@ from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
 from localoffer.listings.presenters.schedules import Session, Time, present_sessions, present_times
 from localoffer.listings.presenters.sources import Provenance, present_provenance
-from localoffer.listings.presenters.text import normalise, paragraphs
+from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
-from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Service, ServiceAtLocation, Tier
+from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Referral, Service, ServiceAtLocation, Tier
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 from search.crisis import detection as crisis_detection
 
-# Public wording for each level of support.
+# Public wording for each level of support. Targeted support has none: the eligibility text says who it is for.
 TIERS = {
     Tier.UNIVERSAL: "You do not need an assessment first",
-    Tier.TARGETED: "Only for some children and young people",
     Tier.SPECIALIST: "You need an assessment first",
+}
+REFERRERS = {
+    Referral.SCHOOL: "your school",
+    Referral.GP: "a GP",
+    Referral.HEALTH_VISITOR: "a health visitor",
+    Referral.SOCIAL_WORKER: "a social worker",
+    Referral.ANY_PROFESSIONAL: "any professional who knows you",
 }
 DATES_SHOWN_FIRST = 3
 MAX_DATES = 30
@@ -41,14 +47,9 @@ class Waiting:
     """Waiting list details. `is_open` is None if unknown."""
 
     is_open: bool | None
-    weeks: int | None
-    as_of: date | None
+    summary: str
     words: tuple[str, ...]
     meanwhile: tuple[str, ...]
-
-    @property
-    def is_known(self) -> bool:
-        return self.is_open is not None or self.weeks is not None or bool(self.words)
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +60,7 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class PublicListing:
-    """The values on a listing's page, in page order."""
+    """The values on a listing's page."""
 
     id: str
     name: str
@@ -98,6 +99,8 @@ class PublicListing:
     languages: tuple[str, ...]
     interpreters: str
     description: tuple[str, ...]
+    introduction: str
+    rest_of_description: tuple[str, ...]
     admission_places: tuple[str, ...]
     admission_process: tuple[str, ...]
     waiting: Waiting
@@ -147,6 +150,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     report = next(
         (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION and _is_url(row.answer)), ""
     )
+    introduction, rest_of_description = split_introduction(service.description)
     return PublicListing(
         id=str(service.id),
         name=service.name,
@@ -170,7 +174,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
         or "No age limits given",
         is_for=paragraphs(service.eligibility_description),
-        tier=TIERS[Tier(service.tier)] if service.tier else "",
+        tier=TIERS.get(Tier(service.tier), "") if service.tier else "",
         diagnosis="" if service.diagnosis == Diagnosis.NOT_ASKED else Diagnosis(service.diagnosis).label,
         plan="" if service.plan == Plan.NOT_ASKED else Plan(service.plan).label,
         carer="" if service.carer == Carer.NOT_ASKED else Carer(service.carer).label,
@@ -181,17 +185,18 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         last_day=last_day((row for row, _ in times), today, is_event=service.kind == Kind.EVENT),
         delivery=_format_choices("delivery", service.delivery),
         reach=service.reach,
-        ways_in=_format_choices("referral", service.referral),
+        ways_in=_describe_referral(service.referral),
         how_to_get_it=paragraphs(service.application_process),
         languages=tuple(str(language) for language in service.languages.all() if str(language)),
         interpreters=service.interpretation_services,
         description=paragraphs(service.description),
+        introduction=introduction,
+        rest_of_description=rest_of_description,
         admission_places=paragraphs(service.admission_places),
         admission_process=paragraphs(service.admission_process),
         waiting=Waiting(
             is_open=service.waiting_open,
-            weeks=service.waiting_weeks,
-            as_of=service.waiting_as_of,
+            summary=format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
             words=paragraphs(service.wait_time),
             meanwhile=paragraphs(service.waiting_meanwhile),
         ),
@@ -269,7 +274,16 @@ def _about_organisation(service: Service) -> tuple[str, ...]:
     return () if normalise(description) in known else paragraphs(description)
 
 
+def _describe_referral(codes: list[str]) -> str:
+    """Return a sentence such as "You can refer yourself, or ask a GP to refer you."."""
+    names = [name for code, name in REFERRERS.items() if code in codes]
+    referrers = " or ".join(filter(None, (", ".join(names[:-1]), *names[-1:])))
+    if Referral.SELF in codes:
+        return f"You can refer yourself, or ask {referrers} to refer you." if names else "No referral needed."
+    return f"You need a referral from {referrers}." if names else ""
+
+
 def _format_choices(field: str, codes: list[str]) -> str:
-    """Join the labels of `codes` into one line, such as "Through school, through a GP"."""
+    """Join the labels of `codes` into one line, such as "In person, by phone"."""
     names: list[str] = Service._meta.get_field(field).names(codes)  # type: ignore[union-attr]  # ours: models.lists.Ticks
     return ", ".join(name if position == 0 else name[0].lower() + name[1:] for position, name in enumerate(names))

@@ -84,7 +84,7 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
 def _present_access(fact: AccessFact) -> Access:
     """A fact with no matching access term has a description only."""
     return Access(
-        point=fact.point.public_name if fact.point else "Also said",
+        point=fact.point.public_name if fact.point else "Other information",
         answer=fact.get_answer_display() if fact.point else "",
         words=" ".join(filter(None, (fact.description, fact.details))),
         url=fact.url,

@@ -2,10 +2,21 @@
 
 import re
 
+MAX_INTRODUCTION_LENGTH = 200
+_SENTENCE_BREAK = re.compile(r"(?<=[.!?])(?<!\b[DM]r\.)(?<!\bMrs\.)(?<!\bSt\.)\s+(?=[A-Z])")
+
 
 def paragraphs(text: str) -> tuple[str, ...]:
     """Split text at every line break, so that typed lists keep one item per line."""
     return tuple(filter(None, (part.strip() for part in re.split(r"[\r\n]+", text or ""))))
+
+
+def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
+    """Return the opening sentences that fit in an introduction (at least one), and the remaining paragraphs."""
+    first, *rest = paragraphs(text) or ("",)
+    ends = [*(match.start() for match in _SENTENCE_BREAK.finditer(first)), len(first)]
+    end = max((end for end in ends if end <= MAX_INTRODUCTION_LENGTH), default=ends[0])
+    return first[:end], (*paragraphs(first[end:]), *rest)
 
 
 def normalise(text: str) -> str:

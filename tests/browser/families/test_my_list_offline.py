@@ -68,7 +68,7 @@ def test_clearing_list_removes_offline_copy(live_demonstration, phone, is_offlin
     phone.context.set_offline(is_offline)
     phone.goto(live_demonstration + MY_LIST)
 
-    phone.get_by_role("button", name="Forget my list").click()
+    phone.get_by_role("button", name="Clear my list").click()
 
     if is_offline:
         phone.wait_for_url("chrome-error://**")

@@ -48,7 +48,7 @@ def test_a_parent_with_a_phone_searches_filters_and_finds_the_number(live_demons
 
     phone.get_by_role("link", name="Quiet swim with hoist and pool lift").click()
     expect(phone.locator("h1")).to_have_text("Quiet swim with hoist and pool lift")
-    expect(phone.locator(".govuk-summary-list a[href^='tel:']").first).to_be_visible()
+    expect(phone.locator(".listing__contact a[href^='tel:']").first).to_be_visible()
 
 
 def test_search_and_filter_by_keyboard(live_demonstration, desktop):
@@ -206,7 +206,7 @@ def test_my_list_works_without_javascript(live_demonstration, open_page, size):
 
     expect(page.get_by_role("heading", name="Quiet swim with hoist and pool lift")).to_be_visible()
     expect(page.locator(".card a[href^='tel:']").first).to_be_visible()
-    page.get_by_role("button", name="Forget my list").click()
+    page.get_by_role("button", name="Clear my list").click()
     expect(page.get_by_text("Nothing is on your list yet")).to_be_visible()
 
 

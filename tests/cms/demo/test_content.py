@@ -73,8 +73,8 @@ def test_school_listing_answers_all_standard_questions(demonstration, client):
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("Plumstone Nursery", "Number at Ofsted: EY000000."),
-        ("Sit-In: a trained sitter in your own home", "Number at the Care Quality Commission: 1-000000000."),
+        ("Plumstone Nursery", "Registered with Ofsted: EY000000."),
+        ("Sit-In: a trained sitter in your own home", "Registered with the Care Quality Commission: 1-000000000."),
         ("Warm water sessions at Otterlade", "Charity number 0000000"),
     ],
 )

@@ -190,7 +190,7 @@ def test_team_contact_without_own_number_has_no_colon(client: Client, tmp_path: 
     )
 
     main = page(client, Service.objects.get().get_absolute_url()).main
-    assert [text(line) for line in main.select("dd .listing__lines li")] == ["Call 01632 960777", "Reception"]
+    assert [text(line) for line in main.select(".listing__contact li")] == ["Call 01632 960777", "Reception"]
 
 
 def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> None:

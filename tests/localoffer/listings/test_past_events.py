@@ -63,8 +63,8 @@ def test_past_event_page_says_it_is_over(client: Client, settings) -> None:
     settings.TODAY = DAY + timedelta(days=1)
     content = text(page(client, event.get_absolute_url()).main)
 
-    assert "This is over. The last day was 10 January 2027." in content
-    assert "No fixed times" not in content
+    assert "This event ended on 10 January 2027." in content
+    assert "When Contact the provider" not in content
 
 
 @pytest.mark.parametrize("first_day", ["valid_from", "dtstart"])
@@ -78,7 +78,7 @@ def test_event_with_only_a_start_date_ends_that_day(client: Client, settings, fi
     settings.TODAY = DAY + timedelta(days=1)
     assert list(Service.objects.over(settings.TODAY)) == [event]
     content = text(page(client, event.get_absolute_url()).main)
-    assert "This is over. The last day was 10 January 2027." in content
+    assert "This event ended on 10 January 2027." in content
     assert "The last day was" not in text(page(client, course.get_absolute_url()).main)
 
 
@@ -90,7 +90,7 @@ def test_activity_between_seasons_stays_indexed_with_its_last_day(client: Client
     result = service_document(str(club.pk))
     assert result is not None
     assert result.card["when"] == "Last day: 28 August 2026"
-    assert "The last day was 28 August 2026. Ask them if it is on again." in text(
+    assert "The last day was 28 August 2026. Ask the provider if it will run again." in text(
         page(client, club.get_absolute_url()).main
     )
 

@@ -105,9 +105,9 @@ def test_page_and_shortlist_say_it_is_not_available(client: Client, swimming: Se
 
     gone = page(client, PAGE, status=410)
     assert text(gone.h1) == "This listing is not available"
-    assert "Here are similar ones." in text(gone.main)
+    assert "These similar listings might help." in text(gone.main)
     kept = page(client, "/local-offer/my-list/", ids=swimming.pk.hex)
-    assert "This listing is not available. Here are similar ones" in text(kept.main)
+    assert "This listing is not available. See similar listings" in text(kept.main)
     assert kept.select_one(f'a[href="{PAGE}"]')
 
 

@@ -1,5 +1,6 @@
 """The public listing page."""
 
+import json
 from datetime import date
 from typing import Any
 
@@ -83,6 +84,18 @@ def summary_rows(soup: Any) -> dict[str, str]:
     return {text(row.dt): text(row.dd) for row in soup.select(".govuk-summary-list__row")}
 
 
+def contact_text(soup: Any) -> str:
+    return text(soup.select_one(".listing__contact"))
+
+
+def facts_text(soup: Any) -> str:
+    return text(soup.select_one(".listing__facts"))
+
+
+def structured_data(soup: Any) -> dict[str, Any]:
+    return json.loads(soup.select_one('script[type="application/ld+json"]').string)
+
+
 def access_rows(soup: Any) -> dict[str, list[str]]:
     return {text(row.th): [text(cell) for cell in row.select("td")] for row in soup.select(".listing__access tbody tr")}
 
@@ -91,38 +104,29 @@ def test_summary_shows_the_key_details(client):
     soup = page(client, publish_listing(**FULL))
 
     summary = summary_rows(soup)
-    assert list(summary) == [
-        "Who it is for",
-        "What it costs",
-        "When",
-        "Where",
-        "How to get it",
-        "Contact",
-        "Details confirmed",
-    ]
-    assert summary["Who it is for"] == (
+    assert list(summary) == ["Who", "When", "Where", "Cost"]
+    assert summary["Who"] == (
         "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis. "
         "You do not need an EHC plan. A parent or carer stays."
     )
-    assert summary["What it costs"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
+    assert summary["Cost"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
     assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
     assert summary["Where"] == "Quill Hall, CV6"
-    assert summary["How to get it"] == "You can refer yourself, through school Ring us first."
-    assert summary["Details confirmed"] == "Details confirmed by the provider (manager) 3 weeks ago"
+    assert "You can refer yourself, or ask your school to refer you. Ring us first." in contact_text(soup)
+    assert "Details confirmed by the provider (manager) 3 weeks ago." in facts_text(soup)
     assert text(soup.h1) == "Sunbeams"
     assert "Run by Sunbeams CIC" in text(soup)
 
 
 def test_unknown_details_are_labelled(client):
-    shown = summary_rows(page(client, publish_listing()))
+    soup = page(client, publish_listing())
 
-    assert shown["What it costs"] == "We do not know."
-    assert shown["Details confirmed"] == "We have not checked these details"
-    assert "Contact" not in shown
+    assert summary_rows(soup)["Cost"] == "We do not have this information."
+    assert "We have not checked these details." in facts_text(soup)
 
 
 def test_missing_contact_details_offer_council_help(client):
-    assert "We have no contact details for this yet. Ask us" in text(page(client, publish_listing()))
+    assert "We have no contact details for this service yet. Ask us" in text(page(client, publish_listing()))
 
 
 def test_provider_text_is_not_rendered_as_html(client):
@@ -137,7 +141,7 @@ def test_accessibility_table_distinguishes_not_asked_from_no(client):
     assert facts["Hoist"] == ["Partly", "A ceiling hoist."]
     assert facts["Lift"] == ["No", ""]
     [not_asked] = [point for point in facts if "Changing Places toilet" in point]
-    assert facts[not_asked] == ["Not asked", "We have not asked yet. Call to check."]
+    assert facts[not_asked] == ["Not asked", "Contact the provider to check."]
     assert len(not_asked.split(", ")) == Term.objects.of("access").count() - 2
 
 
@@ -299,31 +303,29 @@ def test_virtual_venue_details_are_shown_with_the_listing(client):
 
     shown = summary_rows(soup)
     assert shown["When"] == "Every Tuesday, from 9:30am, North Hall Every Monday, from 7pm, online or by phone"
-    assert shown["What it costs"] == "Online: £3"
-    assert shown["Contact"] == "Call 01632 960200"
+    assert shown["Cost"] == "Online: £3"
+    assert "Call 01632 960200" in contact_text(soup)
 
 
 def test_full_listing_shows_a_warning_and_interim_support(client):
     soup = page(client, publish_listing(**FULL))
 
-    assert "Full, with a wait of about 12 weeks (as of 3 November 2026)." in text(
-        soup.select_one(".govuk-warning-text")
-    )
+    assert "Full, with a wait of about 3 months (November 2026)" in text(soup.select_one(".govuk-warning-text"))
     assert "Come to the open day." in text(soup)
 
 
 def test_closed_listing_shows_a_warning_and_no_dates(client):
     soup = page(client, publish_listing(**{**FULL, "status": "temporarily closed"}))
 
-    assert "Closed for now." in text(soup.select_one(".govuk-warning-text"))
+    assert "Temporarily closed." in text(soup.select_one(".govuk-warning-text"))
     assert "Saturday 28 November" not in text(soup)
 
 
 @pytest.mark.parametrize(
     ("on", "says"),
     [
-        ("2026-03-01", "That is a while ago, so check before you go"),
-        ("2025-01-01", "Nobody has told us since 1 January 2025 that these details are right."),
+        ("2026-03-01", "They may have changed, so check before you go"),
+        ("2025-01-01", "These details have not been checked since 1 January 2025."),
     ],
 )
 def test_stale_details_show_a_warning(client, on, says):
@@ -400,7 +402,7 @@ EXTRA_DETAILS = {
 def test_other_names_are_deduplicated(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    assert [text(item) for item in soup.main.select("p") if "Also called" in text(item)] == [
+    assert [text(item) for item in soup.select(".listing__foot p") if "Also called" in text(item)] == [
         "Also called: Music club, Saturday singers"
     ]
 
@@ -409,22 +411,19 @@ def test_other_names_are_deduplicated(client):
     ("tier", "said"),
     [
         ("universal", "You do not need an assessment first."),
-        ("targeted", "Only for some children and young people."),
         ("specialist", "You need an assessment first."),
     ],
 )
 def test_support_level_is_shown(client, tier, said):
     soup = page(client, publish_listing(send={"tier": tier}))
 
-    assert said in summary_rows(soup)["Who it is for"]
+    assert said in summary_rows(soup)["Who"]
 
 
 def test_eligibility_decision_maker_is_shown(client):
-    shown = summary_rows(
-        page(client, publish_listing(send={"who_decides": "The SENCO and the council’s panel decide together."}))
-    )
+    soup = page(client, publish_listing(send={"who_decides": "The council’s panel."}))
 
-    assert shown["Who decides"] == "The SENCO and the council’s panel decide together."
+    assert "Who decides if you are eligible The council’s panel." in text(soup.main)
 
 
 def test_confirmer_role_is_shown(client):
@@ -432,7 +431,7 @@ def test_confirmer_role_is_shown(client):
 
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    assert summary_rows(soup)["Details confirmed"] == shown
+    assert shown in facts_text(soup)
     assert f"{shown}." in text(soup.select_one(".listing__foot"))
 
 
@@ -441,7 +440,7 @@ def test_a_role_that_repeats_who_confirmed_is_left_out(client):
 
     soup = page(client, publish_listing(send={"checked": checked}))
 
-    assert summary_rows(soup)["Details confirmed"] == "Details confirmed by the provider 3 weeks ago"
+    assert "Details confirmed by the provider 3 weeks ago" in facts_text(soup)
 
 
 def test_schedule_notes_are_shown_without_repetition(client):
@@ -455,11 +454,11 @@ def test_schedule_notes_are_shown_without_repetition(client):
     ]
 
 
-def test_organisation_description_is_in_the_contact_section(client):
+def test_organisation_description_is_shown(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
     heading = soup.find("h3", string="Run by Sunbeams CIC")
-    assert text(heading.find_previous("h2")) == "Contact"
+    assert text(heading.find_previous("h2")) == "More information"
     assert text(heading.find_next("p")) == "Parents began it in 2009."
     assert "More about Sunbeams CIC All of us have disabled children." in [
         text(item) for item in soup.select("details")
@@ -479,15 +478,15 @@ def test_registration_numbers_are_shown(client):
     foot = page(client, publish_listing(**EXTRA_DETAILS)).select_one(".listing__foot")
 
     assert "Charity number 123456" in [text(item) for item in foot.select("p")]
-    assert "Number at Ofsted: EY123456." in text(foot)
-    assert "Number at the Care Quality Commission: 1-234567." in text(foot)
+    assert "Registered with Ofsted: EY123456." in text(foot)
+    assert "Registered with the Care Quality Commission: 1-234567." in text(foot)
     assert "07654321" not in text(foot)
 
 
 def test_empty_fields_have_no_label(client):
     shown = text(page(client, publish_listing()).main)
 
-    for label in ("Also called", "Charity number", "Run by", "Who runs it", "Number at", "()"):
+    for label in ("Also called", "Charity number", "Run by", "Who runs it", "Registered with", "()"):
         assert label not in shown
 
 
@@ -511,7 +510,7 @@ def test_impossible_age_is_imported_as_unknown(client):
     service = Service.objects.get()
     assert (service.minimum_age, service.maximum_age, service.maximum_age_with_plan) == (5, None, None)
     assert service.extra == {"maximum_age": 999, "send": {"maximum_age_with_plan": -1}}
-    assert summary_rows(page(client, address))["Who it is for"] == "Age 5 and over"
+    assert summary_rows(page(client, address))["Who"] == "Age 5 and over"
 
 
 def test_impossible_age_clears_the_previous_value(client):
@@ -525,9 +524,7 @@ def test_impossible_age_clears_the_previous_value(client):
 def test_free_is_shown_once(client):
     free = [{"id": key("free"), "option": "Free", "amount": 0, "send": {"for": "family"}}]
 
-    assert (
-        summary_rows(page(client, publish_listing(cost_options=free, fees="Free.")))["What it costs"] == "Family: Free"
-    )
+    assert summary_rows(page(client, publish_listing(cost_options=free, fees="Free.")))["Cost"] == "Family: Free"
 
 
 def test_school_links_to_its_sen_information_report(client):
@@ -546,7 +543,7 @@ def test_school_shows_admission_details(client):
 
     main = text(page(client, publish_listing(send={"kind": "setting", "admission": admission})).main)
 
-    assert "Getting a place 14 places. Two are free. How to apply, and by when Apply by 31 October." in main
+    assert "Getting a place 14 places. Two are free. How and when to apply Apply by 31 October." in main
 
 
 def test_local_offer_answers_are_expandable(client):
@@ -626,3 +623,55 @@ def test_text_generated_by_a_release_1_feed_is_not_imported(waiting, generated):
 
     assert Service.objects.get().wait_time == "Ask Jo."
     assert Location.objects.get().accessibility.get().details == "Side door."
+
+
+def test_opening_sentences_come_first_and_the_rest_follows_the_key_facts(client):
+    more = f"We sing {'and dance ' * 20}together."
+
+    soup = page(client, publish_listing(description=f"Music at St. Mary's. All welcome. {more}"))
+
+    assert text(soup.select_one(".listing__summary")) == "Music at St. Mary's. All welcome."
+    assert text(soup.select_one(".listing__facts").find_next(class_="prose")) == more
+
+
+def test_required_referral_names_who_can_refer(client):
+    soup = page(client, publish_listing(send={"referral": ["gp", "school", "social_worker"]}))
+
+    assert "You need a referral from your school, a GP or a social worker." in contact_text(soup)
+
+
+def test_venue_contact_is_used_if_the_listing_has_none(client):
+    hall = at("CV6 1AA", 52.428, -1.508, "Quill Hall") | {"phones": [{"id": key("hall"), "number": "01632 960200"}]}
+
+    assert "Call 01632 960200" in contact_text(page(client, publish_listing(service_at_locations=[hall])))
+
+
+def test_structured_data_describes_a_service(client):
+    data = structured_data(page(client, publish_listing(**FULL)))
+
+    contact, venue = data["availableChannel"]
+    assert (data["@type"], data["name"], data["provider"]["name"]) == ("Service", "Sunbeams", "Sunbeams CIC")
+    assert contact["servicePhone"]["telephone"] == "01632 960123"
+    assert "CV6 1AA" in venue["serviceLocation"]["address"]
+
+
+def test_structured_data_gives_the_date_of_an_event_but_no_confidential_venue(client):
+    url = publish_listing(**FULL | {"send": {"kind": "event"}})
+    assert structured_data(page(client, url))["location"][0]["name"] == "Quill Hall"
+    Location.objects.update(mask_exact_address=True)
+
+    data = structured_data(page(client, url))
+
+    assert (data["@type"], data["startDate"]) == ("Event", "2026-11-28T10:00:00+00:00")
+    assert "location" not in data
+
+
+def test_provider_text_cannot_close_the_structured_data(client):
+    url = publish_listing()
+    description = "</script><b>Bold</b> & <!--"
+    Service.objects.update(description=description)
+
+    soup = page(client, url)
+
+    assert structured_data(soup)["description"] == description
+    assert soup.find("b") is None

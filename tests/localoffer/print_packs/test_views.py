@@ -75,7 +75,7 @@ def test_large_print_pack_hides_confidential_addresses(client: Client) -> None:
 
 
 def test_invalid_age_shows_an_error(client: Client) -> None:
-    assert "Write the age as a number from 0 to 25." in text(page(client, "/local-offer/print/", age="99").main)
+    assert "Enter an age from 0 to 25." in text(page(client, "/local-offer/print/", age="99").main)
 
 
 def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Client) -> None:

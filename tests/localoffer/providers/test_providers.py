@@ -384,15 +384,13 @@ def test_price_label_does_not_repeat_the_payer() -> None:
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
     url = url_for("provider-places", swimming.slug)
     send(signed_in, url, act="space", weeks="")
-    assert "Spaces available (as of 24 November 2026)" in text(page(client, swimming.get_absolute_url()).main)
+    assert "Spaces available (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="full", weeks="8")
-    assert "Full, with a wait of about 8 weeks (as of 24 November 2026)" in text(
-        page(client, swimming.get_absolute_url()).main
-    )
+    assert "Full, with a wait of about 8 weeks (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
     assert "Write the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
 
     send(signed_in, url_for("provider-dates", swimming.slug), closed="yes")
-    assert "Closed for now" in text(page(client, swimming.get_absolute_url()).main)
+    assert "Temporarily closed" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="open")
     swimming.refresh_from_db()
     assert swimming.status == Status.ACTIVE
@@ -423,12 +421,12 @@ def test_closed_listing_shows_its_status_and_can_be_reopened(signed_in: Client, 
     send(signed_in, dates, closed="yes")
 
     form_page = text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
-    assert "Closed for now." in form_page
+    assert "Temporarily closed." in form_page
     assert "No hot water until March." in form_page
     assert "We are open again" in text(page(signed_in, dates).main)
     send(signed_in, dates, open="yes")
 
-    assert "Closed for now." not in text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
+    assert "Temporarily closed." not in text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
 
 
 def test_enter_key_does_not_submit_availability(signed_in: Client, swimming: Service) -> None:

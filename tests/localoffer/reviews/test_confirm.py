@@ -88,10 +88,10 @@ def test_venue_is_confirmed_separately(client: Client, swimming: Service) -> Non
     swimming.refresh_from_db()
     assert swimming.checked_on == TODAY - timedelta(days=70)
     place = text(page(client, LISTING_URL).select_one(".listing__place"))
-    assert "Details here confirmed by the provider (Pool manager) today" in place
+    assert "Venue details confirmed by the provider (Pool manager) today" in place
 
     confirm(service=swimming, confirmer=POOL_MANAGER)  # this supersedes the venue's confirmation
-    assert "Details here confirmed" not in text(page(client, LISTING_URL).select_one(".listing__place"))
+    assert "Venue details confirmed" not in text(page(client, LISTING_URL).select_one(".listing__place"))
 
 
 def test_accessibility_is_confirmed_separately(client: Client, council: None) -> None:

@@ -174,7 +174,7 @@ def test_shared_list_is_saved_only_on_request(client: Client) -> None:
 
 @pytest.mark.parametrize("ids", ["", "rubbish", "\x00", "00000000-0000-0000-0000-000000000000", "a" * 10_000])
 def test_shared_list_with_unknown_ids_is_a_normal_page(client: Client, ids: str) -> None:
-    assert "There is nothing we know on this list" in text(page(client, MY_LIST, ids=ids).main)
+    assert "We could not find the listings on this list" in text(page(client, MY_LIST, ids=ids).main)
 
 
 def test_unpublished_listing_links_to_alternatives(client: Client) -> None:
@@ -184,7 +184,7 @@ def test_unpublished_listing_links_to_alternatives(client: Client) -> None:
 
     soup = page(client, MY_LIST)
 
-    assert "This listing is not available. Here are similar ones" in text(soup.main)
+    assert "This listing is not available. See similar listings" in text(soup.main)
     assert soup.select_one('a[href="/local-offer/services/sleep-clinic/"]')
     press(client, "remove", soup.select_one(".govuk-inset-text input[name=ids]")["value"])
     assert "not available" not in text(page(client, MY_LIST).main)
@@ -225,8 +225,8 @@ def test_cancellations_and_warnings_are_shown(client: Client, address: str) -> N
 
     for expected in (
         "Not on: Saturday 28 November",
-        "We have been told that something here may be wrong. We are finding out. Call before you go.",
-        "Details confirmed by the provider (manager) 3 weeks ago. But something may be wrong now, so call first",
+        "Someone has reported that something here may be wrong. We are checking it. Call before you go.",
+        "Details confirmed by the provider (manager) 3 weeks ago. Some may now be wrong, so call first",
     ):
         assert expected in listing_page
         assert expected in shown

@@ -139,13 +139,13 @@ def test_half_term_can_be_selected_by_name(client: Client) -> None:
 @pytest.mark.parametrize(
     ("query", "message"),
     [
-        ({"when": "yesterday"}, "We do not know when that is"),
-        ({"from": "2026-13-99"}, "We could not read the day “2026-13-99”"),
-        ({"from": "\x00"}, "We could not read the day"),
-        ({"from": "0001-01-01"}, "That day is too far away"),
-        ({"to": "9999-12-31"}, "That day is too far away"),
-        ({"from": "2026-11-01", "to": "2026-11-02"}, "Those days are over"),
-        ({"to": "2030-01-01"}, "That is a long time"),
+        ({"when": "yesterday"}, "We did not recognise those dates"),
+        ({"from": "2026-13-99"}, "We did not recognise the date “2026-13-99”"),
+        ({"from": "\x00"}, "We did not recognise the date"),
+        ({"from": "0001-01-01"}, "That date is too far ahead"),
+        ({"to": "9999-12-31"}, "That date is too far ahead"),
+        ({"from": "2026-11-01", "to": "2026-11-02"}, "Those dates are in the past"),
+        ({"to": "2030-01-01"}, "That date range is too long"),
         ({"age": "400"}, "The age has to be a number"),
         ({"near": "nowhere"}, "We do not know the place"),
         ({"need": "rubbish"}, "We do not know the need"),
@@ -155,7 +155,7 @@ def test_invalid_parameters_are_explained(client: Client, query: dict[str, str],
     soup = page(client, WHATS_ON, **query)
 
     assert message in text(soup.select_one(".search-problems"))
-    assert soup.select(".session") or "We know of nothing" in text(soup.main)
+    assert soup.select(".session") or "We could not find any sessions" in text(soup.main)
 
 
 @given(
@@ -308,7 +308,7 @@ def test_empty_week_links_to_all_things_to_do(client: Client) -> None:
 
     soup = page(client, WHATS_ON)
 
-    assert "We know of nothing with fixed times" in text(soup.main)
+    assert "We could not find any sessions" in text(soup.main)
     assert soup.select_one('a[href="/local-offer/search/?topic=things-to-do"]')
 
 
