@@ -104,13 +104,7 @@ def describe(found: FollowUp) -> list[str]:
             f"({Basis(found.decision.delegates).label.lower()}), "
             f"{f'until {format_date(until)}' if until else 'until revoked'}."
         )
-    for override in found.overrides:
-        messages.append(
-            f"On {format_date(timezone.localdate(override.at))}, two officers approved a separation of duties "
-            f"exception, allowing someone with another role in this decision to {override.get_duty_display()}."
-        )
-    if found.days_late:
-        messages.append(f"This decision was recorded {found.days_late} days after it was taken.")
+    messages += describe_recording(found)
     if found.corrected_by:
         replaces = "replaced" if found.rescinded_by else "replaces"
         messages.append(
@@ -123,7 +117,23 @@ def describe(found: FollowUp) -> list[str]:
     messages += _describe_call_ins(found)
     is_mistake = found.decision.outcome == Outcome.ENTERED_BY_MISTAKE
     if found.effective_on and found.effective_on != found.decision.decided_on and not is_mistake:
-        messages.append(f"It takes effect on {format_date(found.effective_on)}.")
+        messages.append(describe_effective_date(found.effective_on))
+    return messages
+
+
+def describe_effective_date(day: date) -> str:
+    return f"It takes effect on {format_date(day)}."
+
+
+def describe_recording(found: FollowUp) -> list[str]:
+    """Return the sentences of `describe()` that are about how the decision was recorded."""
+    messages = [
+        f"On {format_date(timezone.localdate(override.at))}, two officers approved a separation of duties "
+        f"exception, allowing someone with another role in this decision to {override.get_duty_display()}."
+        for override in found.overrides
+    ]
+    if found.days_late:
+        messages.append(f"This decision was recorded {found.days_late} days after it was taken.")
     return messages
 
 

@@ -82,7 +82,7 @@ class Difference:
         if self.is_none:
             return "Nothing changed."
         if not self.changed:
-            return "No words changed; a file or the way the text is built did."
+            return "The wording is the same, but a file or the layout changed."
         paragraphs = "1 paragraph" if len(self.changed) == 1 else f"{len(self.changed)} paragraphs"
         return f"{paragraphs} changed."
 

@@ -1,5 +1,6 @@
 """Documents, their editions, approval routes and approval rounds."""
 
+import re
 from datetime import date
 
 from django.db import models
@@ -111,6 +112,11 @@ class Edition(Ledgered):
     def standing(self) -> str:
         """A description of today's status."""
         return self.standing_on(timezone.localdate())
+
+    @property
+    def period_in_full(self) -> str:
+        """The period, with a short year range such as “2026/27” written as “2026 to 2027”."""
+        return re.sub(r"^(20\d\d)/(\d\d)$", r"\1 to 20\2", self.period)
 
     def standing_on(self, on: date) -> str:
         """Describe the status, such as “In force, its end date passed in 2022, under review since 3 March 2025.”"""

@@ -45,6 +45,9 @@ from governance.states import (
 )
 from signpost.dates import format_date
 
+# The title of the step that follows the last board.
+IN_FORCE = "In force"
+
 
 @dataclass(frozen=True, slots=True)
 class InForce:
@@ -121,7 +124,7 @@ def _expected_steps(edition: Edition, workshop: Workshop | None) -> tuple[Step, 
     steps = [Step(stage.body.name, "ahead") for stage in stages]
     if steps and (workshop is None or workshop.is_completed):
         steps[0] = Step(steps[0].title, "here", detail="Draft being prepared" if workshop else "No date set")
-    return (*steps, Step("In force", "ahead"))
+    return (*steps, Step(IN_FORCE, "ahead"))
 
 
 def _round_submissions(passage: Passage) -> QuerySet[Submission]:
@@ -146,7 +149,7 @@ def _discussion_steps(edition: Edition, *, until: datetime, workshop: Workshop |
             item.meeting.body_name,
             "done",
             item.meeting.date_stated or timezone.localdate(item.meeting.starts_at),
-            "Known from a paper" if item.meeting.state == MeetingState.REPORTED else "Spoke of it",
+            "Historical record" if item.meeting.state == MeetingState.REPORTED else "Discussed",
             reverse("governance:meeting", args=[item.meeting_id]),
         )
         for item in items.exclude(access__in=CLOSED).select_related("meeting__body").order_by("meeting__starts_at")
@@ -203,7 +206,7 @@ def public_record(
         "basis": decision.basis,
         "quorum": decision.quorum,
         "since": _later_events(decision, reading),
-        "notice": _notices(decision, came_of_it or follow_up.for_decision(decision)),
+        "notice": [*follow_up.describe(came_of_it or follow_up.for_decision(decision)), *describe_source(decision)],
     }
     optional = {
         "reasons": decision.reasons,
@@ -300,7 +303,7 @@ def _waiting_step(body: Body, submission: Submission) -> Step:
     item = max(submission.agenda_items.all(), key=lambda each: each.pk, default=None)
     if item and submission.state in ON_AN_AGENDA:
         return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), "On the agenda")
-    return Step(body.name, "here", detail="Waits for a meeting")
+    return Step(body.name, "here", detail="Meeting date to be confirmed")
 
 
 def _last_decision(submission: Submission) -> Decision | None:
@@ -313,15 +316,15 @@ def _last_decision(submission: Submission) -> Decision | None:
 def _in_force_step(edition: Edition) -> Step:
     match edition.state:
         case EditionState.SUPERSEDED if edition.was_overtaken:
-            return Step("In force", "stopped")
+            return Step(IN_FORCE, "stopped")
         case EditionState.IN_FORCE | EditionState.SUPERSEDED:
-            return Step("In force", "done", edition.effective_on)
+            return Step(IN_FORCE, "done", edition.effective_on)
         case EditionState.ADOPTED:
             has_begun = edition.effective_on is not None and edition.effective_on <= timezone.localdate()
-            return Step("In force", "done" if has_begun else "ahead", edition.effective_on)
+            return Step(IN_FORCE, "done" if has_begun else "ahead", edition.effective_on)
         case EditionState.IN_GOVERNANCE:
-            return Step("In force", "ahead")
-    return Step("In force", "stopped")
+            return Step(IN_FORCE, "ahead")
+    return Step(IN_FORCE, "stopped")
 
 
 def _superseded_steps(edition: Edition, public: document_selectors.PublicEdition | None) -> tuple[Step, ...]:
@@ -409,9 +412,9 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
     return events
 
 
-def _notices(decision: Decision, later_status: follow_up.FollowUp) -> list[str]:
-    """Return the caveats for a decision's record, starting with its status."""
-    notices = follow_up.describe(later_status)
+def describe_source(decision: Decision) -> list[str]:
+    """Return the caveats about where a decision's record came from."""
+    notices = []
     if decision.basis == Basis.IMPORTED:
         notices.append(f"This comes from an earlier record: {decision.source}")
     if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):

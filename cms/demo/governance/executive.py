@@ -44,7 +44,7 @@ def _give_notice(cabinet: Body, decided_on: date, clerk: Person) -> PlannedDecis
         is_key=True,
         decide_from=decided_on,
         consulted="Families who use short breaks, and the parent carer forum",
-        contact="The clerk",
+        contact="Democratic Services, committees@example.org",
         by=clerk,
     )
     return forward_plan_actions.give_notice(planned=planned, by=clerk)

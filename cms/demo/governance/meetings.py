@@ -29,7 +29,10 @@ ABOUT = {
     "scrutiny-board-2": "Councillors who ask questions about services for children, and recommend what should change.",
     "cabinet-member": "The councillor who decides for the council about education and children.",
 }
-HOW_TO_ATTEND = "Meetings are open. Ask the clerk two days before if you need a lift, a loop or an interpreter."
+HOW_TO_ATTEND = (
+    "Meetings are open to the public. Contact us at least 2 days before if you need step-free access, a hearing loop "
+    "or an interpreter."
+)
 
 
 def load(today: date) -> None:
@@ -109,7 +112,7 @@ def _add_planned_items(board: Body, cabinet: Body, clerk: Person, today: date) -
         is_key=True,
         decide_from=weekday(today + timedelta(weeks=7)),
         consulted="Families who use short breaks, and the parent carer forum",
-        contact="The clerk",
+        contact="Democratic Services, committees@example.org",
         by=clerk,
     )
     forward_plan_actions.give_notice(planned=planned, by=clerk)

@@ -61,17 +61,15 @@ def _quorum(in_force: Terms | None) -> str:
         case Terms.Quorum.RULE if in_force:
             return quorum.describe_rule(in_force.quorum_rule)
         case Terms.Quorum.NONE:
-            return "Its terms set no quorum."
-    return "What its quorum is, is not recorded."
+            return "The terms of reference set no quorum."
+    return ""
 
 
 def _list_members(seats: Iterable[Membership]) -> list[str]:
     """Return the members' public names, with a count where several are shown by the same seat."""
     counted: dict[str, int] = {}
     for seat in seats:
-        name = (
-            seat.public_name + (", substitute" if seat.substitute else "") + ("" if seat.voting else ", without a vote")
-        )
+        name = seat.public_name + (", substitute" if seat.substitute else "") + ("" if seat.voting else ", non-voting")
         counted[name] = counted.get(name, 0) + 1
     return [
         f"{name[0].upper()}{name[1:]}" + (f" ({count})" if count > 1 else "") for name, count in sorted(counted.items())

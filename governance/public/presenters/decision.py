@@ -1,15 +1,18 @@
 """A decision's public page and JSON record."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from enum import Enum
 from typing import Any
+
+from django.utils import timezone
 
 from governance.decisions import follow_up, shortfalls
 from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
-from governance.documents.approval_status import PublicAccess
 from governance.documents.selectors import DocumentOverview
 from governance.documents.text_diff import Difference
 from governance.ledger import checkpoints, visibility
@@ -18,8 +21,10 @@ from governance.meetings import papers
 from governance.models import Basis, Body, Decision, Edition, LegalKind, Paper, Pin, Rectification
 from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
 from governance.public import selectors as public_selectors
+from governance.public.selectors import IN_FORCE, Step
 from governance.rules import attendance, quorum, voting
 from governance.states import GRANTING, Outcome
+from signpost.dates import format_date
 
 VERBS = {
     Outcome.APPROVED: "approved",
@@ -27,10 +32,10 @@ VERBS = {
     Outcome.ENDORSED: "endorsed",
     Outcome.AGREED_IN_PRINCIPLE: "agreed in principle",
     Outcome.NOTED: "noted",
-    Outcome.DEFERRED: "put off",
-    Outcome.REFERRED_BACK: "sent back",
+    Outcome.DEFERRED: "deferred",
+    Outcome.REFERRED_BACK: "referred back",
     Outcome.REJECTED: "rejected",
-    Outcome.WITHDRAWN: "allowed to be withdrawn",
+    Outcome.WITHDRAWN: "agreed to withdraw",
     Outcome.ENTERED_BY_MISTAKE: "did not decide this",
 }
 
@@ -41,10 +46,10 @@ AGREEING = GRANTING - {Outcome.NOTED}
 class Comparison(Enum):
     """How the decided text compares with the text that is published now."""
 
-    SAME = "no difference"
-    DIFFERENT = "it differs"
-    TEXT_NOT_HELD = "we do not hold the text of the edition in force"
-    NOTHING_PUBLISHED = "nothing is published yet"
+    SAME = "This is the version that is published now."
+    DIFFERENT = "A different version is published now."
+    TEXT_NOT_HELD = "We do not have a copy of the current version to compare it with."
+    NOTHING_PUBLISHED = "No approved version has been published yet."
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,8 +59,6 @@ class DecisionPage:
     published: Edition | None
     comparison: Comparison | None
     aftermath: FollowUp
-    # The edition's public status.
-    reading: PublicAccess | None
     # Public sentences on the voting and the declared interests.
     agreed: str
     interests: tuple[str, ...]
@@ -90,6 +93,31 @@ class DecisionPage:
             case _, 1:
                 return "approved, with one condition"
         return f"approved, with {len(self.aftermath.conditions)} conditions"
+
+    @property
+    def audit_notes(self) -> list[str]:
+        return [*follow_up.describe_recording(self.aftermath), *public_selectors.describe_source(self.decision)]
+
+    @property
+    def status_notices(self) -> list[str]:
+        """The sentences on whether and when the decision applies."""
+        recording = follow_up.describe_recording(self.aftermath)
+        notices = [each for each in follow_up.describe(self.aftermath) if each not in recording]
+        day = self.aftermath.effective_on
+        if day is None or day >= timezone.localdate():
+            return notices
+        future = follow_up.describe_effective_date(day)
+        return [f"This decision took effect on {format_date(day)}." if each == future else each for each in notices]
+
+    def describe_next_step(self, route: Sequence[Step]) -> str:
+        """Return a sentence on what happens next, or "" if the status notices already say."""
+        if self.aftermath.is_draft:
+            return "This record must be confirmed as accurate before the decision can take effect."
+        if sentence := _describe_route_progress(route):
+            return sentence
+        if self.aftermath.is_struck_through:
+            return "This decision no longer applies."
+        return "" if self.status_notices else "No further steps are recorded for this decision."
 
     @property
     def was_decided_outside_a_meeting(self) -> bool:
@@ -142,7 +170,6 @@ def build_page(decision: Decision) -> DecisionPage:
         published=listing.in_force if listing else None,
         comparison=_compare_with_published(decision.pin, listing) if decision.pin and listing else None,
         aftermath=follow_up.for_decision(decision),
-        reading=listing.readings.get(edition.pk) if edition and listing else None,
         agreed=voting.describe_vote(decision),
         interests=attendance.describe_interests(decision),
         difference=_changes_since_previous(decision),
@@ -150,6 +177,26 @@ def build_page(decision: Decision) -> DecisionPage:
         papers=tuple(papers.for_decision(decision)),
         notes=tuple(decision.rectifications.for_the_public()),
     )
+
+
+def _describe_route_progress(route: Sequence[Step]) -> str:
+    """Return a sentence on where the document has reached, or "" if its route does not show that."""
+    step = next((each for each in route if each.state in ("here", "ahead")), route[-1] if route else None)
+    if step is None:
+        return ""
+    day = step.date if isinstance(step.date, date) else None
+    on_day = f" on {format_date(day)}" if day else ""
+    if step.state == "stopped":
+        return "This version of the document did not come into force."
+    if step.title == IN_FORCE and step.state == "done":
+        return f"The document came into force{on_day}. It needs no further approval."
+    if step.title == IN_FORCE:
+        return f"The document will come into force{on_day}." if day else "The document is not in force yet."
+    if step.state == "done":
+        return ""
+    if day and day >= timezone.localdate() and not step.href:
+        return f"The {step.title} will consider the document{on_day}."
+    return f"The document is now with the {step.title}."
 
 
 def _changes_since_previous(decision: Decision) -> Difference | None:

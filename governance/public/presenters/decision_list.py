@@ -47,7 +47,6 @@ class RegisterPage:
     bodies: tuple[Choice, ...]
     outcomes: tuple[Choice, ...]
     years: tuple[Choice, ...]
-    duties: tuple[Choice, ...]
     # Decisions taken in private, each with its public title.
     in_part: tuple[tuple[Decision, str], ...]
 
@@ -76,7 +75,6 @@ def build_page(params: Mapping[str, str]) -> RegisterPage:
         bodies=choices["body"],
         outcomes=choices["outcome"],
         years=choices["year"],
-        duties=choices["duties"],
         in_part=tuple((each, exempt_information.safe_title(each)) for each in filter_partly_public(params, choices)),
     )
 
@@ -147,7 +145,7 @@ def _years(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
 
 
 def _duties(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    return (Choice(TWO_DUTIES, "One person did two duties"),) if _with_overrides(decisions).exists() else ()
+    return (Choice(TWO_DUTIES, "Separation of duties exception"),) if _with_overrides(decisions).exists() else ()
 
 
 def _with_overrides(decisions: DecisionQuerySet) -> DecisionQuerySet:

@@ -152,5 +152,5 @@ def _attendance(meeting: Meeting) -> tuple[tuple[str, str], ...]:
 def _describe_attendance(attendance: Attendance) -> str:
     if attendance.state != Attendance.State.PRESENT:
         return attendance.get_state_display()
-    place = f", in the place of {attendance.in_place_of.public_name}" if attendance.in_place_of else ""
+    place = f", substituting for {attendance.in_place_of.public_name}" if attendance.in_place_of else ""
     return f"{attendance.get_mode_display()}{place}"

@@ -82,8 +82,7 @@ def decision(request: HttpRequest, pk: int) -> HttpResponse:
         return render(request, "governance/decisions/public_summary.html", context)
     page = decision_presenters.build_page(_get_public_or_404(pk))
     route = public_selectors.get_route_steps(page.edition) if page.edition else ()
-    record = public_selectors.public_record(page.decision, page.aftermath, page.reading)
-    context = {"page": page, "route": route, "record": record}
+    context = {"page": page, "route": route, "record_hash": public_selectors.get_entry_hash(page.decision)}
     return render(request, "governance/decisions/decision.html", context)
 
 

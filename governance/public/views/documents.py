@@ -23,7 +23,17 @@ INLINE_MEDIA_TYPES = frozenset({"application/pdf", "text/plain"})
 
 @require_safe
 def documents(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/documents/index.html", {"shelves": document_selectors.documents()})
+    """List the documents, strategies first, with the progress of each draft."""
+    overviews = sorted(document_selectors.documents(), key=lambda each: each.document.kind != Document.Kind.STRATEGY)
+    entries = [
+        (
+            overview,
+            [(each, public_selectors.get_route_steps(each)) for each in overview.on_its_route]
+            + _drafts_in_development(overview.document),
+        )
+        for overview in overviews
+    ]
+    return render(request, "governance/documents/index.html", {"documents": entries})
 
 
 @require_safe
@@ -34,10 +44,7 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
         (each, public_selectors.get_route_steps(each), document_selectors.assumption(each))
         for each in listing.on_its_route
     ]
-    workshops = approval_selectors.public_workshops().filter(
-        edition__document=listing.document, edition__state=EditionState.DRAFTING, edition__passages=None
-    )
-    drafts = [(each.edition, public_selectors.get_route_steps(each.edition)) for each in workshops]
+    drafts = _drafts_in_development(listing.document)
     coproduced = coproduction_selectors.editions_with_public_record().filter(document=listing.document).order_by("-pk")
     return render(
         request,
@@ -73,6 +80,14 @@ def file(request: HttpRequest, document: str, edition: str, sha256: str, name: s
         if candidate.name == name and approval_status.is_readable(candidate.pin):
             return serve_file(candidate)
     raise Http404
+
+
+def _drafts_in_development(document: Document) -> list[tuple[Edition, tuple[public_selectors.Step, ...]]]:
+    """Return the unsubmitted drafts that have a public workshop, each with its approval route."""
+    workshops = approval_selectors.public_workshops().filter(
+        edition__document=document, edition__state=EditionState.DRAFTING, edition__passages=None
+    )
+    return [(each.edition, public_selectors.get_route_steps(each.edition)) for each in workshops]
 
 
 def _edition(document: str, edition: str) -> Edition:

@@ -160,7 +160,7 @@ def test_past_business_keeps_former_body_name(client, send_board):
     assert str(Meeting.objects.get(pk=next_one.pk)).startswith("Inclusion Board, ")
     for url in ("/decisions/", "/decisions.csv", "/decisions.json", f"/meetings/{meeting.pk}/"):
         assert "SEND Board" in client.get(url).content.decode(), url
-    assert "The body is now called" in client.get(f"/meetings/{meeting.pk}/").content.decode()
+    assert "Board’s current name" in client.get(f"/meetings/{meeting.pk}/").content.decode()
     assert "SEND Board, until " in client.get(f"/bodies/{send_board.body.slug}/").content.decode()
     assert registers.get_or_create_body(name="SEND Board", by=making.BY) == send_board.body
     record = officers.signed_in(send_board.clerk, role="Governance officer").get(

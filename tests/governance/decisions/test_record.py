@@ -237,7 +237,7 @@ def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "Noted for information. No decision was taken." in page
     assert "What was noted" in page
-    assert "Agreed by the partnership" not in page
+    assert "This is a partnership decision" not in page
 
 
 def test_rejected_motion_is_headed_as_proposal(client, send_board):
@@ -246,7 +246,7 @@ def test_rejected_motion_is_headed_as_proposal(client, send_board):
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "What was proposed" in page
     assert "What was decided" not in page
-    assert "Agreed by the partnership" not in page
+    assert "This is a partnership decision" not in page
     minutes = generate_draft(decision.agenda_item.meeting)
     assert "(rejected). What was proposed" in minutes
 

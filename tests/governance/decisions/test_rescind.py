@@ -646,12 +646,12 @@ def test_correction_withdraws_item_from_next_agenda(client, send_board, edition,
     deferred = decide(send_board, edition, DEFERRED)
     listed = item(send_board, pending_submission(edition))
     page = f"/meetings/{listed.meeting_id}/"
-    assert "it is not before this meeting any more" not in client.get(page).content.decode()
+    assert "This item has been withdrawn" not in client.get(page).content.decode()
 
     revisit(send_board, deferred, CORRECTION, meant)
 
     assert AgendaItem.objects.get(pk=listed.pk).is_withdrawn
-    assert "it is not before this meeting any more" in client.get(page).content.decode()
+    assert "This item has been withdrawn" in client.get(page).content.decode()
 
 
 @pytest.mark.slow

@@ -183,7 +183,7 @@ def test_snapshot_is_no_longer_public(client, send_board, submission):
     void(send_board, decision)
 
     page = officers.text(client.get(url, follow=True))
-    assert "No text was decided on" in page
+    assert "No document was decided on" in page
     assert "Every child is heard." not in page
     assert not approval_status.is_readable(submission.pin)
 
@@ -215,7 +215,7 @@ class TestVoidingPrivateDecision:
         void(send_board, decision)
 
         pages = crawl(client)
-        assert edition.document.get_absolute_url() in urls_containing(pages, f"On its route: {edition.title}")
+        assert edition.document.get_absolute_url() in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
@@ -228,7 +228,7 @@ class TestVoidingPrivateDecision:
 
         assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
         pages = crawl(client)
-        assert edition.document.get_absolute_url() in urls_containing(pages, f"On its route: {edition.title}")
+        assert edition.document.get_absolute_url() in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
@@ -310,7 +310,7 @@ class TestVoidingPrivateDecision:
         private_session.make_text_public(edition=edition, reason="It can be read now.", by=monitoring)
 
         pages = crawl(client)
-        assert urls_containing(pages, f"On its route: {edition.title}")
+        assert urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
         chain.export(tmp_path / "chain")
         assert self.NAME not in (tmp_path / "chain").read_text()

@@ -53,7 +53,7 @@ def test_structural_change_is_reported():
     before, after = pinned("One."), pinned("One.")
     after.fingerprint = "another"
 
-    assert text_diff.between(before, after).sentence == "No words changed; a file or the way the text is built did."
+    assert text_diff.between(before, after).sentence == "The wording is the same, but a file or the layout changed."
 
 
 TEXTS = st.lists(st.lists(st.sampled_from(["a", "b", "c", "d"]), min_size=1, max_size=6).map(" ".join), max_size=8)

@@ -171,8 +171,8 @@ def test_past_entry_is_not_listed_as_upcoming(client, executive):
 
     plan = officers.words(client.get("/forward-plan/"))
 
-    assert "To come No decisions are announced at the moment." in plan
-    assert f"It is not recorded yet whether anything was decided. {entry.title}" in plan
+    assert "Upcoming decisions No decisions are planned at the moment." in plan
+    assert f"The outcome has not been recorded yet. {entry.title}" in plan
 
 
 def test_old_entry_is_listed_by_its_decision_date(client, executive):
@@ -180,7 +180,7 @@ def test_old_entry_is_listed_by_its_decision_date(client, executive):
     formalities = Formalities(is_key=True, planned=entry)
     record(executive, item(executive), formalities=formalities, **WHY)
 
-    assert f"Taken in the last twelve months {entry.title}" in officers.words(client.get("/forward-plan/"))
+    assert f"Taken in the last 12 months {entry.title}" in officers.words(client.get("/forward-plan/"))
 
 
 def test_withdrawn_entry_is_listed_for_a_year(client, executive):
@@ -188,7 +188,7 @@ def test_withdrawn_entry_is_listed_for_a_year(client, executive):
     forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
 
     plan = officers.words(client.get("/forward-plan/"))
-    assert f"What is still to be decided has an entry of its own. {entry.title}" in plan
+    assert f"listed again under upcoming decisions. {entry.title}" in plan
     with clock(timezone.now() + timedelta(days=400)):
         assert entry.title not in officers.words(client.get("/forward-plan/"))
 

@@ -599,7 +599,7 @@ def test_document_stays_public_alongside_private_edition(client, committee, well
 
     page = client.get(edition.document.get_absolute_url()).content.decode()
 
-    assert f"On its route: {open_one.title}" in page
+    assert f"Awaiting approval: {open_one.title}" in page
     assert edition.title not in page.replace(edition.document.title, "")
 
 

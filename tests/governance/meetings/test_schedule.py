@@ -237,7 +237,7 @@ def test_historic_meeting_is_in_the_past_and_takes_no_decisions(send_board, subm
         record(send_board, spoken_of)
     with pytest.raises(ActionError):
         schedule.hold_meeting(meeting=reported, by=send_board.clerk)
-    assert public_selectors.get_route_steps(submission.passage.edition)[0].detail == "Known from a paper"
+    assert public_selectors.get_route_steps(submission.passage.edition)[0].detail == "Historical record"
 
 
 def called_off(send, submission, by_what=schedule.cancel_meeting):

@@ -102,6 +102,16 @@ def test_status_changes_and_overdue_actions_are_read_as_at_a_date(plan, second):
     assert (change.previous_status, change.progress.status) == ("amber", "complete")
 
 
+def test_plan_page_flags_overdue_actions(client, plan, second):
+    assert "Overdue:" not in officers.words(client.get("/plan/"))
+
+    with later((second.due_on - timezone.localdate()).days + 2):
+        page = officers.words(client.get("/plan/"))
+
+    assert "2 actions overdue" in page
+    assert "Overdue: Travel training" in page
+
+
 def test_removing_an_update_restores_the_earlier_status(plan):
     report(plan.action, "green", plan.owner)
     progress.remove_update(update=report(plan.action, "red", plan.owner), by=plan.owner)

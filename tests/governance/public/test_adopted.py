@@ -44,7 +44,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
 
     assert TEXT in text
     assert "no longer in force" in text
-    assert "It was in force from" in text
+    assert "In force from" in text
     assert "/strategies/send-strategy/2030/" in text
     assert "/strategies/send-strategy/2026/" in text_at(client, "/strategies/send-strategy/")
 
@@ -60,7 +60,7 @@ def test_old_approval_links_to_replacement_edition(client, cast, adopted):
         text = text_at(client, approval.get_absolute_url())
 
     assert '/strategies/send-strategy/2030/">Replaced by a later edition</a>' in text
-    assert f"Done, {newer.effective_on:%-d %B %Y}" in text
+    assert f"Completed: {newer.effective_on:%-d %B %Y}" in text
 
 
 def test_a_file_is_served_as_it_was_pinned(client, adopted):
@@ -86,7 +86,7 @@ def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adop
 
     assert "SEND Board approved: Strategy 2026" in text
     assert "Resolved: that the strategy be approved." in text
-    assert "Compared with what is published now: no difference" in text
+    assert "This is the version that is published now." in text
     assert f"/decisions/{decision.pk}/text/" in text
     assert decision.pin.fingerprint in text
     assert "Confirmed on" in text
@@ -103,7 +103,7 @@ def test_a_decision_says_when_something_else_is_published_now(client, cast, adop
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
     decision = Decision.objects.filter(submission__passage__edition=adopted).first()
 
-    assert "Compared with what is published now: it differs" in text_at(client, f"/decisions/{decision.pk}/")
+    assert "A different version is published now." in text_at(client, f"/decisions/{decision.pk}/")
 
 
 def test_register_json_schema(client, adopted):

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from bs4 import BeautifulSoup
 from django.utils import timezone
 
 from governance import verify
@@ -39,7 +40,7 @@ def test_conditions_appear_in_heading_and_list(client, send_board, item):
 
     assert "SEND Board approved, with one condition: " in page
     assert "Finance sign-off (Head of Finance), by" in page
-    assert "The edition waits until this is met." in page
+    assert "cannot come into force until this is met." in page
 
 
 @pytest.mark.slow
@@ -65,7 +66,7 @@ def test_decision_links_to_its_papers(client, send_board, settings, tmp_path):
 
     page = page_of(client, decision)
 
-    assert "had this paper before it" in page
+    assert "considered this paper" in page
     assert f'href="/meetings/{listed.meeting_id}/papers/1/">Costs</a>' in page
     assert "not about a document" not in page
     told = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
@@ -193,6 +194,20 @@ def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send_
     assert "at home and at school." in changes
     making.settle(send_board, again)
     assert f"/decisions/{again.pk}/changes/" in page_of(client, referral)
+
+
+def test_decision_comes_first_and_audit_notes_are_in_closed_details(client, send_board, edition):
+    decision = making.decide(send_board, edition)
+
+    main = BeautifulSoup(page_of(client, decision), "html.parser").main
+    details = main.find("details").extract()
+
+    assert [each.text for each in main.find_all("h2")][:2] == ["What was decided", "What happens next"]
+    assert "The document is now with the " in main.text
+    assert not details.has_attr("open")
+    for text in ("Confirmed on", decision.pin.fingerprint, "python verify.py"):
+        assert text in details.text
+        assert text not in main.text
 
 
 def test_a_first_decision_has_nothing_to_compare(client, send_board, item):

@@ -38,7 +38,7 @@ def test_submitted_edition_shows_status_but_not_text(client, cast):
 
     text = text_at(client, "/strategies/send-strategy/")
 
-    assert "On its route: Strategy 2026" in text
+    assert "Awaiting approval: Strategy 2026" in text
     assert "Health and Wellbeing Board" in text
     assert TEXT not in text
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
@@ -51,11 +51,24 @@ def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
 
     assert edition.state == EditionState.ADOPTED
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
-    assert "On its route: Strategy 2026" in text_at(client, "/strategies/send-strategy/")
+    assert "Approved, not yet in force: Strategy 2026" in text_at(client, "/strategies/send-strategy/")
 
     later = timezone.localdate() + timedelta(days=10)
     assert approval_status.public_pin(edition, later) == Pin.objects.get()
     assert document_selectors.get_document_overview(edition.document, later).in_force == edition
+
+
+def test_index_starts_with_the_strategy_and_shows_its_progress(client, cast):
+    plan = editions.create_document(title="Action plan", slug="plan", kind="action_plan", overseen_by=cast.board, by=BY)
+    historic.import_edition(
+        document=plan, slug="2020", title="Plan 2020", state=EditionState.IN_FORCE, source="A paper", by=BY
+    )
+    submit(cast, draft(cast, TEXT))
+
+    text = text_at(client, "/strategies/")
+
+    in_order = ["Awaiting approval: Strategy 2026", "Next stage", "Health and Wellbeing Board", "Plan 2020"]
+    assert sorted(in_order, key=text.index) == in_order
 
 
 def test_an_edition_without_text_says_so(client, cast):
@@ -75,8 +88,8 @@ def test_an_edition_without_text_says_so(client, cast):
 
     text = text_at(client, "/strategies/send-strategy/2019-to-2022/")
 
-    assert "We do not hold this text" in text
-    assert "In force. Its own end date, 31 December 2022, has passed." in text
+    assert "We do not have a copy of this document" in text
+    assert "This was due to end on 31 December 2022. It applies until a new version is approved." in text
     assert "A paper of 13 March 2025" in text
 
 
@@ -119,7 +132,7 @@ def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
         by=BY,
     )
 
-    assert "Text not held" in text_at(client, f"/decisions/{decision.pk}/text/")
+    assert "Document not available" in text_at(client, f"/decisions/{decision.pk}/text/")
     assert "June 2024" in text_at(client, f"/decisions/{decision.pk}/")
     summary = client.get("/decisions.json").json()["decisions"][0]
     assert (summary["text"], summary["meeting_date"]) == ("not held", "June 2024")

@@ -69,13 +69,13 @@ def test_meeting_list_is_paginated_and_filtered_by_year(client, send_board, well
     assert oldest in in_2020
     assert f"/meetings/{held[-1].pk}/" not in in_2020
     assert f"/meetings/{of_another.pk}/" not in in_2020
-    assert "No meeting fits" in text_at(client, "/meetings/?year=1066")
+    assert "No meetings match" in text_at(client, "/meetings/?year=1066")
 
 
 def test_a_body_says_its_quorum_in_words(client, send_board):
     making.board("Health Board", rule={"at_least": 2}, seats=[Seat.NHS, Seat.COUNCILLOR])
 
-    assert "Its terms set no quorum." in text_at(client, "/bodies/send-board/")
+    assert "The terms of reference set no quorum." in text_at(client, "/bodies/send-board/")
     health = text_at(client, "/bodies/health-board/")
     assert "The quorum is 2." in health
     assert "An NHS representative" in health
@@ -85,7 +85,7 @@ def test_the_agenda_is_not_public_before_its_papers(client, upcoming_meeting):
     text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
     assert "Council House" in text
-    assert "The agenda is not published yet" in text
+    assert "The agenda has not been published yet" in text
     assert "The strategy" not in text
     assert client.get(f"/meetings/{upcoming_meeting.pk}/papers/1/").status_code == 404
     assert client.get(f"/meetings/{upcoming_meeting.pk}/agenda/").status_code == 404
@@ -105,7 +105,7 @@ def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, 
     with chain.write_transaction():
         advance.close_passage(passage=submission.passage, by=send_board.clerk, why="Rescinded by the body before.")
 
-    assert "not before this meeting any more" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
+    assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
     assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/agenda/")
     paper = text_at(client, f"/meetings/{upcoming_meeting.pk}/papers/1/")
     assert "Withdrawn" in paper
@@ -185,8 +185,8 @@ def test_past_meeting_not_marked_held_shows_not_recorded(client, upcoming_meetin
         board = officers.words(client.get("/bodies/send-board/"))
         meeting = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
-    assert f"Earlier meetings {timezone.localdate(upcoming_meeting.starts_at):%-d %B %Y} Not recorded yet" in board
-    assert "It is not recorded yet whether it took place, or what was decided." in meeting
+    assert f"Past meetings {timezone.localdate(upcoming_meeting.starts_at):%-d %B %Y} Not recorded yet" in board
+    assert "The outcome has not been recorded yet." in meeting
 
 
 def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, send_board):
@@ -205,7 +205,7 @@ def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meetin
 
     text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
-    assert "Its agenda was not published" in text
+    assert "The agenda was not published" in text
     assert "The strategy" not in text
 
 

@@ -39,7 +39,7 @@ def test_route_step_states_follow_decisions(send_board, wellbeing, edition, subm
 
 
 def test_route_step_has_date_and_detail(send_board, edition, submission):
-    assert public_selectors.get_route_steps(edition)[0].detail == "Waits for a meeting"
+    assert public_selectors.get_route_steps(edition)[0].detail == "Meeting date to be confirmed"
 
     listed = item(send_board, submission)
     assert public_selectors.get_route_steps(edition)[0].detail == "On the agenda"

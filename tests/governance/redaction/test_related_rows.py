@@ -291,5 +291,5 @@ def test_title_returns_when_private_decision_is_voided(client, send_board, editi
     delegated.void_decision(replaces=replacement, reason="It was about another text.", by=send_board.clerk)
 
     pages = crawl(client)
-    assert urls_containing(pages, f"On its route: {edition.title}")
+    assert urls_containing(pages, f"Awaiting approval: {edition.title}")
     assert urls_containing(pages, NAME) == []

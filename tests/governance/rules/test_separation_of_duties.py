@@ -195,7 +195,6 @@ def test_requester_must_still_be_an_officer(send_board, written_by_the_clerk):
 
 def test_public_can_filter_decisions_by_override(send_board, written_by_the_clerk, client):
     record(send_board, item(send_board))
-    assert "did two duties" not in client.get("/decisions/").content.decode()
     grant_override(send_board, written_by_the_clerk)
     flagged = record(send_board, written_by_the_clerk)
 
@@ -203,7 +202,7 @@ def test_public_can_filter_decisions_by_override(send_board, written_by_the_cler
     listed = client.get("/decisions.json", {"duties": "two"}).json()["decisions"]
     table = client.get("/decisions.csv", {"duties": "two"}).content.decode()
 
-    assert "One person did two duties" in page
+    assert ">1 decision<" in page
     assert [each["id"] for each in listed] == [flagged.pk]
     assert len(table.splitlines()) == 2
     assert "two officers approved" in client.get(flagged.get_absolute_url()).content.decode()
