@@ -87,7 +87,7 @@ class DecisionPage:
             case Decision.Kind.CORRECTION, _:
                 return "corrected its minutes"
             case Decision.Kind.DISCHARGE, _:
-                return f"found a condition {'' if is_granted else 'not '}met"
+                return f"decided a condition was {'' if is_granted else 'not '}met"
             case _, 0:
                 return VERBS[Outcome(self.decision.outcome)]
             case _, 1:
@@ -102,12 +102,7 @@ class DecisionPage:
     def status_notices(self) -> list[str]:
         """The sentences on whether and when the decision applies."""
         recording = follow_up.describe_recording(self.aftermath)
-        notices = [each for each in follow_up.describe(self.aftermath) if each not in recording]
-        day = self.aftermath.effective_on
-        if day is None or day >= timezone.localdate():
-            return notices
-        future = follow_up.describe_effective_date(day)
-        return [f"This decision took effect on {format_date(day)}." if each == future else each for each in notices]
+        return [each for each in describe_status(self.aftermath) if each not in recording]
 
     def describe_next_step(self, route: Sequence[Step]) -> str:
         """Return a sentence on what happens next, or "" if the status notices already say."""
@@ -177,6 +172,15 @@ def build_page(decision: Decision) -> DecisionPage:
         papers=tuple(papers.for_decision(decision)),
         notes=tuple(decision.rectifications.for_the_public()),
     )
+
+
+def describe_status(status: FollowUp) -> list[str]:
+    """Return the notices of the JSON record, with an effective date that has passed in the past tense."""
+    notices, day = follow_up.describe(status), status.effective_on
+    if day is None or day >= timezone.localdate():
+        return notices
+    future = follow_up.describe_effective_date(day)
+    return [f"This decision took effect on {format_date(day)}." if each == future else each for each in notices]
 
 
 def _describe_route_progress(route: Sequence[Step]) -> str:

@@ -7,7 +7,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonRe
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from governance.decisions import shortfalls
+from governance.decisions import follow_up, shortfalls
 from governance.exports import letterhead
 from governance.lib import csv_export
 from governance.models import Decision
@@ -77,6 +77,7 @@ def decision(request: HttpRequest, pk: int) -> HttpResponse:
         context = {
             "decision": in_part,
             "part": public_selectors.public_part(in_part),
+            "status": decision_presenters.describe_status(follow_up.for_decision(in_part)),
             "shortfalls": shortfalls.describe(in_part, is_private=True),
         }
         return render(request, "governance/decisions/public_summary.html", context)
