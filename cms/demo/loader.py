@@ -37,6 +37,7 @@ from cms.demo.localoffer import (
     reviews,
     short_breaks,
     taxonomy,
+    topics,
     unmet_needs,
     webhooks,
 )
@@ -97,6 +98,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     taxonomy.load()
     report("guides")
     _load_guides(today())
+    topics.load()
     report("comments")
     feedback.load(today())
     report("provider changes")

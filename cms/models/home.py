@@ -14,7 +14,7 @@ from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.sessions import first_per_listing, get_week, get_weekend_sessions, group_by_day
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import get_age_links, get_common_need_links, get_need_area_links
-from search.crisis import detection as crisis_detection
+from localoffer.topics.selectors import get_featured_guides, get_topic_pages
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from signpost.blocks import ContentField
@@ -36,17 +36,17 @@ def _search_url(**filters: str | tuple[str, ...]) -> str:
     return f"{SEARCH}?{urlencode(filters, doseq=True)}"
 
 
-THINGS_TO_DO = "Clubs, sport, music, days out and the holidays"
+THINGS_TO_DO = "Clubs, sport, music, days out and holiday activities"
 FIXED_LINKS = (
     NavigationLink(
         "Help and advice",
         _search_url(kind=("service", "support_group", "helpline")),
-        "Health, therapies, short breaks, and people to talk to",
+        "Health, therapies, short breaks and people to talk to",
     ),
     NavigationLink(
         "Money, rights and how things work",
         _search_url(topic=("money-and-benefits", "your-rights-and-disagreements", "travel-and-transport")),
-        "EHC plans, benefits, travel, and what to do when you disagree",
+        "EHC plans, benefits, travel and what to do if you disagree",
     ),
     NavigationLink(
         "Schools, colleges and childcare",
@@ -55,8 +55,8 @@ FIXED_LINKS = (
     ),
     NavigationLink(
         "For young people",
-        _search_url(topic="preparing-for-adulthood-and-work"),
-        "About you: college, work, your own home, and being heard",
+        "/local-offer/young-people/",
+        "College, work, your own home and having your say",
     ),
 )
 
@@ -98,9 +98,7 @@ class HomePage(Page):
 
     @request_cache_scope()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        """Add the navigation links, this weekend's sessions, the latest "You said, we did" change and crisis
-        contacts.
-        """
+        """Add the main links, topics, guides, this weekend's sessions and the latest "You said, we did"."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         now, calendar = dates.now(), school_calendar()
         days = get_week(now, calendar)
@@ -114,5 +112,6 @@ class HomePage(Page):
             "weekend": this_weekend,
             "public_holidays": [day.on for day in group_by_day(this_weekend) if day.is_public_holiday],
             "last_change": get_latest_change(),
-            "crisis_contacts": crisis_detection.contacts(),
+            "topics": get_topic_pages(),
+            "guides": get_featured_guides(),
         }

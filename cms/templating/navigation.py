@@ -26,6 +26,9 @@ class Link:
 
 
 LOCAL_OFFER = Link("Local Offer", "/local-offer/")
+THINGS_TO_DO = Link("Things to do", "/local-offer/whats-on/")
+GUIDES = Link("Guides", "/local-offer/guides/")
+URGENT_HELP = Link("Get urgent help", "/help-now/")
 STRATEGIES = Link("Strategies and decisions", "/strategies/", ("/decisions/", "/bodies/", "/meetings/"))
 # These two sections are not Wagtail pages, so they have no "Show in menus" option.
 PLAN = Link("Our plan", "/plan/")
@@ -33,7 +36,7 @@ HAVE_YOUR_SAY = Link("Have your say", "/have-your-say/")
 
 
 def header_links(request: HttpRequest | None) -> list[Link]:
-    """Return the main sections, then the other public pages that have "Show in menus" ticked.
+    """Return the main sections, then the other public pages that have "Show in menus" ticked, then urgent help.
 
     Falls back to the main sections without a request or a database, because error pages use the header too.
     """
@@ -43,10 +46,12 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     except (DatabaseError, DisallowedHost):
         pages = None
     if pages is None:
-        return [LOCAL_OFFER, PLAN, STRATEGIES, HAVE_YOUR_SAY]
+        return [LOCAL_OFFER, THINGS_TO_DO, GUIDES, PLAN, STRATEGIES, HAVE_YOUR_SAY, URGENT_HELP]
     strategies = STRATEGIES if pages.pop(STRATEGIES.href, None) else None
-    sections = [pages.pop(LOCAL_OFFER.href, None), PLAN, strategies, HAVE_YOUR_SAY]
-    return [*filter(None, sections), *pages.values()]
+    offer = [pages.pop(LOCAL_OFFER.href), THINGS_TO_DO, GUIDES] if LOCAL_OFFER.href in pages else []
+    sections = [*offer, PLAN, *filter(None, [strategies]), HAVE_YOUR_SAY]
+    fixed = {link.href for link in (*sections, URGENT_HELP)}
+    return [*sections, *(link for link in pages.values() if link.href not in fixed), URGENT_HELP]
 
 
 def _menu_pages(home: Page, request: HttpRequest | None) -> dict[str, Link]:

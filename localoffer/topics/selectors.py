@@ -3,13 +3,13 @@
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.http import QueryDict
-from wagtail.models import Page
+from wagtail.models import Locale, Page
 
 from localoffer.listings.cards import summarise
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
-from localoffer.models import GlossaryPage, GuidePage, Service, TopicIndexPage, TopicPage, YoungPeoplePage
+from localoffer.models import GlossaryPage, GuidePage, KeyGuide, Service, TopicIndexPage, TopicPage, YoungPeoplePage
 from localoffer.privacy.masking import get_text_masker
 from localoffer.search.query_string import QueryString
 from search import registry
@@ -18,6 +18,7 @@ from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
 
 MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 10
+MAX_FEATURED_GUIDES = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +51,13 @@ def get_section_links() -> list[Entry]:
     """Return links to the page for young people, the topic index and the glossary, if they are public."""
     pages = _public(Page.objects.type(YoungPeoplePage, TopicIndexPage, GlossaryPage))
     return [Entry(page.title, _path(page), "") for page in pages]
+
+
+def get_featured_guides() -> list[Entry]:
+    """Return the first key guide of each published topic, then other guides by title if there is room."""
+    leads_a_topic = KeyGuide.objects.filter(guide=OuterRef("pk"), sort_order=0, page__live=True)
+    guides = _public(GuidePage.objects.defer("body")).order_by(Exists(leads_a_topic).desc(), "title")
+    return [Entry(guide.title, guide.address, guide.summary) for guide in guides[:MAX_FEATURED_GUIDES]]
 
 
 @request_cache_scope()
@@ -99,7 +107,8 @@ def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: 
 
 
 def _public(pages: QuerySet[Page]) -> QuerySet[Page]:
-    return pages.live().public().order_by("path")
+    """Return the public pages in the site's own language, in tree order."""
+    return pages.live().public().filter(locale=Locale.get_default()).order_by("path")
 
 
 def _path(page: Page) -> str:

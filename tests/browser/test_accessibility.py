@@ -80,8 +80,9 @@ def test_a_family_searches_from_the_first_page_without_javascript(live_demonstra
     expect(page).to_have_url(re.compile(r"/local-offer/search/\?q=swimming"))
 
 
-def test_home_page_lists_crisis_numbers(live_demonstration, phone):
+def test_home_page_leads_to_crisis_numbers(live_demonstration, phone):
     phone.goto(live_demonstration + "/")
+    follow(phone.locator(".urgent-line").get_by_role("link", name="get urgent help"))
 
     calls = phone.locator(".urgent a[href^='tel:']").evaluate_all(
         "links => links.map(link => link.getAttribute('href'))"
@@ -96,7 +97,7 @@ def test_printed_home_page_has_crisis_numbers_and_no_navigation(live_demonstrati
 
     expect(desktop.locator(".govuk-service-navigation")).to_be_hidden()
     expect(desktop.locator(".search-box")).to_be_hidden()
-    expect(desktop.locator(".urgent").get_by_text("Call 999")).to_be_visible()
+    expect(desktop.locator(".urgent-line").get_by_text("Call 999")).to_be_visible()
 
 
 def test_skip_link_is_first_tab_stop(live_demonstration, desktop):

@@ -105,7 +105,7 @@ def test_help_page_shows_crisis_contacts_first_with_exit_button(client, home):
 
 
 def test_help_page_has_numbers_for_each_audience(client, home):
-    links = read(client, "/").select(".urgent__who a")
+    links = read(client, "/local-offer/search/?q=i+want+to+die").select(".urgent__who a")
 
     assert [audience_link.get_text() for audience_link in links] == [
         "I am a young person",

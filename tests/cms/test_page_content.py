@@ -14,7 +14,7 @@ from cms.models.footer import validate_link
 from localoffer.models import GuideIndexPage, GuidePage
 from tests.errors import raises_code
 
-SECTIONS = ["Local Offer", "Our plan", "Strategies and decisions", "Have your say"]
+SECTIONS = ["Local Offer", "Things to do", "Guides", "Our plan", "Strategies and decisions", "Have your say"]
 
 
 def read(client, path="/"):
@@ -59,7 +59,7 @@ def test_a_long_page_has_a_contents_list(client, home):
 
 
 def test_the_menu_follows_show_in_menus(client, home):
-    assert menu(client) == [*SECTIONS, "My list"]
+    assert menu(client) == [*SECTIONS, "My list", "Get urgent help"]
 
     add_page(home, "News", show_in_menus=True)
     add_page(home, "Unticked")
@@ -67,7 +67,13 @@ def test_the_menu_follows_show_in_menus(client, home):
     PageViewRestriction.objects.create(page=add_page(home, "Staff", show_in_menus=True), restriction_type="login")
     home.get_children().filter(slug="strategies").update(show_in_menus=False)
 
-    assert menu(client) == ["Local Offer", "Our plan", "Have your say", "News", "My list"]
+    assert menu(client) == [*SECTIONS[:4], "Have your say", "News", "My list", "Get urgent help"]
+
+
+def test_only_the_most_specific_menu_link_is_highlighted(client, home):
+    active = read(client, "/local-offer/guides/").select(".govuk-service-navigation__item--active")
+
+    assert [item.get_text(strip=True) for item in active] == ["Guides"]
 
 
 def test_a_guide_can_be_shown_in_the_menu(client, home):
@@ -76,7 +82,7 @@ def test_a_guide_can_be_shown_in_the_menu(client, home):
         instance=GuidePage(title="Ticked", slug="ticked", summary="A guide.", body="Text.", show_in_menus=True)
     )
 
-    assert menu(client) == [*SECTIONS, "Ticked", "My list"]
+    assert menu(client) == [*SECTIONS, "Ticked", "My list", "Get urgent help"]
 
 
 def test_a_nested_page_is_listed_on_its_parent(client, home):

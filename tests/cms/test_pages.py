@@ -17,8 +17,6 @@ from cms.templating.filters import long_date
 from localoffer.models import Term
 from localoffer.search.browse import get_age_links, get_common_need_links
 from search import registry
-from search.bootstrap import set_up_crisis_contacts
-from search.models import CrisisContact
 
 
 def test_home_page_has_search_and_crisis_number(client, home):
@@ -27,22 +25,7 @@ def test_home_page_has_search_and_crisis_number(client, home):
     assert "What do you need?" in text
     assert 'action="/local-offer/search/"' in text
     assert "Call 999" in text
-
-
-def test_day_and_night_is_claimed_only_if_all_contacts_are_always_open(client, home):
-    def panel_text():
-        soup = BeautifulSoup(client.get("/").content.decode(), "html.parser")
-        return " ".join(soup.select_one(".urgent").get_text(" ").split())
-
-    assert "All of these are free, day and night." in panel_text()
-
-    set_up_crisis_contacts()
-    CrisisContact.objects.create(
-        position=99, name="Crisis team", text="Ring us.", phone="01632 960123", hours="Monday to Friday, 9am to 5pm"
-    )
-
-    assert "day and night" not in panel_text()
-    assert "Crisis team Call 01632 960123 Monday to Friday, 9am to 5pm" in panel_text()
+    assert 'href="/help-now/">get urgent help' in text
 
 
 def test_browsing_sets_no_cookie(client, home):

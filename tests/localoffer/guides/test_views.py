@@ -30,7 +30,7 @@ def test_external_links_send_no_referrer(client):
 
 
 def test_guide_shows_review_date_and_owner(client):
-    assert "Checked on 1 October 2026, by Health team." in text(page(client, "/local-offer/guides/sleep/"))
+    assert "Last reviewed on 1 October 2026 by Health team." in text(page(client, "/local-offer/guides/sleep/"))
 
 
 def test_guide_lists_related_services(client):

@@ -1,0 +1,143 @@
+"""Topic pages, the page for young people and the glossary."""
+
+import pytest
+from django.contrib.auth import get_user_model
+from django.contrib.auth.models import Group
+from django.urls import reverse
+from wagtail.models import PageViewRestriction
+from wagtail.test.utils.form_data import inline_formset, nested_form_data, streamfield
+
+from localoffer.bootstrap import set_up_pages
+from localoffer.models import (
+    GlossaryEntry,
+    GlossaryPage,
+    GuidePage,
+    KeyGuide,
+    KeyService,
+    Service,
+    Status,
+    Term,
+    TopicIndexPage,
+    TopicPage,
+    YoungPeoplePage,
+)
+from tests.localoffer.support.council import page, text
+
+pytestmark = pytest.mark.usefixtures("council")
+URL = "/local-offer/topics/autism/"
+
+
+@pytest.fixture
+def topic():
+    autism = TopicPage(
+        title="Autism",
+        slug="autism",
+        summary="Help for autistic children.",
+        need=Term.objects.get(code="autism"),
+        key_guides=[KeyGuide(guide=GuidePage.objects.get(slug="swimming-badge"), sort_order=0)],
+        key_services=[KeyService(service=Service.objects.get(name="Sleep clinic"), sort_order=0)],
+    )
+    return TopicIndexPage.objects.get().add_child(instance=autism)
+
+
+@pytest.fixture
+def editor_client(client):
+    user = get_user_model().objects.create_user("topics@example.org")
+    user.groups.add(Group.objects.get(name="Editor"))
+    client.force_login(user)
+    return client
+
+
+def links(soup, section):
+    return [text(link) for link in soup.select(f"[aria-labelledby={section}] li a")]
+
+
+def test_key_links_come_first_and_are_not_repeated(client, topic):
+    soup = page(client, URL)
+
+    assert links(soup, "topic-key-guides") == ["Apply for a swimming badge"]
+    assert links(soup, "topic-key-services") == ["Sleep clinic"]
+    assert "Saturday swimming" in links(soup, "topic-other-services")
+    assert "Sleep clinic" not in links(soup, "topic-other-services")
+    assert soup.select("main a[href='/local-offer/search/?need=autism']")
+
+
+def test_key_links_that_are_not_public_are_left_out(client, topic):
+    Service.objects.filter(name="Sleep clinic").update(status=Status.DEFUNCT)
+    PageViewRestriction.objects.create(page=GuidePage.objects.get(slug="swimming-badge"), restriction_type="login")
+
+    soup = page(client, URL)
+
+    assert links(soup, "topic-key-guides") == links(soup, "topic-key-services") == []
+
+
+def test_a_topic_without_a_filter_does_not_list_the_whole_directory(client, topic):
+    TopicPage.objects.filter(pk=topic.pk).update(need=None)
+
+    assert links(page(client, URL), "topic-other-services") == []
+
+
+@pytest.mark.parametrize("url", ["/", "/local-offer/", "/local-offer/topics/"])
+def test_only_published_topics_are_linked(client, topic, url):
+    assert page(client, url).select(f"main a[href='{URL}']")
+
+    topic.unpublish()
+
+    assert not page(client, url).select(f"main a[href='{URL}']")
+
+
+def test_home_page_leads_with_each_topics_first_guide(client, topic):
+    topic.key_guides = [KeyGuide(guide=GuidePage.objects.get(slug="sleep"), sort_order=0)]
+    topic.save()
+
+    assert links(page(client, "/"), "guides-title") == ["Sleep", "Apply for a swimming badge"]
+
+
+def test_an_editor_publishes_a_topic(editor_client):
+    url = reverse("wagtailadmin_pages:add", args=["localoffer", "topicpage", TopicIndexPage.objects.get().pk])
+    form = {
+        "title": "Autism",
+        "slug": "autism",
+        "summary": "Help for autistic children.",
+        "body": streamfield([]),
+        "need": Term.objects.get(code="autism").pk,
+        "key_guides": inline_formset([{"guide": GuidePage.objects.get(slug="sleep").pk}]),
+        "key_services": inline_formset([{"service": Service.objects.get(name="Sleep clinic").pk}]),
+        "action-publish": "1",
+    }
+
+    assert editor_client.post(url, nested_form_data(form)).status_code == 302
+
+    assert links(page(editor_client, URL), "topic-key-services") == ["Sleep clinic"]
+    assert links(page(editor_client, "/"), "guides-title")[0] == "Sleep"
+    edit = reverse("wagtailadmin_pages:edit", args=[TopicPage.objects.get(slug="autism").pk])
+    assert "Sleep clinic" in editor_client.get(edit).content.decode()
+
+
+@pytest.mark.parametrize("model", [TopicIndexPage, YoungPeoplePage, GlossaryPage])
+def test_an_editor_can_open_the_initial_pages(editor_client, model):
+    initial = model.objects.get()
+
+    assert editor_client.get(reverse("wagtailadmin_pages:edit", args=[initial.pk])).status_code == 200
+    assert text(page(editor_client, initial.get_url_parts()[2]).h1) == initial.title
+
+
+def test_set_up_keeps_edits_and_adds_missing_pages():
+    glossary = GlossaryPage.objects.get()
+    glossary.slug, glossary.entries = "jargon", [GlossaryEntry(term="Ours", definition="Our own term.")]
+    glossary.save_revision().publish()
+    YoungPeoplePage.objects.get().delete()
+
+    set_up_pages()
+
+    assert [entry.term for entry in GlossaryPage.objects.get().entries.all()] == ["Ours"]
+    assert YoungPeoplePage.objects.get().get_url_parts()[2] == "/local-offer/young-people/"
+
+
+def test_glossary_sorts_terms_under_their_letters():
+    terms = ["SENCO", "autism", "20-week limit", "ADHD"]
+    glossary = GlossaryPage(entries=[GlossaryEntry(term=term) for term in terms])
+
+    letters = [(letter, list(map(str, entries))) for letter, entries in glossary.entries_by_letter().items()]
+
+    assert letters == [("0-9", ["20-week limit"]), ("A", ["ADHD", "autism"]), ("S", ["SENCO"])]
