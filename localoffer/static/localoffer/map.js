@@ -63,8 +63,8 @@ function marker(place) {
   const pin = L.marker([place.latitude, place.longitude], { icon: icon("map__marker", 28, "", label) });
   pin.bindPopup(() => popup(place), { maxWidth: 220, maxHeight: 220 });
   pin.on("popupopen", (event) => event.popup.getElement().querySelector("a").focus({ preventScroll: true }));
-  pin.on("popupclose", (event) => {
-    const hadFocus = event.popup.getElement().contains(document.activeElement);
+  pin.on("popupclose", () => {
+    const hadFocus = document.activeElement === document.body; // the popup has already been removed
     if (hadFocus && pin.getElement()) pin.getElement().focus({ preventScroll: true });
   });
   return pin;
