@@ -94,14 +94,14 @@ def format_cost(service: Service, on: date) -> str:
 
 
 def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
-    """Return "Waiting list: about 2 years (November 2026)", "Spaces available", or "" if unknown."""
+    """Return "Waiting list: about 2 years (Nov 2026)", "Spaces available", or "" if unknown."""
     if weeks:
         text = f"{'Full, with a wait of' if is_open is False else 'Waiting list:'} about {_format_weeks(weeks)}"
     elif is_open is None:
         return ""
     else:
         text = "Spaces available" if is_open else "Currently full"
-    return f"{text} ({as_of:%B %Y})" if as_of else text
+    return f"{text} ({as_of:%b %Y})" if as_of else text
 
 
 def _format_weeks(weeks: int) -> str:

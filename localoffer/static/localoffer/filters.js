@@ -44,7 +44,6 @@ async function applyFilters(form) {
   history.replaceState(null, "", url + location.hash);
   shownQuery = location.search;
   status.textContent = document.querySelector("#results-summary h1").textContent;
-  document.dispatchEvent(new CustomEvent("results-updated"));
   return true;
 }
 

@@ -197,7 +197,7 @@ def test_card_text() -> None:
         "cost": "£2.50 to £6",
         "diagnosis": "No diagnosis needed",
         "outside": "Outside Coventry",
-        "waiting": "Full, with a wait of about 3 months (November 2026)",
+        "waiting": "Full, with a wait of about 3 months (Nov 2026)",
         "when": "Every Saturday, 10am to midday, in term time",
     }
 

@@ -485,7 +485,7 @@ def test_card_shows_key_details(client):
         "Free",
         "Ages 5 to 11",
         "CV6",
-        "Full, with a wait of about 3 months (November 2026)",
+        "Full, with a wait of about 3 months (Nov 2026)",
         "No diagnosis needed",
         "Confirmed by the provider 3 weeks ago",
     ):
