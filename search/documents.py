@@ -11,8 +11,11 @@ FACETS = (
     "need", "topic", "kind", "day", "time", "season", "cost", "access", "referral", "diagnosis", "delivery", "language",
 )  # fmt: skip
 # Facets that only the query parser uses: whether a carer stays, whether an EHC plan is needed, the day and part of
-# day (`slots`), the `half_hours`, and whether it runs "fortnightly" or "monthly".
-HIDDEN_FACETS = ("carer", "plan", "slot", "hour", "rhythm")
+# day (`slots`), the `half_hours`, and whether it runs "fortnightly" or "monthly". The pipeline adds `focus` (see
+# `pipeline.browsing`) and `venues`.
+HIDDEN_FACETS = ("carer", "plan", "slot", "hour", "rhythm", "focus", "venues")
+# The only `venues` code.
+SEVERAL_VENUES = "several"
 # Occurrences are indexed this far ahead, which covers the next instance of any named day or holiday.
 HORIZON_DAYS = 400
 # The `day` codes.
@@ -54,13 +57,14 @@ class DocumentPlace:
     """A venue. `label` is shown on the result card, such as "CV6".
 
     When a document has several venues, `occurrences` (None means the document's) and `card` hold the values for this
-    one, so that a card is accurate for the venue it names.
+    one, so that a card is accurate for the venue it names. `times` holds its `day`, `time` and `slot` codes.
     """
 
     point: Point
     label: str = ""
     occurrences: tuple[datetime, ...] | None = None
     card: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))
+    times: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)

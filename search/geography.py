@@ -56,6 +56,16 @@ def find_place(text: str) -> Near | None:
     return Near(Point(place.latitude, place.longitude), place.name) if place else None
 
 
+def outside_area_notice(text: str) -> str:
+    """Return a message if `text` is a real postcode or district outside the council's area, or else ""."""
+    typed, here = "".join(plain(text[:MAX_PLACE_LENGTH])).upper(), area()
+    parts = POSTCODE.fullmatch(typed) or (" " in text.strip() and _SECTOR.fullmatch(typed))
+    district = parts[1] if parts else typed
+    if not here.districts or district in here.districts or district not in _districts():
+        return ""
+    return f"{district} is outside {here.label}. If you live there, your council has its own Local Offer."
+
+
 def district_centroid(outcode: str) -> Point | None:
     """Return the centre of any postcode district in Great Britain, such as “B13”."""
     return _districts().get(outcode)

@@ -78,6 +78,11 @@ def days_of(any_of: Dates) -> list[date]:
     return [first + timedelta(step) for first, last in any_of for step in range((last - first).days + 1)]
 
 
+def oldest_at(age: float) -> float:
+    """Return the greatest exact age that `age` stands for. A child aged 1 may be 18 months old."""
+    return age if age % 1 else age + 0.99
+
+
 @dataclass(frozen=True, slots=True)
 class Near:
     """A geocoded search location and its display label."""
@@ -164,6 +169,7 @@ class SearchRequest:
     - `age`: one age, which must be in the document's range.
     - `demands`: other hard filters, such as "not Sundays".
     - `preferences`: soft filters. Documents that match them all rank first.
+    - `excluded`: the IDs of documents to leave out.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
     """
 
@@ -185,6 +191,18 @@ class SearchRequest:
     sort: str = "best"
     page: int = 1
     with_decisions: bool = False
+    excluded: frozenset[str] = frozenset()
+
+    def wanted_codes(self, facet: str) -> tuple[str, ...]:
+        """Return the facet's selected codes, or else those parsed from the query."""
+        parsed = codes_of((preference for preference in self.preferences if not preference.weak), facet)
+        return self.filters.get(facet) or tuple(dict.fromkeys(parsed))
+
+    @property
+    def radius(self) -> float | None:
+        """The selected or parsed radius in miles. None without a location."""
+        radii = [self.miles, *(preference.within for preference in self.preferences)] if self.near else []
+        return min((miles for miles in radii if miles is not None), default=None)
 
     @property
     def puts_mentions_last(self) -> bool:

@@ -41,7 +41,7 @@ def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> 
         "kind": {service.kind},
         "day": get_weekdays(running),
         "time": get_day_parts(running),
-        "slot": {code for schedule in running for code in slots(get_weekdays([schedule]), get_day_parts([schedule]))},
+        "slot": get_slots(running),
         "hour": set(half_hours(get_time_ranges(running))),
         "rhythm": get_frequencies(running),
         "season": get_seasons(running, calendar),
@@ -86,6 +86,17 @@ def get_day_parts(running: Iterable[Schedule]) -> set[str]:
         for name, (start, end) in DAY_PARTS.items()
         if opens < end and (start <= opens or closes > start)
     }
+
+
+def get_slots(running: Iterable[Schedule]) -> set[str]:
+    """Return a code for each day and part of the day that one session covers."""
+    return {code for schedule in running for code in slots(get_weekdays([schedule]), get_day_parts([schedule]))}
+
+
+def get_time_codes(timetable: Iterable[Schedule], *, on: date) -> frozenset[str]:
+    """Return the day, time and slot codes of one venue's timetable."""
+    running = [schedule for schedule in timetable if is_upcoming(schedule, on)]
+    return frozenset(get_weekdays(running) | get_day_parts(running) | get_slots(running))
 
 
 def get_time_ranges(running: Iterable[Schedule]) -> Iterator[tuple[time, time]]:

@@ -20,6 +20,7 @@ from localoffer.models.fields import Lines, Ticks
 from localoffer.models.locations import Location, LocationType
 from localoffer.models.organisations import Organization
 from localoffer.models.taxonomy import Term
+from search.query import oldest_at
 
 AGE = [MinValueValidator(0), MaxValueValidator(150)]
 # Terms used by domestic abuse services. Matches "refuge" but not "refugee".
@@ -185,8 +186,8 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
     def for_age(self, age: float) -> "ServiceQuerySet":
         """Return listings open to this age, including with an EHC plan. A missing limit is unbounded."""
         young_enough = models.Q(maximum_age__isnull=True) | models.Q(maximum_age__gte=age)
-        young_enough |= models.Q(maximum_age_with_plan__gte=age)
-        return self.filter(young_enough, models.Q(minimum_age__isnull=True) | models.Q(minimum_age__lte=age))
+        young_enough |= models.Q(maximum_age_with_plan__gte=age) | models.Q(maximum_age=int(age))
+        return self.filter(young_enough, models.Q(minimum_age__isnull=True) | models.Q(minimum_age__lte=oldest_at(age)))
 
     def about(self, vocabulary: str, codes: Collection[str]) -> "ServiceQuerySet":
         """Return listings tagged with any of these terms or their descendants."""

@@ -10,7 +10,7 @@ from wagtail.models import PageQuerySet
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import DISTANCE_UNKNOWN, build_card, build_venue_card, summarise
-from localoffer.listings.facets import get_facet_codes, get_schedules
+from localoffer.listings.facets import get_facet_codes, get_schedules, get_time_codes
 from localoffer.match_keys import get_match_keys
 from localoffer.models import (
     Delivery,
@@ -29,11 +29,12 @@ from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from search import registry
-from search.documents import HORIZON_DAYS, DocumentPlace, Point, SearchDocument
+from search.documents import HORIZON_DAYS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
 from search.lib import dates
 from search.lib.request_cache import cache_per_request
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
+from search.pipeline.browsing import FOCUS_FACETS, Subject, get_focus_codes
 from search.semantic import listing_kind
 
 SERVICE, GUIDE = "service", "guide"
@@ -164,16 +165,20 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     facet_codes = get_facet_codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)
+    summary = summarise(service.description)
+    hidden_codes = _focus((link.term for link in service.terms.all()), service.name, summary, service.minimum_age)
+    if len(places) > 1:
+        hidden_codes["venues"] = frozenset({SEVERAL_VENUES})
     return SearchDocument(
         id=str(service.id),
         kind=service.kind,
         url=service.get_absolute_url(),
         title=service.name,
-        summary=summarise(service.description),
+        summary=summary,
         other_names=_join_lines([service.alternate_name, *service.also_called]),
         terms=_join_lines(_terms(service)),
         body=_join_lines(_body(service)),
-        codes=facet_codes,
+        codes=facet_codes | hidden_codes,
         # "No diagnosis needed" alone does not identify any needs.
         told=_infer_codes(
             service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
@@ -192,6 +197,16 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         },
         signs=get_match_keys(service),
     )
+
+
+def _focus(terms: Iterable[Term], title: str, summary: str, minimum_age: float | None) -> dict[str, frozenset[str]]:
+    """Return the `focus` facet, which ranks searches that have no words. Empty if there are no such codes."""
+    subjects: dict[str, list[Subject]] = {}
+    for term in terms:
+        if term.vocabulary.code in FOCUS_FACETS:
+            subjects.setdefault(term.vocabulary.code, []).append(Subject(term.codes, (*_names(term), *term.aliases)))
+    codes = get_focus_codes(subjects, title=title, summary=summary, minimum_age=minimum_age)
+    return {"focus": codes} if codes else {}
 
 
 def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str]) -> Mapping[str, frozenset[str]]:
@@ -284,8 +299,10 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
     several = len(service.places.all()) > 1
     for (point, label), places in by_point.items():
         if several:
-            starts = tuple(_sessions(service, get_schedules(service, places), today, calendar))
-            yield DocumentPlace(point, label, starts, build_venue_card(service, places, on=today))
+            timetable = get_schedules(service, places)
+            starts = tuple(_sessions(service, timetable, today, calendar))
+            card = build_venue_card(service, places, on=today)
+            yield DocumentPlace(point, label, starts, card, get_time_codes(timetable, on=today))
         else:
             yield DocumentPlace(point, label)
 
@@ -347,7 +364,8 @@ def build_guide_document(guide: GuidePage) -> SearchDocument:
         other_names=_join_lines(guide.also_called),
         terms=_join_lines(name for link in guide.terms.all() for name in _names(link.term)),
         body=_join_lines((guide.summary, guide.plain_text)),
-        codes={facet: frozenset(values) for facet, values in facet_codes.items()},
+        codes={facet: frozenset(values) for facet, values in facet_codes.items()}
+        | _focus((link.term for link in guide.terms.all()), guide.title, guide.summary, guide.min_age),
         reach="city",
         minimum_age=guide.min_age,
         maximum_age=guide.max_age,

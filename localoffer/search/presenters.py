@@ -12,10 +12,12 @@ from localoffer.listings.freshness import Freshness, Rules, freshness, load_rule
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.browse import BrowseLink, get_common_guides, get_common_need_links
+from localoffer.search.counts import Matches, count_matches, find_filler, find_wider_radius
 from localoffer.search.query_string import QueryString, without_postcodes
 from search import registry
 from search.crisis.detection import Urgent
 from search.lib import dates
+from search.lib.formatting import age_label
 from search.parser import Part
 from search.pipeline.explanations import lacks_words, unmatched_filters
 from search.pipeline.more_like_this import find_related
@@ -104,13 +106,24 @@ class Card:
 
 
 @dataclass(frozen=True, slots=True)
+class CardGroup:
+    """Results that are not counted, under their own heading."""
+
+    title: str
+    cards: tuple[Card, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Results:
     """The context for a results page."""
 
     query: str
     heading: str
-    total: int
-    is_padded: bool  # padded with partial matches that `total` does not count
+    total: int  # includes passing mentions
+    count_text: str  # the number of real matches, or what is shown instead
+    mentions_text: str
+    nothing_nearby: str  # "Nothing within 1 mile", if there is a `wider_radius`
+    wider_radius: SearchLink | None
     page: int
     pages: int
     near: str
@@ -133,7 +146,7 @@ class Results:
     anywhere: tuple[Card, ...]
     anywhere_count: int  # includes grouped near-duplicates
     unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
-    partial_matches: tuple[Card, ...]
+    other_groups: tuple[CardGroup, ...]  # passing mentions and partial matches
     decisions: tuple[Card, ...]
     wider: tuple[SearchLink, ...]
     top_relaxed_links: tuple[SearchLink, ...]  # with no results: the first relaxed searches that have some
@@ -157,12 +170,17 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     review_rules = load_rules()
     cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits]
     support = tuple(replace(card, lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids)
-    cards = [card for card in cards if card.hit.id not in answer.support_ids]
+    matches = count_matches(answer)
+    wider_radius = find_wider_radius(answer, matches, DISTANCES)
+    hidden_ids = answer.support_ids | find_filler(answer, has_real_matches=bool(matches.count or wider_radius))
+    cards = [card for card in cards if card.hit.id not in hidden_ids]
     # After the first partial match, the ranking mixes results that only pass the filters with text matches.
     full_match_ids = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
+    full_match_ids -= matches.mention_ids
     grouped = _group_duplicates(cards, lambda card: card.hit.id in full_match_ids and not _lacks_distance(card, answer))
     without_distance = [card for card in grouped if card.hit.id in full_match_ids and _lacks_distance(card, answer)]
     anywhere = tuple(card for card in without_distance if "far" not in card.hit.card)
+    others = [card for card in grouped if card.hit.id not in full_match_ids]
     chosen = _active_filters(query_string, asked, terms)
     # Relaxed queries are counted without the limits that apply under the urgent panel, so their totals would be wrong.
     relaxed = () if answer.urgent else relaxations(asked, result)
@@ -171,7 +189,15 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
-        is_padded=any(card.hit.only_fills for card in cards) or bool(support and not result.total),
+        count_text=_count_text(matches, answer, has_cards=bool(support or cards), has_wider_radius=bool(wider_radius)),
+        mentions_text=f", and {_mentions(matches.mention_count)}" if matches.count and matches.mention_count else "",
+        nothing_nearby=f"Nothing {_within(request.radius)}" if wider_radius and request.radius else "",
+        wider_radius=SearchLink(
+            f"{wider_radius.count} {_within(wider_radius.miles)}",
+            query_string.changed("miles", str(wider_radius.miles)).href,
+        )
+        if wider_radius
+        else None,
         page=result.page,
         pages=result.pages,
         near=asked.near,
@@ -198,7 +224,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
             _lacks_distance(member, answer) for card in anywhere for member in (card, *card.near_duplicates)
         ),
         unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
-        partial_matches=tuple(card for card in grouped if card.hit.id not in full_match_ids),
+        other_groups=_other_groups(others, matches, is_first=not (support or full_match_ids)),
         decisions=tuple(_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.decisions),
         wider=wider,
         top_relaxed_links=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
@@ -208,6 +234,33 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         guides=() if result.total else find_related(request, kinds=GUIDE_KINDS) or get_common_guides(),
         question=query_string,
     )
+
+
+def _count_text(matches: Matches, answer: SearchResponse, *, has_cards: bool, has_wider_radius: bool) -> str:
+    """Return the number of real matches. With none, describe the cards instead of saying "0 results" above them."""
+    if matches.count or not has_cards:
+        return f"{matches.count:,} result{'' if matches.count == 1 else 's'}"
+    if has_wider_radius or (answer.request.names_a_topic and not (matches.mention_count or answer.urgent)):
+        return "no exact matches"
+    return _mentions(matches.mention_count) if answer.request.names_a_topic and not answer.urgent else "best matches"
+
+
+def _mentions(count: int) -> str:
+    return "1 page that mentions it" if count == 1 else f"{count:,} pages that mention it"
+
+
+def _within(miles: float) -> str:
+    return f"within {miles:g} mile{'' if miles == 1 else 's'}"
+
+
+def _other_groups(cards: Iterable[Card], matches: Matches, *, is_first: bool) -> tuple[CardGroup, ...]:
+    """Split the uncounted cards into passing mentions and partial matches. The group with the best card leads."""
+    groups: dict[str, list[Card]] = {}
+    partial_title = "These might help" if is_first else "More that may help"
+    for card in cards:
+        title = "Pages that mention your search" if card.hit.id in matches.mention_ids else partial_title
+        groups.setdefault(title, []).append(card)
+    return tuple(CardGroup(title, tuple(members)) for title, members in groups.items())
 
 
 def _build_card(
@@ -316,7 +369,7 @@ def _active_filters(query_string: QueryString, asked: SearchParameters, terms: T
     if asked.literal:
         links.append(SearchLink("Exactly these words", query_string.without("literal").href))
     if request.age is not None:
-        links.append(SearchLink(f"Age {request.age:g}", query_string.without("age").href))
+        links.append(SearchLink(age_label(request.age), query_string.without("age").href))
     if request.near and request.miles is not None:
         text = f"Within {request.miles:g} mile{'' if request.miles == 1 else 's'} of {request.near.label}"
         links.append(SearchLink(text, query_string.without("miles").href))

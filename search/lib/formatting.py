@@ -33,6 +33,14 @@ def negated_label(facet: str, name: str) -> str:
     return f"{before}{short[0].lower() + short[1:] if is_common else short}{after}"
 
 
+def age_label(age: float) -> str:
+    """Format an age in years: `Age 7`, or `18 months` for part of a year under 2."""
+    if age >= 2 or not age % 1:
+        return f"Age {age:g}"
+    number, unit = (round(52 * age), "week") if age < 0.25 else (round(12 * age), "month")
+    return f"{number} {unit}{'' if number == 1 else 's'}"
+
+
 def miles(value: float | None) -> str:
     """Format a distance: `less than 0.1 miles`, `0.8 miles`, `1 mile`, `12 miles`."""
     if value is None:

@@ -70,6 +70,7 @@ class ParserContext:
     concepts: Callable[[str], tuple[Concept, ...]] = literal_concepts
     is_a_saying: Callable[[str], bool] = lambda words: False
     without: Collection[str] = ()
+    outside_area_notice: Callable[[str], str] = lambda postcode: ""
 
     def name_of(self, facet: str, code: str) -> str:
         named = next((term.name for term in self.terms.get(facet, ()) if term.code == code), "")

@@ -41,6 +41,7 @@ MAX_PAGE = 1_000_000
 NON_TOPIC_FILTERS = frozenset({"day", "time", "near", "miles"})
 
 _AGE = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:y|yrs?|years?(?: olds?)?)?", re.IGNORECASE)
+_MONTHS = re.compile(r"([0-9]{1,2}) ?(?:m|mo|mths?|months?)(?: olds?)?", re.IGNORECASE)
 _MILES = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:m|mi|miles?)?", re.IGNORECASE)
 _CODE = re.compile(r"[a-z0-9_-]{1,80}")
 
@@ -135,6 +136,8 @@ def read_parameters(parameters: QueryDict) -> SearchParameters:
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), age, parsed.preferences, near)
     parts = tuple(part for part in parsed.parts if not hard.overrides(part))
     problems += [Problem(note.parameter, note.text) for note in parsed.notes]
+    if near and (outside := geography.outside_area_notice(near.label)):
+        problems.append(Problem("area", outside))
     if parsed.asks_where and not near and not typed["near"]:
         problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
     request = replace(
@@ -288,6 +291,7 @@ def _parser_context(without: tuple[str, ...]) -> ParserContext:
         concepts=thesaurus.concepts,
         is_a_saying=thesaurus.active_thesaurus().knows,
         without=frozenset(without),
+        outside_area_notice=geography.outside_area_notice,
     )
 
 
@@ -347,9 +351,8 @@ class _ExplicitFilters:
 def _near(typed: str, problems: list[Problem]) -> Near | None:
     place = find_place(typed) if typed else None
     if typed and place is None:
-        problems.append(
-            Problem("near", f"We do not know the place “{typed}”. Check the postcode, or try another place name.")
-        )
+        unknown = f"We do not know the place “{typed}”. Check the postcode, or try another place name."
+        problems.append(Problem("near", geography.outside_area_notice(typed) or unknown))
     return place
 
 
@@ -358,7 +361,7 @@ def _miles(typed: str, near: object, problems: list[Problem]) -> float | None:
         return None
     read = _MILES.fullmatch(typed)
     if not read or not 0 < float(read[1]) <= MAX_MILES:
-        problems.append(Problem("miles", f"The distance has to be a number of miles, such as 3, not “{typed}”."))
+        problems.append(Problem("miles", f"Enter the distance as a number of miles, such as 3, not “{typed}”."))
         return None
     if not near:
         problems.append(Problem("miles", "Tell us a postcode or place as well, so that we can look near it."))
@@ -368,9 +371,11 @@ def _miles(typed: str, near: object, problems: list[Problem]) -> float | None:
 def _age(typed: str, problems: list[Problem]) -> float | None:
     if not typed:
         return None
+    if months := _MONTHS.fullmatch(typed):
+        return round(int(months[1]) / 12, 2)
     read = _AGE.fullmatch(typed)
     if not read or float(read[1]) > MAX_AGE:
-        problems.append(Problem("age", f"The age has to be a number of years, such as 7, not “{typed}”."))
+        problems.append(Problem("age", f"Enter an age such as 7 or 18 months, not “{typed}”."))
         return None
     return float(read[1])
 

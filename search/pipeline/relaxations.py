@@ -10,7 +10,9 @@ from django.http import QueryDict
 from search import registry
 from search.backends import engine
 from search.lib.analysis import plain
+from search.lib.formatting import age_label
 from search.pipeline.parameters import SearchParameters, read_parameters
+from search.pipeline.sessions import require_same_session, require_same_venue
 from search.query import BACKFILL_THRESHOLD, Preference, SearchResult
 
 Parameters = tuple[tuple[str, str], ...]
@@ -62,7 +64,8 @@ def _better(
     """Return those of the first candidates that find more than `total`, counted in one batch."""
     tried = list(islice(candidates, MAX_RELAXATIONS))
     queries = [_without(parts, asked.parameters) for parts in tried]
-    totals = engine().totals([read_parameters(QueryDict(urlencode(query))).request for query in queries])
+    requests = (read_parameters(QueryDict(urlencode(query))).request for query in queries)
+    totals = engine().totals([require_same_venue(require_same_session(request)) for request in requests])
     improved = (
         Relaxation(",".join(part.filter for part in parts), tuple(part.name for part in parts), number, query)
         for parts, number, query in zip(tried, totals, queries, strict=True)
@@ -88,7 +91,7 @@ def _parts(asked: SearchParameters) -> Iterator[_Constraint]:
         yield _Constraint(preference.filter, " or ".join(names.values()), _switching_off(names))
     request = asked.request
     if request.age is not None:
-        yield _Constraint("age", f"Age {request.age:g}", _dropping("age"))
+        yield _Constraint("age", age_label(request.age), _dropping("age"))
     if request.near and request.miles is not None:
         yield _Constraint("miles", f"Within {request.miles:g} miles", _dropping("miles"))
     for demand in asked.demanded:

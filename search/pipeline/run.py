@@ -7,14 +7,14 @@ from search.backends import engine
 from search.crisis import detection as crisis_detection
 from search.indexing import daily_refresh, outbox
 from search.pipeline import urgent_results
+from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.exact_title import promote_title_matches
+from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
 from search.query import Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.
 MAX_PAGES = 25
-DEGRADED_NOTICE = (
-    "Part of our search is not working. What you see may be a little out of date. We are putting it right."
-)
+DEGRADED_NOTICE = "Part of our search is not working, so these results may be a little out of date."
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,10 +41,13 @@ def execute_search(request: SearchRequest) -> SearchResponse:
     )
     if urgent:
         request = urgent_results.restrict_request(request)
+    selected = request
+    request = rank_for_browsing(require_same_venue(require_same_session(request)))
     result = engine().search(request)
     if not result.total and request.sort != "best":
         # There are no results to sort, so show partial matches by relevance.
         result = engine().search(replace(request, sort="best"))
+    result = recount_facets(result, replace(selected, excluded=request.excluded))
     support = urgent_results.find_support(request) if urgent else ()
     result = urgent_results.put_first(support, promote_title_matches(result, request))
     return SearchResponse(

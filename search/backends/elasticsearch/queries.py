@@ -30,7 +30,16 @@ from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.next_occurrence import windows
 from search.documents import CONJUNCTIVE_FACETS, FACETS, half_hours, slots
 from search.lib import analysis, dates
-from search.query import BACKFILL_THRESHOLD, Concept, Near, Preference, SearchRequest, Variant, literal_concepts
+from search.query import (
+    BACKFILL_THRESHOLD,
+    Concept,
+    Near,
+    Preference,
+    SearchRequest,
+    Variant,
+    literal_concepts,
+    oldest_at,
+)
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
 from signpost.geo import EARTH_RADIUS_MILES
@@ -272,8 +281,10 @@ def _multiplied(query: Query, functions: list[dict[str, Any]]) -> Query:
 
 
 def _limits(request: SearchRequest) -> list[Query]:
-    """Return the age and distance filters."""
+    """Return the age and distance filters, and the excluded documents."""
     limits = [] if request.age is None else [_aged(request.age, request.age)]
+    if request.excluded:
+        limits.append(not_(Q("terms", id=sorted(request.excluded))))
     return limits if request.miles is None else [*limits, _within(request.near, request.miles)]
 
 
@@ -286,8 +297,9 @@ def _within(near: Near | None, miles: float) -> Query:
 
 
 def _aged(lowest: float, highest: float) -> Query:
-    """Match age ranges that overlap this one. A missing bound is open."""
-    return not_(or_(Range(minimum_age={"gt": highest}), Range(maximum_age={"lt": lowest})))
+    """Match age ranges that overlap this one. A missing bound is open. Mirrors `Columns.aged`."""
+    too_old = and_(Range(maximum_age={"lt": lowest}), not_(Term(maximum_age=int(lowest))))
+    return not_(or_(Range(minimum_age={"gt": oldest_at(highest)}), too_old))
 
 
 def _fit(preference: Preference, near: Near | None) -> Fit:

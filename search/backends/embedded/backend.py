@@ -30,7 +30,7 @@ from search.backends.embedded.boosts import (
     preference_penalties,
     some_fitting,
 )
-from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
+from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, rows_of, unpacked
 from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.backends.next_occurrence import occurrence_filter
 from search.documents import CONJUNCTIVE_FACETS, FACETS, SearchDocument
@@ -65,6 +65,7 @@ FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value OR
 _FREQUENCIES = """
 SELECT value, (SELECT doc FROM vocabulary WHERE term = value) FROM json_each(?)
 """
+_ROWS = "SELECT row FROM document WHERE id IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _TITLES = """
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
@@ -310,6 +311,9 @@ class _Evaluation:
             )
 
         self.limits = _all_of(self.scope, _limits(columns, request))
+        if request.excluded:
+            rows = [row for (row,) in db.execute(_ROWS, (json.dumps(list(request.excluded)),))]
+            self.limits = self.limits & ~row_bits(np.array(rows, np.int64), columns.size)
         if request.demands:
             self.limits = self.limits & all_fitting(columns, [fit.as_filter() for fit in fits_to(request.demands)])
         self.having = {
@@ -425,7 +429,7 @@ def _semantic_matches(
 def _limits(columns: Columns, request: SearchRequest) -> Iterator[Bits]:
     """Yield the age and distance filters."""
     if request.age is not None:
-        yield columns.aged(request.age)
+        yield columns.aged(request.age, request.age)
     if request.miles is not None:
         yield _within(columns, request.near, request.miles)
 

@@ -168,9 +168,7 @@ def _fit(
 ) -> Fit:
     empty = columns.nobody
     if preference.ages:
-        lowest, highest = preference.ages
-        matches = packed((columns.minimum_age <= highest) & (lowest <= columns.maximum_age))
-        return Fit(preference, matches, empty, empty)
+        return Fit(preference, columns.aged(*preference.ages), empty, empty)
     if preference.within is not None:
         return Fit(preference, within(preference.within), empty, empty)
     if preference.concepts:

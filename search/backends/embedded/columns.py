@@ -19,7 +19,7 @@ from search.backends.embedded.postings import Postings
 from search.backends.next_occurrence import OccurrenceFilter, Window
 from search.documents import FACETS, Point
 from search.lib import dates
-from search.query import FacetCount
+from search.query import FacetCount, oldest_at
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
 from signpost.geo import EARTH_RADIUS_MILES
@@ -222,9 +222,13 @@ class Columns:
             counts[facet] = tuple([FacetCount(code, -less) for less, code in ordered])
         return counts
 
-    def aged(self, age: float) -> Bits:
-        """Return the documents for this age. A missing bound is open."""
-        return packed((self.minimum_age <= age) & (age <= self.maximum_age))
+    def aged(self, lowest: float, highest: float) -> Bits:
+        """Return the documents whose age range overlaps this one. A missing bound is open.
+
+        A maximum in whole years lasts until the next birthday.
+        """
+        young_enough = (lowest <= self.maximum_age) | (self.maximum_age == int(lowest))
+        return packed((self.minimum_age <= oldest_at(highest)) & young_enough)
 
     def distances(self, point: Point) -> NDArray[np.float64]:
         """Return the miles from `point` to each document's nearest venue, or infinity if it has none."""

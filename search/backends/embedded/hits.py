@@ -8,6 +8,7 @@ import numpy as np
 
 from search.backends.embedded.columns import miles_apart, on_sphere
 from search.backends.next_occurrence import OccurrenceFilter
+from search.documents import slots
 from search.query import Hit, Near, Preference, SearchRequest
 
 # The result card's columns (see `storage.as_row`): scalar values, then JSON values.
@@ -78,10 +79,15 @@ def _where_and_when(
     """Return the venue to show on a card, and its next occurrence.
 
     Choose the nearest venue, preferring those open on the requested day unless sorting by distance. With no
-    location, choose the one with the earliest occurrence, or else the first.
+    location, choose the one with the earliest occurrence, or else the first. With a radius, a venue must run at the
+    requested time, if any does.
     """
     if not places:
         return None, window.first(starts)
+    if len(places) > 1 and request.radius is not None:
+        days, parts = request.wanted_codes("day"), request.wanted_codes("time")
+        wanted = {*(slots(days, parts) or days or parts)}
+        places = [place for place in places if not wanted.isdisjoint(place.get("times", ()))] or places
     options = [(place, window.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
     if len(options) == 1 or not (near := request.near):
         return min(options, key=lambda option: (option[1] is None, option[1] or window.since))

@@ -288,6 +288,7 @@ def _content_values(document: SearchDocument) -> tuple[object, ...]:
             "label": place.label,
             "occurrences": None if place.occurrences is None else _moments(place.occurrences),
             "card": dict(sorted(place.card.items())),
+            "times": sorted(place.times),
         }
         for place in document.places
     ]

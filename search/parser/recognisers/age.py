@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 
+from search.lib.formatting import age_label
 from search.parser.negation import with_need_not, with_not
 from search.parser.tokens import MONTHS, Span, TokenStream
 
@@ -123,11 +124,8 @@ class Ages:
 
     @property
     def name(self) -> str:
-        if self.highest < 2 and self.lowest == self.highest and self.lowest % 1:
-            number, unit = (
-                (round(52 * self.lowest), "week") if self.lowest < 0.25 else (round(12 * self.lowest), "month")
-            )
-            return f"{number} {unit}{'' if number == 1 else 's'}"
+        if self.lowest == self.highest:
+            return age_label(self.lowest)
         return f"Age {self.value.replace('-', ' to ')}"
 
 

@@ -21,8 +21,11 @@ _AT_MOST = (
     r"(?:within|up to|under|less than|at most|max(?:imum)?|(?:no|not|nothing) (?:more|further|farther) than)"
     r"(?: (?:about|around|a radius of))?"
 )
-# "We live within 2 miles of the school" is not a search radius.
-_NOT_WHERE_SOMETHING_IS = r"(?<!live )(?<!lives )(?<!living )(?<!school )(?<!is )(?<!its )(?<!are )(?<!was )"
+# "We live within 2 miles of the school" is not a search radius, but "after school within 2 miles" is.
+_NOT_WHERE_SOMETHING_IS = (
+    r"(?<!live )(?<!lives )(?<!living )(?<!is )(?<!its )(?<!are )(?<!was )"
+    r"(?:(?<!school )|(?<=after school )|(?<=before school )|(?<=special school ))"
+)
 # Nor is "he can walk, but not far", although "a walk not far from home" is.
 _NOT_HOW_SOMEBODY_WALKS = r"(?:(?<!walk )(?<!walks )(?<!walk but )(?<!walks but )|(?=not (?:too )?far from\b))"
 # The words that link a distance to a place.
@@ -87,7 +90,8 @@ def read_places(state: ParserState) -> None:
             continue
         if named.near is None:
             state.stream.take(span)
-            state.notes.append(Note("near", f"We do not know the postcode “{typed}”. Check it, or try a place name."))
+            unknown = f"We do not know the postcode “{typed}”. Check it, or try a place name."
+            state.notes.append(Note("near", state.knowledge.outside_area_notice(typed) or unknown))
         elif (
             typed.lower() == state.knowledge.area.lower() and "near" not in state.stream.words and not is_measured_from
         ):

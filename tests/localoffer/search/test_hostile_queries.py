@@ -56,7 +56,7 @@ def test_hostile_input_returns_200(client, url):
     ("parameters", "message"),
     [
         ({"q": "club age 400"}, "We could not use the age “400”"),
-        ({"age": "400"}, "The age has to be a number of years"),
+        ({"age": "400"}, "Enter an age such as"),
         ({"q": "swimming near CV6 9ZZ"}, "We do not know the postcode “CV6 9ZZ”"),
         ({"q": "swimming B1 1AA"}, "We do not know the postcode “B1 1AA”"),
         ({"q": "swimming near ZZ99 9ZZ"}, "We do not know the postcode “ZZ99 9ZZ”"),
@@ -66,7 +66,7 @@ def test_hostile_input_returns_200(client, url):
         ({"plan": "b"}, "We could not use plan “b”, so we left it out."),
         ({"words": "swimming"}, "We could not use words “swimming”, so we left it out."),
         ({"day": "not-someday"}, "We do not know the day “not-someday”, so we left it out."),
-        ({"age": "18-13"}, "The age has to be a number of years"),
+        ({"age": "18-13"}, "Enter an age such as"),
         ({"page": "1000000000"}, "There is no page “1000000000”"),
     ],
 )

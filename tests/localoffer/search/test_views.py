@@ -266,7 +266,7 @@ def test_synonym_match_shows_the_listings_own_word(client):
 def test_relaxed_search_is_offered_above_partial_matches(client):
     soup = page(client, q="swimming teachers this weekend")
 
-    assert "Without “Saturday 28 November or Sunday 29 November”: 1" in text(soup.select_one("#results > p"))
+    assert "Without “Saturday 28 November or Sunday 29 November”: 1" in text(soup.select_one("#wider-search"))
 
 
 def test_partial_matches_are_labelled(client):
@@ -575,15 +575,14 @@ def test_partial_matches_have_their_own_heading(client):
 @pytest.mark.parametrize(
     ("query", "heading", "first_line"),
     [
-        ("swimming teachers", "1 result, and more that come close", "More that may help"),
-        ("swimming lessons on sunday", "0 results, but some come close", "These come closest"),
+        ("swimming teachers", "1 result", "More that may help"),
+        ("swimming lessons on sunday", "no exact matches", "These might help"),
     ],
 )
-def test_heading_count_matches_json_total(client, query, heading, first_line):
-    soup, total = page(client, q=query), client.get(JSON, {"q": query}).json()["total"]
+def test_heading_does_not_count_partial_matches(client, query, heading, first_line):
+    soup = page(client, q=query)
 
     assert soup.h1.get_text().startswith(f"{query}: {heading}")
-    assert heading.startswith(f"{total} result")
     assert text(soup.select_one(".results-group")) == first_line
 
 

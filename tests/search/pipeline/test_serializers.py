@@ -109,7 +109,7 @@ def test_crisis_words_bring_the_contacts(source):
 
 
 def test_problems_are_listed(source):
-    assert search_json("age=abc")["problems"] == ["The age has to be a number of years, such as 7, not “abc”."]
+    assert search_json("age=abc")["problems"] == ["Enter an age such as 7 or 18 months, not “abc”."]
 
 
 def test_decisions_are_listed_separately(source):

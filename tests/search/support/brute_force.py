@@ -38,12 +38,18 @@ def codes(document: SearchDocument, facet: str) -> frozenset[str]:
     return frozenset({document.kind}) if facet == "kind" else document.codes.get(facet, frozenset())
 
 
+def is_for_ages(document: SearchDocument, low: float, high: float) -> bool:
+    """An age in whole years lasts until the next birthday."""
+    minimum, maximum = document.minimum_age or 0, document.maximum_age
+    old_enough = minimum <= high if high % 1 else minimum < high + 1
+    return old_enough and (maximum is None or (low <= maximum if maximum % 1 else low < maximum + 1))
+
+
 def fits(document: SearchDocument, request: SearchRequest, leaving_out: str = "") -> bool:
     """Return whether the document passes the hard filters, ignoring the facet `leaving_out`."""
-    minimum, maximum = document.minimum_age, document.maximum_age
-    if request.age is not None and not (minimum is None or minimum <= request.age):
+    if document.id in request.excluded:
         return False
-    if request.age is not None and not (maximum is None or request.age <= maximum):
+    if request.age is not None and not is_for_ages(document, request.age, request.age):
         return False
     if request.miles is not None and distance(document, request) > request.miles:
         return False
@@ -60,10 +66,7 @@ def matches_preference(document: SearchDocument, preference: Preference, request
     if preference.within is not None:
         return distance(document, request) <= preference.within
     if preference.ages:
-        low, high = preference.ages
-        return (document.minimum_age or 0) <= high and low <= (
-            document.maximum_age if document.maximum_age is not None else 99
-        )
+        return is_for_ages(document, *preference.ages)
     named = set(analysis.tokens(f"{document.title} {document.other_names} {document.terms}"))
     if preference.concepts:
         return named.isdisjoint(analysis.query_terms(preference.words))

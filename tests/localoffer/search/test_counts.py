@@ -1,0 +1,151 @@
+"""Result counts, filters that must hold together, and the order of a search with no words."""
+
+from dataclasses import replace
+
+import pytest
+
+import search.indexing.actions
+from localoffer.imports.actions.run import import_services
+from search import geography
+from tests.localoffer.support.council import at, key, needs, page, text, titles
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+
+HOME, A_MILE_AND_A_HALF, FIVE_MILES = 52.428, 52.45, 52.5
+
+
+def add(*listings):
+    import_services(listings, source="counts")
+    search.indexing.actions.rebuild()
+
+
+def venue(name, latitude, *sessions):
+    schedules = [
+        {"id": key(f"{name} {day}"), "freq": "WEEKLY", "byday": day, "opens_at": opens} for day, opens in sessions
+    ]
+    return at("CV6 1AA", latitude, -1.508, name) | {"schedules": schedules}
+
+
+def get_json(client, **parameters):
+    return client.get("/local-offer/search.json", parameters).json()
+
+
+def full_matches(client, **parameters):
+    data = get_json(client, **parameters)
+    found = [hit["title"] for hit in data["results"] if "lacks" not in hit]
+    assert data["total"] == len(found)
+    return found
+
+
+def a_minibus():
+    places = [venue("Depot", HOME)]
+    return a_service("Minibus", description="Door to door.", fees="Half price to chess.", service_at_locations=places)
+
+
+def test_passing_mentions_are_not_counted_as_results(client):
+    add(a_service("Chess club"), a_service("Rooks", description="Chess for beginners."), a_minibus())
+
+    soup = page(client, q="chess")
+
+    assert soup.h1.get_text().startswith("chess: 2 results, and 1 page that mentions it")
+    assert titles(soup.find("h2", string="Pages that mention your search").find_next("ul")) == ["Minibus"]
+    assert get_json(client, q="chess")["total"] == 3
+
+
+@pytest.mark.parametrize("parameters", [{"q": "chess", "miles": "1"}, {"q": "chess within 1 mile"}])
+def test_empty_radius_offers_the_nearest_radius_with_a_match(client, parameters):
+    add(
+        a_service("Chess club", service_at_locations=[venue("Hall", A_MILE_AND_A_HALF)]),
+        a_service("Chess school", service_at_locations=[venue("School", FIVE_MILES)]),
+        a_minibus(),
+    )
+
+    offer = page(client, near="CV6 1AA", **parameters).select_one("#wider-radius")
+
+    assert text(offer) == "Nothing within 1 mile. 1 within 2 miles"
+    wider = page(client, offer.a["href"])
+    assert titles(wider)[0] == "Chess club"
+    assert not wider.select("#wider-radius")
+
+
+def test_listing_that_only_matches_the_day_is_not_shown(client):
+    add(a_service("Chess club", service_at_locations=[venue("Hall", HOME, ("SA", "10:00"))]))
+
+    assert titles(page(client, q="chess on saturday")) == ["Chess club"]
+
+
+@pytest.mark.parametrize(
+    "parameters",
+    [
+        {"q": "chess", "day": "saturday", "time": "morning"},
+        {"q": "chess on saturday", "time": "morning"},
+        {"q": "chess in the morning", "day": "saturday"},
+    ],
+)
+def test_day_and_time_hold_for_the_same_session(client, parameters):
+    add(
+        a_service("Chess early", service_at_locations=[venue("Hall", HOME, ("SA", "10:00"))]),
+        a_service("Chess late", service_at_locations=[venue("Hut", HOME, ("SA", "14:00"), ("MO", "10:00"))]),
+    )
+
+    assert full_matches(client, **parameters) == ["Chess early"]
+    times = get_json(client, q="chess", day="saturday")["facets"]["time"]
+    assert {item["value"]: item["count"] for item in times} == {"morning": 1, "afternoon": 1}
+
+
+def test_day_and_distance_hold_for_the_same_venue(client):
+    venues = [venue("Near hall", HOME, ("MO", "10:00")), venue("Far hall", FIVE_MILES, ("SA", "10:00"))]
+    add(a_service("Chess club", service_at_locations=venues))
+
+    assert full_matches(client, q="chess", near="CV6 1AA", miles="1", day="monday") == ["Chess club"]
+    assert full_matches(client, q="chess", near="CV6 1AA", miles="1", day="saturday") == []
+    assert full_matches(client, q="chess saturday within 1 mile", near="CV6 1AA") == []
+    [hit] = get_json(client, q="chess", near="CV6 1AA", miles="10", day="saturday")["results"]
+    assert hit["distance_miles"] == 5
+
+
+@pytest.mark.parametrize(
+    ("parameters", "expected"),
+    [
+        ({"q": "chess", "age": "18 months"}, {"Chess babies", "Chess tots"}),
+        ({"q": "chess 18 months"}, {"Chess babies", "Chess tots"}),
+        ({"q": "chess", "age": "1"}, {"Chess babies", "Chess tots"}),
+        ({"q": "chess", "age": "13 months"}, {"Chess babies"}),
+        ({"q": "chess", "age": "2"}, {"Chess tots"}),
+    ],
+)
+def test_ages_in_months(client, parameters, expected):
+    add(
+        a_service("Chess babies", minimum_age=0, maximum_age=1), a_service("Chess tots", minimum_age=1.5, maximum_age=4)
+    )
+
+    assert set(full_matches(client, **parameters)) == expected
+
+
+@pytest.mark.parametrize("parameters", [{"near": "b13 8aa"}, {"near": "B13"}, {"q": "swimming near B13 8AA"}])
+def test_postcode_outside_the_area_says_so(client, monkeypatch, parameters):
+    coventry = replace(geography.area(), name="Coventry", districts=("CV6",))
+    monkeypatch.setattr(geography, "area", lambda: coventry)
+
+    assert get_json(client, **parameters)["problems"][0].startswith("B13 is outside Coventry.")
+    assert "problems" not in get_json(client, near="CV6 1AA")
+
+
+def test_radius_after_the_words_after_school_is_kept(client):
+    understood = get_json(client, q="after school within 3 miles", near="CV6 1AA")["understood"]
+
+    assert ("miles", "3") in [(part["filter"], part["value"]) for part in understood]
+
+
+def test_specialists_come_first_and_adult_services_last_without_an_age(client):
+    add(
+        a_service("Adult autism team", minimum_age=18, attributes=needs("Autism")),
+        a_service("All welcome", attributes=needs("Autism", "ADHD")),
+        a_service("Waiting for an autism assessment", attributes=needs("Autism")),
+    )
+
+    shown, for_an_adult = titles(page(client, need="autism")), titles(page(client, need="autism", age="19"))
+
+    assert (shown[0], shown[-1]) == ("Waiting for an autism assessment", "Adult autism team")
+    assert for_an_adult.index("Adult autism team") < for_an_adult.index("All welcome")
