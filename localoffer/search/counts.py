@@ -51,6 +51,8 @@ def count_matches(answer: SearchResponse) -> Matches:
         # A full match ranks below a partial one when it has the words in another sense.
         mention_ids |= {hit.id for hit in dropwhile(lambda hit: hit.fits_all, hits) if hit.fits_all}
         mention_count = len(mention_ids)
+    if not request.names_a_topic:
+        return Matches(result.total - mention_count)
     return Matches(result.total - mention_count, mention_count, frozenset(mention_ids))
 
 
