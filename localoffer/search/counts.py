@@ -96,7 +96,7 @@ def find_filler(answer: SearchResponse, *, has_real_matches: bool) -> frozenset[
 
 
 def _find_mentions(request: SearchRequest) -> tuple[int, set[str]]:
-    """Return the number and IDs of results with none of the words in their title, other names, terms or summary.
+    """Return the number and IDs of results with none of the words in their title, other names, terms or opening.
 
     A long query describes a problem instead of naming a topic, so it has no passing mentions.
     """
@@ -111,8 +111,8 @@ def _find_mentions(request: SearchRequest) -> tuple[int, set[str]]:
 
 
 def _shows_a_word(hit: Hit, request: SearchRequest) -> bool:
-    """Return whether the title or summary has one of the query's terms, or a close synonym."""
-    written = set(analysis.tokens(f"{hit.title} {hit.summary}"))
+    """Return whether the title or opening sentence has one of the query's terms, or a close synonym."""
+    written = set(analysis.tokens(f"{hit.title} {hit.summary.partition('. ')[0]}"))
     variants = (variant for concept in request.concepts for variant in concept.ways if not variant.is_loose)
     return any(written.issuperset(variant.tokens) for variant in variants)
 

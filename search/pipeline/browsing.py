@@ -55,6 +55,9 @@ def rank_for_browsing(request: SearchRequest) -> SearchRequest:
                 for for_adults in audiences
             )
             preferences.append(Preference("focus", tuple(codes), weak=True))
+    if any(request.filters.get(facet) for facet in FOCUS_FACETS):
+        # A guide applies to every family with the need, so it goes before a general service.
+        preferences.append(Preference("kind", ("guide",), weak=True))
     return replace(request, preferences=tuple(preferences))
 
 
