@@ -36,7 +36,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
     services = _load_services(_parse_listing_ids(hit.id for hit in hits))
     # A helpline's head office is not somewhere to visit.
     markers = build_markers(
-        (service for service in services if service.reach == Reach.PLACE), near=query.near, miles=query.miles
+        (service for service in services if service.reach == Reach.PLACE), near=query.near, miles=query.radius
     )
     return _respond(markers, considered=len(hits), is_limited=response.result.total > MAX_LISTINGS)
 
