@@ -16,6 +16,7 @@ class CmsConfig(AppConfig):
             plan_listings,
             report_approval,
         )
+        from cms.translations import signal_handlers as translation_signal_handlers
         from signpost import sqlite_lookups
 
         csp_choosers.install()
@@ -28,3 +29,4 @@ class CmsConfig(AppConfig):
         plan_listings.register()
         report_approval.register()
         account_signal_handlers.connect()
+        translation_signal_handlers.connect()

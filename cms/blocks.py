@@ -84,4 +84,5 @@ class GovernedStreamBlock(ContentStreamBlock):
     image = SnapshotImageBlock()
     table = SnapshotTableBlock()
     attachment = AttachmentBlock()
+    easy_read = None  # type: ignore[assignment]  # an easy read version is a standard page
     priorities = PrioritiesBlock(PriorityBlock())

@@ -8,6 +8,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import environ
+from django.conf.locale import LANG_INFO
 from django.core.exceptions import ImproperlyConfigured
 
 from signpost.inputs import limits
@@ -177,6 +178,16 @@ CHECKPOINT_PARTNER_KEYS = env.list("CHECKPOINT_PARTNER_KEYS", default=[])
 # Language and time
 
 LANGUAGE_CODE = "en-gb"
+# Languages that are widely spoken in England and that Django does not list.
+LANG_INFO["gu"] = {"bidi": False, "code": "gu", "name": "Gujarati", "name_local": "ગુજરાતી"}
+LANG_INFO["ps"] = {"bidi": True, "code": "ps", "name": "Pashto", "name_local": "پښتو"}
+LANG_INFO["so"] = {"bidi": False, "code": "so", "name": "Somali", "name_local": "Soomaali"}
+# The languages that an administrator can add as locales. Each code is also the URL prefix of its translations.
+_codes = "ar bg bn ckb cs cy es fa fr gu hi hu it lt lv ml ne pa pl ps pt ro ru sk so sq sw ta tr uk ur vi zh-hans"
+TRANSLATION_LANGUAGES = {code: str(LANG_INFO[code]["name"]) for code in _codes.split()}
+LANGUAGES = [(LANGUAGE_CODE, "English"), *sorted(TRANSLATION_LANGUAGES.items(), key=lambda language: language[1])]
+WAGTAIL_CONTENT_LANGUAGES = LANGUAGES
+WAGTAIL_I18N_ENABLED = True
 TIME_ZONE = "Europe/London"
 USE_TZ = True
 

@@ -6,9 +6,18 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 from wagtail.contrib.sitemaps.sitemap_generator import Sitemap as WagtailSitemap
+from wagtail.models import Page
 
+from cms.translations.selectors import public_translations
 from governance.models import Decision
 from localoffer.models import Service
+
+
+class TranslationSitemap(WagtailSitemap):
+    """Wagtail's own sitemap covers only the English pages."""
+
+    def items(self) -> list[Page]:
+        return public_translations()
 
 
 class DecisionSitemap(Sitemap):
@@ -46,6 +55,7 @@ class IndexSitemap(Sitemap):
 
 SITEMAPS = {
     "pages": WagtailSitemap,
+    "translations": TranslationSitemap,
     "registers": IndexSitemap,
     "decisions": DecisionSitemap,
     "listings": ListingSitemap,

@@ -4,7 +4,6 @@ from django.conf import settings
 from django.urls import include, path, re_path
 from django.views.generic import RedirectView
 from django.views.static import serve
-from wagtail import urls as wagtail_urls
 from wagtail.admin import urls as wagtailadmin_urls
 from wagtail.contrib.sitemaps.views import sitemap
 from wagtail.documents import urls as wagtaildocs_urls
@@ -12,6 +11,7 @@ from wagtail.documents import urls as wagtaildocs_urls
 from cms import sitemaps, views
 from cms.accounts.views import change_email
 from cms.admin import workflow_reports
+from cms.translations.routing import page_urls
 
 handler400 = views.bad_request
 handler403 = views.permission_denied
@@ -42,5 +42,5 @@ urlpatterns = [
     path("local-offer/", include("localoffer.urls")),
     path("api/oruk/", include("localoffer.oruk.urls")),
     path("", include("governance.urls")),
-    path("", include(wagtail_urls)),
+    page_urls(),
 ]

@@ -13,6 +13,8 @@ from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
 from cms.onboarding import checklist
+from cms.translations import admin as translation_admin
+from cms.translations import routing
 
 hooks.register("construct_main_menu", menu.arrange_main_menu)
 hooks.register("construct_settings_menu", menu.arrange_settings_menu)
@@ -21,6 +23,9 @@ hooks.register("construct_reports_menu", workflow_reports.hide_report_menu_items
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
 hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
 hooks.register("register_log_actions", audit.register_log_actions)
+hooks.register("register_admin_urls", translation_admin.admin_urls, order=-1)
+hooks.register("before_serve_page", routing.redirect_untranslated)
+translation_admin.limit_translate_buttons()
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.
     hooks.register("register_bulk_action", action, order=1)

@@ -5,6 +5,7 @@ Authority to decide comes from an appointment (`governance.Appointment`), never 
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from itertools import product
 
 from django.contrib.auth.models import Group, Permission
 from django.db.models import Q
@@ -118,8 +119,10 @@ def _permissions(role: Role) -> Iterable[Permission]:
 def _set_page_permissions(group: Group, pages: dict[str, tuple[str, ...]]) -> None:
     GroupPagePermission.objects.filter(group=group).delete()
     for slug, codenames in pages.items():
-        page = Page.objects.get(depth=2) if slug == "home" else Page.objects.get(depth=3, slug=slug)
-        for permission in Permission.objects.filter(content_type__app_label="wagtailcore", codename__in=codenames):
+        # Each language has its own home page.
+        roots = Page.objects.filter(depth=2) if slug == "home" else [Page.objects.get(depth=3, slug=slug)]
+        permissions = Permission.objects.filter(content_type__app_label="wagtailcore", codename__in=codenames)
+        for page, permission in product(roots, permissions):
             GroupPagePermission.objects.create(group=group, page=page, permission=permission)
 
 

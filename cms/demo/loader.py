@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts, area, pages
+from cms.demo import accounts, area, pages, translations
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     boards,
@@ -133,6 +133,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     reports.load(today())
     report("pages")
     pages.load()
+    translations.load()
 
 
 def _load_listings(day: date) -> None:

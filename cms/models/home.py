@@ -4,11 +4,13 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
+from django.conf import settings
 from django.db import models
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 from django.urls import reverse
 from wagtail.admin.panels import FieldPanel
 from wagtail.models import Page
+from wagtail.url_routing import RouteResult
 
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.sessions import first_per_listing, get_week, get_weekend_sessions, group_by_day
@@ -95,6 +97,19 @@ class HomePage(Page):
 
     class Meta:
         verbose_name = "home page"
+
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
+        """Look for an English page first, then for a translation under a language prefix such as /pl/."""
+        try:
+            return super().route(request, path_components)
+        except Http404:
+            code = path_components[0] if path_components else ""
+            if code not in settings.TRANSLATION_LANGUAGES:
+                raise
+            translated_home = self.get_translations().filter(locale__language_code=code).first()
+            if translated_home is None:
+                raise
+            return Page.route(translated_home, request, path_components[1:])
 
     @request_cache_scope()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:

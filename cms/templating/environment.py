@@ -17,6 +17,7 @@ from wagtail.jinja2tags import WagtailCoreExtension
 from cms.models import SiteSettings
 from cms.templating import filters, navigation
 from cms.templating.linkify import linkify_contacts
+from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
@@ -73,6 +74,10 @@ def environment(**options: Any) -> Environment:
         "header_links": navigation.header_links,
         "footer_links": navigation.footer_links,
         "contents": contents,
+        "translation_language": translations.translation_language,
+        "language_versions": translations.language_versions,
+        "document_versions": translations.document_versions,
+        "is_public_document": translations.is_public_document,
         "json_script": json_script,
         "my_list": _context_my_list,
         "browse_links": browse.get_browse_links,

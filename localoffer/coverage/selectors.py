@@ -141,7 +141,7 @@ def _listings_by_row() -> dict[str, list[CoveringItem]]:
 def _guides_by_row() -> dict[str, list[CoveringItem]]:
     """Return guides by row code. Generated pages count as guides."""
     items: dict[str, list[CoveringItem]] = defaultdict(list)
-    for guide in GuidePage.objects.live().public().exclude(statutory=[]).order_by("title", "pk"):
+    for guide in GuidePage.objects.in_english().live().public().exclude(statutory=[]).order_by("title", "pk"):
         for code in dict.fromkeys(guide.statutory):
             items[code].append(CoveringItem(guide.title, guide.address))
     for code, name, url in get_generated_pages():

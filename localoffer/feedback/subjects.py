@@ -54,7 +54,7 @@ def get_subject(*, service: str = "", guide: str = "", named: str = "") -> Subje
     service, guide = (slug.replace("\x00", "") for slug in (service, guide))  # PostgreSQL rejects NUL
     if service and (listing := Service.objects.published().with_secrets().filter(slug=service).first()):
         return Subject(service=listing)
-    if guide and (page := GuidePage.objects.live().public().filter(slug=guide).first()):
+    if guide and (page := GuidePage.objects.in_english().live().public().filter(slug=guide).first()):
         return Subject(guide=page)
     try:
         return Subject(gone=signing.loads(named, salt=SALT))

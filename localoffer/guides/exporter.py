@@ -21,7 +21,9 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     """
     folder.mkdir(parents=True, exist_ok=True)
     outcome, written = ImportCounts(), set()
-    for guide in GuidePage.objects.live().public().order_by("slug").prefetch_related("terms__term__vocabulary"):
+    for guide in (
+        GuidePage.objects.in_english().live().public().order_by("slug").prefetch_related("terms__term__vocabulary")
+    ):
         path, text = folder / f"{guide.slug}.md", render_guide_file(guide, partial(_copy, folder, guide, say))
         before = path.read_bytes() if path.exists() else None
         status = "added" if before is None else "unchanged" if before == text.encode() else "changed"

@@ -4,12 +4,14 @@ import re
 from html import unescape
 from typing import Any
 
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.html import strip_tags
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.models import Page
+from wagtail.models import BasePageManager, Page
+from wagtail.query import PageQuerySet
 
 from localoffer.models.fields import Lines, MarkdownContentField
 from localoffer.models.services import AGE
@@ -77,6 +79,13 @@ class GuideKind(models.TextChoices):
     CONTACT = "contact", "Team or person"
 
 
+class GuideQuerySet(PageQuerySet):
+    def in_english(self) -> "GuideQuerySet":
+        """Exclude translations, which share their slug with the English guide and are reached from it."""
+        guides: GuideQuerySet = self.filter(locale__language_code=settings.LANGUAGE_CODE)
+        return guides
+
+
 class GuidePage(Page):
     """A guide, such as "How to ask for an EHC needs assessment"."""
 
@@ -104,6 +113,8 @@ class GuidePage(Page):
         "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
     body = MarkdownContentField()
+
+    objects = BasePageManager.from_queryset(GuideQuerySet)()
 
     content_panels = [
         *Page.content_panels,

@@ -342,7 +342,8 @@ def guide_document(slug: str) -> SearchDocument | None:
 
 def _guides() -> PageQuerySet:
     return (
-        GuidePage.objects.live()
+        GuidePage.objects.in_english()
+        .live()
         .public()
         .prefetch_related("terms__term__vocabulary", "terms__term__parent__parent")
         .order_by("pk")

@@ -68,7 +68,7 @@ def render_feed(asked: SearchParameters, answer: SearchResponse, *, site: str, t
 def _get_creation_dates(hits: Sequence[Hit]) -> Mapping[str, datetime]:
     """Return when each listing or guide was first added, by hit ID."""
     listings = Service.history.filter(id__in=[hit.id for hit in hits if hit.kind in Kind.values]).order_by()
-    guides = GuidePage.objects.filter(slug__in=[hit.id for hit in hits]).exclude(first_published_at=None)
+    guides = GuidePage.objects.in_english().filter(slug__in=[hit.id for hit in hits]).exclude(first_published_at=None)
     return {
         **{str(key): first for key, first in listings.values_list("id").annotate(Min("history_date"))},
         **dict(guides.values_list("slug", "first_published_at")),

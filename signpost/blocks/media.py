@@ -9,10 +9,11 @@ from django.core.exceptions import ValidationError
 from wagtail import blocks
 from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.images.blocks import ImageChooserBlock
-from wagtail.images.shortcuts import get_renditions_or_not_found
+from wagtail.images.shortcuts import get_rendition_or_not_found, get_renditions_or_not_found
 
 # A phone, the text column, and the text column on a high-density screen.
 IMAGE_RENDITIONS = [f"width-{width}|format-webp" for width in (480, 800, 1600)]
+EASY_READ_RENDITION = "max-480x480|format-webp"
 
 YOUTUBE_HOSTS = {"youtube.com", "m.youtube.com", "youtube-nocookie.com", "youtu.be"}
 VIMEO_HOSTS = {"vimeo.com", "player.vimeo.com"}
@@ -34,6 +35,29 @@ class ImageBlock(blocks.StructBlock):
         icon = "image"
         template = "blocks/image.html"
         description = "A photo or illustration, with alt text."
+
+
+class EasyReadRowBlock(blocks.StructBlock):
+    image = ImageChooserBlock(label="Picture", help_text="Choose a picture that shows what the sentence says.")
+    text = blocks.CharBlock(label="Sentence", max_length=200, help_text="One idea, in everyday words.")
+
+    class Meta:
+        label = "Picture and sentence"
+
+
+class EasyReadBlock(blocks.ListBlock):
+    def get_context(self, value: Any, parent_context: Any = None) -> dict[str, Any]:
+        context: dict[str, Any] = super().get_context(value, parent_context)
+        rows = [
+            (row["image"] and get_rendition_or_not_found(row["image"], EASY_READ_RENDITION), row["text"] or "")
+            for row in value
+        ]
+        return context | {"rows": rows}
+
+    class Meta:
+        icon = "image"
+        template = "blocks/easy_read.html"
+        description = "Short sentences, each with a picture beside it."
 
 
 class DocumentBlock(DocumentChooserBlock):

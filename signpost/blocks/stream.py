@@ -64,6 +64,7 @@ class ContentStreamBlock(blocks.StreamBlock):
     quote = text.QuoteBlock()
     attachment = media.DocumentBlock()
     video = media.VideoBlock()
+    easy_read = media.EasyReadBlock(media.EasyReadRowBlock())
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

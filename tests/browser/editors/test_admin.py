@@ -45,7 +45,7 @@ def test_main_admin_pages_have_no_csp_violations(live_demonstration, admin):
 @pytest.mark.journey
 def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0  # On a slow machine, an autosave can still be creating the page at Publish.
-    home = HomePage.objects.get()
+    home = HomePage.objects.get(alias_of=None)
     admin.goto(f"{live_demonstration}/admin/pages/add/cms/standardpage/{home.pk}/")
     admin.locator("#id_title").fill("Holiday clubs")
     admin.get_by_role("button", name="Insert a block").first.click()
@@ -92,10 +92,10 @@ def test_page_chooser_works(live_demonstration, admin):
     admin.goto(f"{live_demonstration}/admin/redirects/add/")
 
     admin.get_by_role("button", name="Choose a page").click()
-    admin.locator(".modal").get_by_role("link", name="Home", exact=True).click()
+    admin.locator(".modal").get_by_role("link", name="Home", exact=True).first.click()
     admin.locator(".modal").wait_for(state="detached")
 
-    assert admin.locator("#id_redirect_page").input_value() == str(HomePage.objects.get().pk)
+    assert admin.locator("#id_redirect_page").input_value() == str(HomePage.objects.get(alias_of=None).pk)
 
 
 def test_strategy_editor_shows_blocks(live_demonstration, admin):

@@ -60,6 +60,8 @@ PUBLIC = [
 # Variants of the pages above. They have the same desktop layout, so they are checked only at phone size.
 VARIANTS = [
     "/privacy/",
+    "/easy-read-strategy/",
+    "/ur/help-in-your-language/",
     "/contact/?about=/local-offer/services/quiet-swim-with-hoist-and-pool-lift/",
     "/account/password/reset/done/",
     "/local-offer/search/",

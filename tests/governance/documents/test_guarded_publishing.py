@@ -9,8 +9,7 @@ import pytest
 from django.core.exceptions import PermissionDenied
 from django.core.management import call_command
 from django.db.models import ProtectedError
-from django.http import Http404
-from django.test import Client, RequestFactory
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from wagtail.actions import action_registry
@@ -361,20 +360,13 @@ def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
 
 
 @pytest.mark.slow
-def test_a_translation_shows_nothing_of_its_own(governed):
-    Page.objects.filter(pk=governed.page.pk).update(live=True)
-    welsh = governed.page.copy_for_translation(Locale.objects.create(language_code="cy"), copy_parents=True)
-    StrategyPage.objects.filter(pk=welsh.pk).update(live=True, title=governed_page.UNAPPROVED)
-    welsh.refresh_from_db()
+def test_a_governed_page_cannot_be_translated(governed):
+    welsh = Locale.objects.create(language_code="cy")
 
-    if governed.edition.state == EditionState.IN_FORCE:
-        response = welsh.serve(RequestFactory().get("/"))
-        assert response.headers["Location"] == governed.edition.get_absolute_url()
-    else:
-        with pytest.raises(Http404):
-            welsh.serve(RequestFactory().get("/"))
     with pytest.raises(PermissionDenied):
-        welsh.save_revision().publish()
+        governed.page.copy_for_translation(welsh, copy_parents=True)
+
+    assert not Page.objects.filter(locale=welsh).exists()
     assert governed.unchanged()
 
 

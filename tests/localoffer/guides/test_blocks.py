@@ -178,6 +178,7 @@ def test_every_block_survives_an_export_and_an_import(folder):
         ("accordion", sections),
         ("quote", {"text": "<p>It helped.</p>", "attribution": "A parent"}),
         ("video", {"url": "https://youtu.be/abcdefghijk", "title": "Our bus"}),
+        ("easy_read", [{"image": image.pk, "text": "Take the bus."}]),
         ("listings_by_topic", {"topic": "things-to-do"}),
         ("attachment", document.pk),
     ]

@@ -1,0 +1,1 @@
+"""Translations of standard pages and guides, built on Wagtail's locales."""

@@ -1,0 +1,71 @@
+"""Wagtail's "Translate" action, limited to standard pages and guides."""
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from django import forms
+from django.core.exceptions import PermissionDenied
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.urls import URLPattern, path
+from wagtail import hooks
+from wagtail.contrib.simple_translation import wagtail_hooks as wagtail_buttons
+from wagtail.contrib.simple_translation.views import SubmitPageTranslationView
+from wagtail.models import Page
+
+from cms.translations.selectors import can_translate
+
+Buttons = Callable[..., Iterable[Any]]
+
+
+class TranslatePageView(SubmitPageTranslationView):
+    """Translate one page. Wagtail needs its parents in the same language, so they are added as aliases."""
+
+    def get_object(self) -> Page:
+        page = super().get_object()
+        if not can_translate(page):
+            raise PermissionDenied
+        return page
+
+    def get_form(self) -> forms.Form:
+        form: Any = super().get_form()
+        locales, subtree = form.fields["locales"], form.fields["include_subtree"]
+        locales.widget.disabled_values = []
+        locales.label = "Languages"
+        locales.help_text = "An administrator can add a language under Settings > Advanced > Locales."
+        subtree.disabled, subtree.widget = True, forms.HiddenInput()
+        form.show_submit = bool(locales.queryset)
+        return form  # type: ignore[no-any-return]
+
+    @transaction.atomic
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        form, parent = self.get_form(), self.object.get_parent().specific
+        if form.is_valid():
+            for locale in form.cleaned_data["locales"]:
+                if not parent.has_translation(locale):
+                    parent.copy_for_translation(locale, copy_parents=True, alias=True)
+        response: HttpResponse = super().post(request, **kwargs)
+        return response
+
+
+def admin_urls() -> list[URLPattern]:
+    """Return the view at the same path as Wagtail's, which it must be registered before."""
+    return [path("translation/submit/page/<int:page_id>/", TranslatePageView.as_view())]
+
+
+def limit_translate_buttons() -> None:
+    """Show "Translate" only on pages that can be translated. Wagtail has no hook for removing a header button."""
+    for name, buttons in (
+        ("register_page_header_buttons", wagtail_buttons.page_header_buttons),
+        ("register_page_listing_more_buttons", wagtail_buttons.page_listing_more_buttons),
+    ):
+        hooks._hooks[name] = [entry for entry in hooks._hooks[name] if entry[0] is not buttons]
+        hooks.register(name, _if_translatable(buttons))
+
+
+def _if_translatable(buttons: Buttons) -> Buttons:
+    def limited(page: Page, *args: Any, **kwargs: Any) -> Iterable[Any]:
+        offered = list(buttons(page, *args, **kwargs))
+        return offered if offered and can_translate(page) else []
+
+    return limited

@@ -1,0 +1,166 @@
+"""Translations of pages and guides, and easy read versions of governed documents."""
+
+import pytest
+from bs4 import BeautifulSoup
+from django.contrib.auth import get_user_model
+from django.contrib.auth.models import Group
+from django.core.exceptions import PermissionDenied
+from django.urls import reverse
+from django.utils import translation
+from wagtail.models import Locale, Page, PageViewRestriction
+
+from cms.accounts.groups import create_roles
+from cms.bootstrap.site import create_home_page
+from cms.demo import translations as demo
+from cms.models import StandardPage, StrategiesPage, StrategyPage
+from governance.models import Document
+from localoffer.guides.exporter import export_guides
+from localoffer.models import GuideIndexPage, GuidePage
+from localoffer.search.documents import guide_document
+from tests.governance.support import governed_page
+
+
+@pytest.fixture
+def editor(client, home):
+    user = get_user_model().objects.create_user("eve@example.org", "correct horse battery")
+    user.groups.add(Group.objects.get(name="Editor"))
+    client.force_login(user)
+    return client
+
+
+@pytest.fixture
+def urdu(home):
+    return Locale.objects.create(language_code="ur")
+
+
+@pytest.fixture
+def guide(home):
+    page = GuidePage(title="Travel", slug="travel", summary="How to get there.", body="Take the bus.")
+    return GuideIndexPage.objects.get().add_child(instance=page)
+
+
+def translate_url(page):
+    return reverse("simple_translation:submit_page_translation", args=[page.pk])
+
+
+def publish_translation(page, locale):
+    copy = page.copy_for_translation(locale, copy_parents=True)
+    copy.title = "سفر"
+    copy.save_revision().publish()
+    return copy
+
+
+def read(client, url, **headers):
+    response = client.get(url, headers=headers)
+    assert response.status_code == 200
+    return BeautifulSoup(response.content, "html.parser")
+
+
+def test_an_editor_translates_a_guide_from_its_menu(editor, guide, urdu):
+    assert read(editor, reverse("wagtailadmin_pages:edit", args=[guide.pk])).find(href=translate_url(guide))
+    assert not read(editor, translate_url(guide)).find("input", {"name": "locales"}).has_attr("disabled")
+
+    response = editor.post(translate_url(guide), {"locales": [urdu.pk]}, follow=True)
+
+    copy = guide.get_translation(urdu)
+    assert response.redirect_chain == [(reverse("wagtailadmin_pages:edit", args=[copy.pk]), 302)]
+    assert not copy.live
+    assert editor.get("/ur/local-offer/guides/travel/").status_code == 404
+    create_roles()
+    assert copy.permissions_for_user(get_user_model().objects.get(email="eve@example.org")).can_publish()
+
+
+def test_a_translation_has_a_prefix_its_own_language_and_a_switcher(client, guide, urdu):
+    publish_translation(guide, urdu)
+
+    page = read(client, "/ur/local-offer/guides/travel/")
+
+    assert page.h1.text == "سفر"
+    marked = [(tag["lang"], tag["dir"]) for tag in (page.html, page.body, page.main)]
+    assert marked == [("ur", "rtl"), ("en", "ltr"), ("ur", "rtl")]
+    assert [link["hreflang"] for link in page.select("link[hreflang]")] == ["en", "ur"]
+    assert page.select_one(".language-switcher a")["href"] == "/local-offer/guides/travel/"
+    english = read(client, "/local-offer/guides/travel/", accept_language="ur")
+    assert (english.html["lang"], english.h1.text) == ("en", "Travel")
+    link = english.select_one(".language-switcher a")
+    assert (link.text, link["href"]) == ("اردو", "/ur/local-offer/guides/travel/")
+
+
+def test_a_language_that_django_does_not_list_can_be_used(editor, guide):
+    copy = publish_translation(guide, Locale.objects.create(language_code="so"))
+
+    assert read(editor, "/so/local-offer/guides/travel/").select_one(".language-switcher strong").text == "Soomaali"
+    read(editor, reverse("wagtailadmin_pages:edit", args=[copy.pk]))
+
+
+@pytest.mark.parametrize("slug", ["ur", "ur-voice"])
+def test_an_english_url_that_looks_like_a_prefix_is_unchanged(client, home, guide, urdu, slug):
+    publish_translation(guide, urdu)
+    page = home.add_child(instance=StandardPage(title="Your voice", slug=slug))
+
+    assert read(client, f"/{slug}/").h1.text == "Your voice"
+    assert read(client, "/ur/local-offer/guides/travel/").h1.text == "سفر"
+    with translation.override("en"):
+        assert page.url == f"/{slug}/"
+
+
+def test_translations_and_their_parents_are_not_listed_twice(client, home, guide, urdu, tmp_path):
+    publish_translation(guide, urdu)
+
+    assert client.get("/ur/").url == "/"
+    assert client.get("/ur/local-offer/guides/").url == "/local-offer/guides/"
+    sitemap = client.get("/sitemap.xml").text
+    assert sitemap.count("/ur/") == sitemap.count("/ur/local-offer/guides/travel/") == 1
+    assert "سفر" not in client.get("/local-offer/guides/").text
+    assert export_guides(tmp_path).added == 1
+    assert "title: Travel" in (tmp_path / "travel.md").read_text()
+    assert create_home_page() == home
+    guide.unpublish()
+    assert guide_document("travel") is None
+
+
+def test_a_translation_below_a_private_page_is_private(client, guide, urdu):
+    publish_translation(guide, urdu)
+    PageViewRestriction.objects.create(page=guide.get_parent(), restriction_type="login")
+
+    assert client.get("/ur/local-offer/guides/travel/").status_code == 302
+    assert "/ur/" not in client.get("/sitemap.xml").text
+
+
+def test_the_home_and_strategies_pages_cannot_be_translated(editor, home, urdu):
+    strategies = StrategiesPage.objects.get()
+    for page in (home, strategies):
+        assert not read(editor, reverse("wagtailadmin_explore", args=[page.pk])).find(href=translate_url(page))
+        editor.post(translate_url(page), {"locales": [urdu.pk], "include_subtree": "on"})
+    with pytest.raises(PermissionDenied):
+        strategies.copy_for_translation(urdu, copy_parents=True, alias=True)
+
+    assert not Page.objects.filter(locale=urdu).exists()
+
+
+def test_the_english_locale_cannot_be_changed(home):
+    home.locale.language_code = "pl"
+
+    with pytest.raises(PermissionDenied):
+        home.locale.save()
+
+
+def test_a_governed_document_has_no_easy_read_block():
+    assert "easy_read" not in StrategyPage.body.field.stream_block.child_blocks
+
+
+@pytest.mark.slow
+def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, settings, tmp_path, monkeypatch):
+    settings.MEDIA_ROOT = tmp_path
+    document = governed_page.adopted_then_edited().edition.document
+    monkeypatch.setattr(Document.objects, "get", lambda slug: document)
+    demo.load()
+    monkeypatch.undo()
+
+    page = read(client, "/easy-read-strategy/")
+
+    assert "not the approved text" in page.main.text
+    assert page.main.find(href=document.get_absolute_url())
+    assert len(page.select(".easy-read__row img")) == len(page.select(".easy-read__row p")) == 8
+    assert read(client, document.get_absolute_url()).main.find(href="/easy-read-strategy/")
+    assert "machine-written" in read(client, "/pl/help-in-your-language/").main.text
