@@ -16,7 +16,7 @@ from localoffer.models import Service
 class TranslationSitemap(WagtailSitemap):
     """Wagtail's own sitemap covers only the English pages."""
 
-    def items(self) -> list[Page]:
+    def items(self) -> QuerySet[Page]:
         return public_translations()
 
 

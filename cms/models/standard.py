@@ -111,6 +111,11 @@ class StandardPage(OrdinaryPageMixin, Page):
     class Meta:
         verbose_name = "standard page"
 
+    @property
+    def localized(self) -> "StandardPage":
+        """Keep a link in the language that the editor chose. Wagtail would swap a translation for the English page."""
+        return self
+
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """Add the contacts shown above the body, and the child pages listed below it."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)

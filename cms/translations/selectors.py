@@ -72,8 +72,9 @@ def is_public_document(document: Document) -> bool:
     return visibility.public_documents().filter(pk=document.pk).exists()
 
 
-def public_translations() -> list[Page]:
-    return _public(Page.objects.type(*TRANSLATABLE_TYPES).exclude(locale__language_code=settings.LANGUAGE_CODE))
+def public_translations() -> PageQuerySet:
+    pages = _public(Page.objects.type(*TRANSLATABLE_TYPES).exclude(locale__language_code=settings.LANGUAGE_CODE))
+    return Page.objects.filter(pk__in=[page.pk for page in pages]).order_by("path").specific(defer=True)
 
 
 def _public(pages: PageQuerySet) -> list[Page]:

@@ -141,6 +141,11 @@ class GuidePage(Page):
     class Meta:
         verbose_name = "guide"
 
+    @property
+    def localized(self) -> "GuidePage":
+        """Keep a link in the language that the editor chose. Wagtail would swap a translation for the English page."""
+        return self
+
     def clean(self) -> None:
         super().clean()
         if self.min_age is not None and self.max_age is not None and self.max_age < self.min_age:

@@ -86,6 +86,13 @@ def test_a_translation_has_a_prefix_its_own_language_and_a_switcher(client, guid
     assert (link.text, link["href"]) == ("اردو", "/ur/local-offer/guides/travel/")
 
 
+def test_a_link_to_a_translation_leads_to_the_translation(client, home, guide, urdu):
+    link = f'<p><a linktype="page" id="{publish_translation(guide, urdu).pk}">Urdu</a></p>'
+    home.add_child(instance=StandardPage(title="Links", slug="links", body=link))
+
+    assert read(client, "/links/").main.a["href"] == "/ur/local-offer/guides/travel/"
+
+
 def test_a_language_that_django_does_not_list_can_be_used(editor, guide):
     copy = publish_translation(guide, Locale.objects.create(language_code="so"))
 
