@@ -9,6 +9,7 @@ from cms.models import FooterSettings, HomePage, StandardPage
 from governance.models import Document
 from signpost.blocks.media import EASY_READ_RENDITION
 
+STRATEGY_SLUG = "strategy"
 EASY_READ = {
     "What this is about": [
         ("meeting", "We are writing a plan for children and young people who need extra help. We call it a strategy."),
@@ -70,7 +71,7 @@ def load() -> None:
     easy_read = StandardPage(
         title="Our draft SEND strategy: easy read",
         slug="easy-read-strategy",
-        version_of=Document.objects.get(slug="strategy"),
+        version_of=Document.objects.get(slug=STRATEGY_SLUG),
         is_easy_read=True,
         body=[block for heading, rows in EASY_READ.items() for block in _easy_read_section(heading, rows)],
     )

@@ -56,7 +56,7 @@ def get_section_links() -> list[Entry]:
 def get_featured_guides() -> list[Entry]:
     """Return the first key guide of each published topic, then other guides by title if there is room."""
     leads_a_topic = KeyGuide.objects.filter(guide=OuterRef("pk"), sort_order=0, page__live=True)
-    guides = _public(GuidePage.objects.defer("body")).order_by(Exists(leads_a_topic).desc(), "title")
+    guides = _public(GuidePage.objects.in_english().defer("body")).order_by(Exists(leads_a_topic).desc(), "title")
     return [Entry(guide.title, guide.address, guide.summary) for guide in guides[:MAX_FEATURED_GUIDES]]
 
 

@@ -13,7 +13,6 @@ from cms.accounts.groups import create_roles
 from cms.bootstrap.site import create_home_page
 from cms.demo import translations as demo
 from cms.models import StandardPage, StrategiesPage, StrategyPage
-from governance.models import Document
 from localoffer.guides.exporter import export_guides
 from localoffer.models import GuideIndexPage, GuidePage
 from localoffer.search.documents import guide_document
@@ -160,9 +159,8 @@ def test_a_governed_document_has_no_easy_read_block():
 def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, settings, tmp_path, monkeypatch):
     settings.MEDIA_ROOT = tmp_path
     document = governed_page.adopted_then_edited().edition.document
-    monkeypatch.setattr(Document.objects, "get", lambda slug: document)
+    monkeypatch.setattr(demo, "STRATEGY_SLUG", document.slug)
     demo.load()
-    monkeypatch.undo()
 
     page = read(client, "/easy-read-strategy/")
 
