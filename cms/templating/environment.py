@@ -17,6 +17,7 @@ from wagtail.jinja2tags import WagtailCoreExtension
 from cms.models import SiteSettings
 from cms.templating import filters, navigation
 from cms.templating.linkify import linkify_contacts
+from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from localoffer.listings.related import get_listings_for_guide
@@ -78,6 +79,7 @@ def environment(**options: Any) -> Environment:
         "language_versions": translations.language_versions,
         "document_versions": translations.document_versions,
         "is_public_document": translations.is_public_document,
+        "page_metadata": page_metadata,
         "json_script": json_script,
         "my_list": _context_my_list,
         "browse_links": browse.get_browse_links,

@@ -93,6 +93,10 @@ class Checklist:
         return {status.value: len(self.of(status)) for status in CoverageStatus}
 
     @property
+    def has_unverified_references(self) -> bool:
+        return any(not (line.row.reference and line.row.verified_on) for line in self.lines)
+
+    @property
     def groups(self) -> tuple[tuple[str, tuple[RowCoverage, ...]], ...]:
         """The rows as (group name, rows) pairs."""
         ordered = sorted(self.lines, key=lambda line: self._group_position(line.row.group))

@@ -33,7 +33,7 @@ def published_comment(request: HttpRequest, pk: int) -> HttpResponse:
 @require_safe
 @never_cache
 def new_comment(request: HttpRequest) -> HttpResponse:
-    about = get_subject(service=request.GET.get("service", ""), guide=request.GET.get("guide", ""))
+    about = get_subject(**{name: request.GET.get(name, "") for name in ("service", "guide", "page")})
     return _render_form(request, CommentForm(), about)
 
 
@@ -43,7 +43,7 @@ def new_comment(request: HttpRequest) -> HttpResponse:
 def send_comment(request: HttpRequest) -> HttpResponse:
     network = throttling.network_of(request.META.get("REMOTE_ADDR", ""))
     form = CommentForm(request.POST, network=network)
-    about = get_subject(**{name: request.POST.get(name, "") for name in ("service", "guide", "named")})
+    about = get_subject(**{name: request.POST.get(name, "") for name in ("service", "guide", "page", "named")})
     if not form.is_valid():
         return _render_form(request, form, about)
     antispam.record_submission(network)

@@ -49,7 +49,8 @@ def test_footer_feedback_link_names_the_page(client, contact_details):
 
     main = read(client, link["href"])
 
-    assert main.select_one('.govuk-inset-text a[href="/privacy/"]').get_text() == "Privacy"
+    assert "About: Privacy" in main.get_text()
+    assert main.select_one('form input[name="page"]')["value"] == "/privacy/"
 
 
 def test_a_listing_carries_its_name_into_the_contact_page(client, sunbeams):

@@ -158,8 +158,8 @@ def test_page_shows_coverage_without_claiming_compliance(client: Client) -> None
 def test_unverified_reference_is_not_shown(client: Client) -> None:
     soup = page(client, COVERAGE)
 
-    assert "Reference not verified." in text(soup.select_one("#LO33"))
-    assert "Reference not verified." in text(soup.select_one("#LO01"))
+    assert text(soup).count("Some references have not been checked yet.") == 1
+    assert "Legal reference" not in text(soup.select_one("#LO33"))
     assert "paragraph" not in text(soup.select_one("#LO01"))
     assert "The law says we must" in text(soup.select_one("#LO47"))
 

@@ -152,6 +152,31 @@ def test_unsigned_subject_name_is_ignored(client: Client) -> None:
     assert Comment.objects.get().about_name == "The whole Local Offer"
 
 
+@pytest.mark.parametrize(
+    ("path", "name"),
+    [
+        (LISTING, "Saturday swimming"),
+        ("/local-offer/search/", "Search"),
+        ("/decisions/something-rude/", "Decisions"),
+        ("/something-rude/", "The whole Local Offer"),
+        ("//example.org/", "The whole Local Offer"),
+        ("/\x00/", "The whole Local Offer"),
+    ],
+)
+def test_comment_about_a_page_uses_only_known_names(client: Client, path: str, name: str) -> None:
+    send(client, service="", named="", page=path)
+
+    assert Comment.objects.get().about_name == name
+
+
+def test_sending_is_confirmed_on_the_day(client: Client) -> None:
+    url = send(client)["Location"]
+    assert "has been sent" in text(parse_html(client.get(url)).select_one(".govuk-notification-banner--success"))
+
+    Comment.objects.update(received_on=TODAY - timedelta(days=1))
+    assert not parse_html(client.get(url)).select(".govuk-notification-banner--success")
+
+
 def test_anonymous_comment_gets_an_unguessable_url(client: Client) -> None:
     response = send(client)
 
