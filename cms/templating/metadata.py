@@ -46,7 +46,7 @@ def page_metadata(context: Context, site: SiteSettings, title: Markup, head: Mar
     if page is None and (request.GET or request.method == "POST"):
         return PageMetadata(site.site_name, path=path, image=image)  # the title may repeat what the visitor typed
     name, url = Markup(title).striptags(), settings.SITE_URL + path  # noqa: S704 (only converted to plain text)
-    description = _describe(page) or getattr(context.get("listing"), "summary", "") or DEFAULT_DESCRIPTION
+    description = _describe(page) or next(iter(getattr(context.get("listing"), "description", ())), DEFAULT_DESCRIPTION)
     if isinstance(page, GuidePage | StandardPage):
         article: dict[str, Any] = {"@type": "Article", "headline": name, "description": description, "url": url}
         article["publisher"] = _council(site)

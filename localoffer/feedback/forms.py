@@ -17,7 +17,7 @@ from search.lib import dates
 
 MAX_LENGTH = 5_000
 MIN_PHONE_DIGITS = 6
-INVALID_CONTACT = "Write a whole e-mail address or phone number, or leave the box empty"
+INVALID_CONTACT = "Enter a full email address or phone number, or leave this blank"
 ANONYMISE_HELP = "Remove names and anything else that could identify someone."
 
 
@@ -29,14 +29,14 @@ class CommentForm(SpamProtectedForm):
     words = forms.CharField(
         max_length=MAX_LENGTH,
         error_messages={
-            "required": "Write your comment",
-            "max_length": f"Your comment must be {MAX_LENGTH:,} letters or fewer",
+            "required": "Enter your comment",
+            "max_length": f"Your comment must be {MAX_LENGTH:,} characters or fewer",
         },
     )
     contact = forms.CharField(
         required=False,
         max_length=254,
-        error_messages={"max_length": "The e-mail address or phone number is too long"},
+        error_messages={"max_length": "The email address or phone number is too long"},
     )
 
     def clean_contact(self) -> str:

@@ -25,7 +25,7 @@ SECTION_NAMES = {
     "/forward-plan/": "Forward plan",
     "/have-your-say/": "Have your say",
     "/plan/": "Our plan",
-    "/indicators/": "Indicators",
+    "/workshops/": "Workshops",
     "/scrutiny/": "Scrutiny",
 }
 

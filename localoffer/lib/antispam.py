@@ -23,8 +23,8 @@ MAX_PER_HOUR = 20  # generous, because a library or school shares one network
 HOUR = 60 * 60
 
 TOO_FAST = "Please wait a few seconds, then send it again."
-TOO_OLD = "This page was open for a long time. Your words are still here. Please send them again."
-TOO_MANY = "Many comments came from your network in the last hour. Please try again later, or call us."
+TOO_OLD = "This page has timed out. Your answers are still here. Please send them again."
+TOO_MANY = "We have received too many messages from your network in the last hour. Please try again later, or call us."
 
 
 def create_form_token(before: str = "") -> str:

@@ -10,13 +10,13 @@ from localoffer.lib.parsers import parse_time
 
 # A comma before exactly three digits separates thousands (1,250). Any other is a decimal point (1,50).
 _THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
-INVALID_PRICE = "Write the pounds as a number, such as 4 or 4.50."
+INVALID_PRICE = "Enter the price as a number, such as 4 or 4.50."
 
 
 class DayField(forms.DateField):
     """A date field that accepts common UK formats."""
 
-    default_error_messages = {"invalid": "Write the day, such as 28/11/2026."}
+    default_error_messages = {"invalid": "Enter a date, such as 28/11/2026."}
 
     def __init__(self, **kwargs: Any) -> None:
         formats = ("%d/%m/%Y", "%d/%m/%y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%Y-%m-%d")
@@ -26,7 +26,7 @@ class DayField(forms.DateField):
 class ClockField(forms.TimeField):
     """A time field that accepts formats such as 10:00 and 4pm."""
 
-    default_error_messages = {"invalid": "Write a time, such as 10:00 or 4pm."}
+    default_error_messages = {"invalid": "Enter a time, such as 10:00 or 4pm."}
 
     def to_python(self, value: Any) -> time | None:
         if not isinstance(value, str) or not value.strip():

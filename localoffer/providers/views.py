@@ -153,7 +153,7 @@ def terms(request: HttpRequest, provider: Provider) -> HttpResponse:
         if "accept" in request.POST:
             auth.accept_terms(provider=provider)
             return redirect("localoffer:providers")
-        error = "Tick the box to say that you agree"
+        error = "Tick the box to confirm that you agree"
     return render(request, "localoffer/providers/terms.html", {"provider": provider, "problem": error})
 
 
@@ -299,7 +299,9 @@ def cancel(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
             sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
             return _redirect_after_update(service, done, sent)
         if selected is None:
-            error = "That date is over, or its time was changed. Nothing was done. These are the dates now"
+            error = (
+                "That date has passed or its time has changed, so nothing was updated. Choose from the current dates"
+            )
             return render(request, template, context | {"problem": error})
         with transaction.atomic():
             # Re-read under lock, in case another date has just been cancelled.
@@ -323,7 +325,7 @@ def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpRes
         if action not in quick_updates.AVAILABILITY_UPDATES:
             raise Http404
         if weeks and not (weeks.isascii() and weeks.isdigit() and int(weeks) <= quick_updates.MAX_WEEKS):
-            error = f"Write the weeks as a number from 0 to {quick_updates.MAX_WEEKS}, or leave the box empty"
+            error = f"Enter the weeks as a number from 0 to {quick_updates.MAX_WEEKS}, or leave the box empty"
         else:
             values = quick_updates.AVAILABILITY_UPDATES[action](int(weeks) if weeks else None)
             role = provider.role_for(service)
@@ -337,14 +339,14 @@ def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpRes
 def _get_publication_notice(service: Service, provider: Provider, codes: tuple[str, ...]) -> str:
     """Say whether changes to these fields are published immediately."""
     if changes.is_published_immediately(service=service, provider=provider, codes=codes):
-        return "Families see it at once."
-    return "Somebody at the council may look at it before families see it."
+        return "This will be published straight away."
+    return "The council may review this before it is published."
 
 
 def _check_is_active(service: Service) -> None:
     """Raise ActionError if the listing is suspended, unpublished or permanently closed."""
     if service.suspended_on or service.status not in changes.OPEN_OR_CLOSED:
-        raise ActionError("Families do not see this listing now.", code="listing_inactive")
+        raise ActionError("This listing is not published.", code="listing_inactive")
 
 
 def _redirect_after_update(service: Service, done: str, sent: Patch) -> HttpResponseRedirect:

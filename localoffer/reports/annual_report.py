@@ -23,7 +23,7 @@ from signpost.dates import format_date
 
 REPORTED_FACETS = ("need", "topic")
 YOU_SAID = "You said"
-SUPPRESSED_LABEL = f"fewer than {MIN_PUBLISHED_COUNT}, or held back"
+SUPPRESSED_LABEL = f"fewer than {MIN_PUBLISHED_COUNT}, or withheld"
 
 
 def build_annual_report(year: AcademicYear, *, today: date) -> Report:
@@ -33,11 +33,11 @@ def build_annual_report(year: AcademicYear, *, today: date) -> Report:
         title=f"Local Offer annual report {year}",
         subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",
         summary=f"What families told us about the Local Offer in the school year {year}, what we answered and what "
-        "changed, what is covered and what is missing, and how we looked at it again.",
+        "changed, what is covered and what is missing, and how we reviewed it.",
         parts=(
             Paragraph(
-                f"This report was made on {format_date(today)}. Comments and searches are those of the school year. Listings and "
-                "guides are counted as they stood on that day."
+                f"This report was produced on {format_date(today)}. Comments and searches cover the school year. Listings and "
+                "guides were counted on that date."
             ),
             *comments.parts(),
             *_coverage(coverage),
@@ -62,7 +62,9 @@ class _CommentsSection:
         answered = self.answered.filter(state=CommentState.ANSWERED).order_by("answered_on", "pk")
         published = [masked_comment(comment) for comment in answered.with_secrets()]
         yield Heading("What you told us")
-        yield Table("Comments of the school year", ("What happened", "Comments"), tuple(self._figures(len(published))))
+        yield Table(
+            "Comments during the school year", ("What happened", "Comments"), tuple(self._figures(len(published)))
+        )
         yield from map(_response_part, published)
         yield Heading("What changed")
         changed = [masked_comment(comment) for comment in self.changed.with_secrets()]
@@ -71,14 +73,14 @@ class _CommentsSection:
             yield Paragraph("Nothing was changed because of a comment this year.")
 
     def _figures(self, published: int) -> Iterator[tuple[str, str]]:
-        yield "Came in", str(self.received.count())
+        yield "Received", str(self.received.count())
         yield "Answered and published", str(published)
         grounds = _count_by(self.answered.filter(state=CommentState.NOT_PUBLISHED), "ground")
         for code, label in Ground.choices:
             yield f"Answered, not published: {label[0].lower()}{label[1:]}", str(grounds[code])
         state = _count_by(self.received, "state")
-        yield "Taken back by whoever wrote it", str(state[CommentState.WITHDRAWN])
-        yield "Came in and not answered yet", str(state[CommentState.WAITING] + state[CommentState.REFERRED])
+        yield "Withdrawn by the sender", str(state[CommentState.WITHDRAWN])
+        yield "Waiting for an answer", str(state[CommentState.WAITING] + state[CommentState.REFERRED])
 
 
 def _count_by(comments: QuerySet[Comment], field: str) -> Counter[str]:
@@ -99,7 +101,7 @@ def _response_part(comment: Comment) -> CommentExtract:
 
 
 def _change_part(comment: Comment) -> CommentExtract:
-    where = (("See it at", comment.changed_address),) if comment.changed_address else ()
+    where = (("Link", comment.changed_address),) if comment.changed_address else ()
     return CommentExtract(
         comment.pk, comment.about_name, ((f"We did on {format_date(comment.changed_on)}", comment.changed), *where)
     )
@@ -109,27 +111,24 @@ def _coverage(coverage: Checklist) -> Iterator[Part]:
     counts = coverage.counts
     yield Heading("What the Local Offer covers")
     yield Paragraph(
-        f"The checklist has {len(coverage.lines)} lines of what a Local Offer has to tell. Covered: {counts['covered']}. "
-        f"Not much yet: {counts['thin']}. Missing: {counts['missing']}. It counts what can be read, not how good it is."
+        f"The checklist has {len(coverage.lines)} items that a Local Offer should cover. Covered: {counts['covered']}. "
+        f"Partly covered: {counts['thin']}. Missing: {counts['missing']}. This counts published content and does not measure its quality."
     )
     rows = [
         (group, *(str(sum(line.standing == status for line in lines)) for status in CoverageStatus))
         for group, lines in coverage.groups
     ]
-    yield Table("Lines of the checklist", ("Part", "Covered", "Not much yet", "Missing"), tuple(rows))
+    yield Table("Checklist items", ("Part", "Covered", "Partly covered", "Missing"), tuple(rows))
     if to_write := coverage.to_write:
-        yield Heading("What we have to write next", 3)
+        yield Heading("What we need to add", 3)
         yield Bullets(tuple(f"{line.row.plain_words}: {line.lacks}." for line in to_write))
 
 
 def _freshness(today: date) -> Iterator[Part]:
     summary = summarise_freshness(load_rules(), today=today)
     whole = summary.whole
-    yield Heading("How true it is")
-    yield Paragraph(
-        f"{whole.overdue} of {whole.listings} listings ({whole.percent_overdue}%) were not confirmed by a person for too "
-        "long, or never."
-    )
+    yield Heading("How up to date listings are")
+    yield Paragraph(f"{whole.overdue} of {whole.listings} listings ({whole.percent_overdue}%) are overdue for a check.")
     rows = tuple(
         (share.name, str(share.listings), str(share.overdue), f"{share.percent_overdue}%") for share in summary.topics
     )
@@ -145,8 +144,8 @@ def _unmet_need(year: AcademicYear) -> Iterator[Part]:
         yield Paragraph("Nobody told us this year that they could not find what they needed.")
         return
     yield Paragraph(
-        f"Families pressed “I could not find what I needed” this often: {_format_count(tables['need'].lines[0].numbers[column])}. We count what was asked for, "
-        f"never words or people. Numbers under {MIN_PUBLISHED_COUNT}, and those that would give one away, are not told."
+        f"Number of times families selected “I could not find what I needed”: {_format_count(tables['need'].lines[0].numbers[column])}. We count the topics they looked for. "
+        f"To protect privacy, we do not publish numbers under {MIN_PUBLISHED_COUNT}, or numbers that could reveal them."
     )
     for facet, table in tables.items():
         counts = ((line.name, line.numbers[column]) for line in table.lines[1:] if line.numbers[column])
@@ -166,14 +165,14 @@ def _format_count(number: int | str) -> str:
 
 
 def _review(year: AcademicYear) -> Iterator[Part]:
-    yield Heading("How we looked at the Local Offer again")
+    yield Heading("How we reviewed the Local Offer")
     review = OfferReview.objects.filter(begins=year.begins).prefetch_related("consultations__group").first()
     if review is None:
-        yield Paragraph("The review of this school year is not written yet.")
+        yield Paragraph("The review for this school year has not been written yet.")
         return
     if review.reviewed_on:
-        next_review = f" It will be looked at again by {format_date(review.next_on)}." if review.next_on else ""
-        yield Paragraph(f"It was looked at on {format_date(review.reviewed_on)}.{next_review}")
+        next_review = f" The next review is due by {format_date(review.next_on)}." if review.next_on else ""
+        yield Paragraph(f"We reviewed the Local Offer on {format_date(review.reviewed_on)}.{next_review}")
     for title, text in (
         ("How families took part", review.how_families_took_part),
         ("What is different now", review.what_changed),
@@ -191,10 +190,10 @@ def _consultation_parts(review: OfferReview) -> Iterator[Part]:
         (item.group.plain_words, format_date(item.asked_on) if item.asked_on else "", item.how, item.said)
         for item in consultations
     )
-    yield Heading("Who was asked", 3)
+    yield Heading("Consultation", 3)
     if rows:
-        yield Table("Who was asked, and what they said", ("Who", "When", "How", "What they said"), rows)
+        yield Table("Who we consulted and what they said", ("Who", "When", "How", "What they said"), rows)
     consulted = {item.group_id for item in consultations}
     if not_consulted := [group.plain_words for group in ConsultedGroup.objects.all() if group.pk not in consulted]:
-        yield Paragraph("The law lists these too, and they were not asked this year:")
+        yield Paragraph("The law also lists these groups, which we did not consult this year:")
         yield Bullets(tuple(not_consulted))

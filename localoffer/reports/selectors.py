@@ -24,22 +24,22 @@ class PublicReport:
     @property
     def status_note(self) -> str:
         """A status note shown above the report: publication date, corrections, omissions and approval status."""
-        sentences = [f"Frozen on {self.report.frozen_on:%-d %B %Y}: it says what was true then."]
+        sentences = [f"Published {self.report.frozen_on:%-d %B %Y}."]
         if self.before:
             sentences.append(
                 f"It corrects the version of {self.before.frozen_on:%-d %B %Y}. {_describe_correction(self.report)}"
             )
         if self.after:
             sentences.append(
-                f"A corrected version took its place on {self.after.frozen_on:%-d %B %Y}. {_describe_correction(self.after)}"
+                f"It was replaced by a corrected version on {self.after.frozen_on:%-d %B %Y}. {_describe_correction(self.after)}"
             )
         if self.report.is_withheld:
-            sentences.append("Nobody can read this version any more.")
+            sentences.append("This version is no longer available.")
         if self.left_out:
             several = self.left_out > 1
             sentences.append(
-                f"{self.left_out} comment{'s' if several else ''} that stood here {'are' if several else 'is'} no longer public, "
-                f"or {'say' if several else 'says'} something else now."
+                f"{self.left_out} comment{'s' if several else ''} in this report {'are' if several else 'is'} no longer public, "
+                f"or {'have' if several else 'has'} since been changed."
             )
         if self.standing:
             sentences.append(self.standing.words)

@@ -74,8 +74,8 @@ class ShortBreaks:
         """The council's text as (heading, lines) pairs, omitting empty sections."""
         statement = self.statement
         parts = (
-            ("How to ask", statement.how_to_ask),
-            ("How this suits carers here", statement.how_it_suits_carers),
+            ("How to apply", statement.how_to_ask),
+            ("How this meets local carers’ needs", statement.how_it_suits_carers),
             ("What carers told us", statement.carers_said),
             ("If we say no", statement.if_we_say_no),
         )
@@ -145,18 +145,18 @@ def build_statement_paper(short_breaks: ShortBreaks) -> Report:
     day = f"{statement.reviewed_on:%-d %B %Y}" if statement.reviewed_on else ""
     return Report(
         title="Short breaks statement",
-        subtitle=f"Looked at on {day}" if day else "",
-        summary="What short breaks there are for disabled children and their carers, who can have them and how to ask.",
+        subtitle=f"Reviewed on {day}" if day else "",
+        summary="The short breaks available for disabled children and their carers, who is eligible and how to apply.",
         parts=tuple(_parts(short_breaks)),
     )
 
 
 def _parts(breaks: ShortBreaks) -> Iterator[Part]:
     yield from map(Paragraph, split_lines(breaks.statement.about))
-    yield Heading("What there is")
+    yield Heading("Short breaks available")
     for group in breaks.by_kind:
         yield from _group_parts(group)
-    yield Heading("Who can come")
+    yield Heading("Who is eligible")
     for group in breaks.by_tier:
         yield from _group_parts(group)
     for title, paragraphs in breaks.sections:
@@ -170,7 +170,7 @@ def _group_parts(group: BreakGroup) -> Iterator[Part]:
     if group.breaks:
         yield Bullets(tuple(item.name for item in group.breaks))
     else:
-        yield Paragraph("We have nothing here yet.")
+        yield Paragraph("None are listed yet.")
 
 
 def split_lines(text: str) -> tuple[str, ...]:

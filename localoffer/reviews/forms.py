@@ -81,9 +81,11 @@ class AnswerForm:
     def _problem(self) -> str:
         reports_change = any(field.words or field.answer not in ("", Answer.RIGHT) for field in self.fields)
         if self.everything and reports_change:
-            return "You also told us that something has changed. Press the last button to send that, or take it out."
+            return (
+                "You also told us that something has changed. Use the last button to send your changes, or clear them."
+            )
         if not self.replies:
-            return "Choose an answer, or press “Still right”."
+            return "Choose an answer, or select “Still correct”."
         return ""
 
     def _field(self, service: Service, sent: QueryDict) -> ListingReply:
@@ -95,5 +97,5 @@ class AnswerForm:
         if answer == Answer.CHANGED and not comment:
             error = f"Say what has changed about {service.name}."
         elif len(comment) > MAX_COMMENT_LENGTH:
-            error = f"Say it in {MAX_COMMENT_LENGTH} letters or fewer. The rest you can tell us on the phone."
+            error = f"Enter {MAX_COMMENT_LENGTH} characters or fewer. Call us if you need to tell us more."
         return ListingReply(service, answer, comment, f"access-{key}" in sent, words_problem=error)

@@ -57,7 +57,7 @@ def test_a_listing_carries_its_name_into_the_contact_page(client, sunbeams):
     listing = read(client, sunbeams.get_absolute_url())
     form = read(client, listing.find("a", string="Is something wrong or missing? Tell us")["href"])
 
-    main = read(client, form.find("a", string="call us, write to us or send an e-mail")["href"])
+    main = read(client, form.find("a", string="call us, write to us or send an email")["href"])
 
     assert "You came from Sunbeams & friends." in main.get_text()
     mail = main.select_one('a[href^="mailto:"]')["href"]

@@ -133,7 +133,7 @@ def test_unknown_host_returns_400_page(client, home):
     response = client.get("/", headers={"host": "evil.example"})
 
     assert response.status_code == 400
-    assert "We did not understand that" in response.content.decode()
+    assert "There is a problem with this request" in response.content.decode()
 
 
 def test_500_page_renders_without_a_database(home, site_settings, monkeypatch):
@@ -151,7 +151,7 @@ def test_500_page_renders_without_a_database(home, site_settings, monkeypatch):
 
     text = response.content.decode()
     assert response.status_code == 500
-    assert "Sorry, something went wrong here" in text
+    assert "Sorry, there is a problem with this website" in text
     assert "Coventry SEND" in text
     assert "999" in text
     assert "disk" not in text
@@ -163,7 +163,7 @@ def test_csrf_failure_page(home):
     response = strict.post("/account/login/", {"login": "ada@example.org", "password": "whatever it is"})
 
     assert response.status_code == 403
-    assert "We could not take what you sent" in response.content.decode()
+    assert "We could not submit your form" in response.content.decode()
 
 
 def test_strategies_page_has_no_draft_preview(client, home, administrator):

@@ -35,7 +35,7 @@ def load(day: date) -> None:
     claims.submit_claim(
         email="owner@example.org",
         role="Owner",
-        proof="Our number stands on the listing. Call it and ask for me.",
+        proof="Our number is on the listing. Call it and ask for me.",
         service=Service.objects.get(name=CLAIMED),
     )
     settings = OfferSettings.load()

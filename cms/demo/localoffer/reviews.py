@@ -61,7 +61,7 @@ def load(day: date) -> None:
     SavedView.objects.create(url_name="service:index", name="Overdue clubs", query="kind=activity&to_do=unconfirmed")
     suspend(
         service=Service.objects.get(name=SUSPENDED),
-        reason="The club's insurance has run out, and it has gone on. We rang on Monday and wait for the new paper.",
+        reason="The club's insurance has run out, but it is still running. We rang on Monday and are waiting for the new certificate.",
         by=User.objects.get(email="moderator@example.org"),
     )
 

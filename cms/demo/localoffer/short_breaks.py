@@ -24,12 +24,12 @@ STATEMENT = {
     "specialist": "A child who needs care at home, one-to-one help or a night away. A social worker talks with you first "
     "about what your family needs.",
     "how_to_ask": "Call the short breaks team: 01632 960120. Or write to short.breaks@example.org.\n"
-    "We ring you back in two working days.\nYou can ask for money to arrange a break yourself. This is a direct payment.",
+    "We will call you back within 2 working days.\nYou can ask for money to arrange a break yourself. This is a direct payment.",
     "how_it_suits_carers": "Most of you told us that weekends and holidays are hardest. Half of our money goes there.\n"
     "There are breaks in the evening, so that those who work or learn can rest too.",
     "carers_said": "In spring we asked all 212 carers who had a break, and 74 answered. Nine came to an evening with us.\n"
-    "They asked for more for teenagers, and for one form in place of three. Both are done.",
-    "if_we_say_no": "We write to you why, and which rule we used. You can ask for a second look.",
+    "They asked for more for teenagers, and for one form instead of three. Both are done.",
+    "if_we_say_no": "We will write to explain why. You can ask for a review.",
 }
 
 
@@ -48,7 +48,7 @@ def load(day: date) -> None:
         slug="short-breaks",
         kind=Document.Kind.SHORT_BREAKS,
         overseen_by=Body.objects.get(slug="send-and-ap-partnership-board"),
-        summary="What short breaks there are, who can have one and how to ask.",
+        summary="The short breaks available, who is eligible and how to apply.",
         review_months=12,
         by=Command("demo"),
     )

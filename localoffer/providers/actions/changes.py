@@ -123,7 +123,7 @@ def submit_draft(*, patch: Patch, role: str, says_right: bool = False) -> Patch:
     request = Patch.objects.select_for_update(of=("self",)).get(pk=patch.pk)
     service = lock_listing(request.service_id)
     if request.sent_at is not None:
-        raise ActionError("These changes were sent already.", code="already_sent")
+        raise ActionError("These changes have already been sent.", code="already_sent")
     if service.suspended_on:
         raise ActionError("This listing cannot be changed now. Call the council.", code="suspended")
     if service.status == Status.INACTIVE and not request.rows.filter(key="status").exists():
@@ -158,9 +158,7 @@ def apply_quick_update(*, service: Service, provider: Provider, values: Mapping[
     """Apply a quick update, such as cancelling a date, or queue it if the rules require review. Raises ActionError."""
     current = lock_listing(service.pk)
     if current.suspended_on or current.status not in OPEN_OR_CLOSED:
-        raise ActionError(
-            "Families do not see this listing now, so there is nothing to change at once.", code="listing_inactive"
-        )
+        raise ActionError("This listing is not published, so you cannot update it here.", code="listing_inactive")
     patch = Patch(service=current, provider=provider, role=role, sent_at=timezone.now())
     patch.harm = min(editable_fields.get_field(key).harm for key in values)
     patch.save()

@@ -81,7 +81,7 @@ class Column(Field):
             case "choice":
                 return dict(self.choices).get(value, str(value))
             case "yes":
-                return "There is space" if value else "Full"
+                return "Spaces available" if value else "Full"
             case "day":
                 return format_weekday_date(date.fromisoformat(value))
         return f"{value:g}" if isinstance(value, float) else str(value)

@@ -30,7 +30,7 @@ class PhonesField(RelatedField):
             "number": forms.CharField(label="Phone number", max_length=100, required=False),
             "for": forms.CharField(
                 label="What is it for?",
-                help_text="For example, bookings. A person’s own number goes under “Whom to ask for”, once they agree.",
+                help_text="For example, bookings. A person’s own number goes under “Who to ask for”, once they agree.",
                 max_length=255,
                 required=False,
             ),
@@ -44,7 +44,7 @@ class PhonesField(RelatedField):
             raise ValidationError(
                 {
                     "number": ValidationError(
-                        "Write the number with its figures, or tick that it is to be taken away.", code="invalid_phone"
+                        "Enter the phone number in digits, or tick the box to remove it.", code="invalid_phone"
                     )
                 }
             )
@@ -97,8 +97,8 @@ class ContactsField(RelatedField):
                 label="Job or team", help_text="For example, the office.", max_length=255, required=False
             ),
             "phone": forms.CharField(label="Their phone number", max_length=100, required=False),
-            "email": forms.EmailField(label="Their e-mail address", required=False),
-            "agreed": forms.BooleanField(label="They agree that everybody can read this", required=False),
+            "email": forms.EmailField(label="Their email address", required=False),
+            "agreed": forms.BooleanField(label="They have agreed to these details being published", required=False),
         }
 
     def initial(self, value: Value) -> dict[str, Any]:
@@ -119,7 +119,7 @@ class ContactsField(RelatedField):
             raise ValidationError(
                 {
                     "name": ValidationError(
-                        "Say whom to ask for, or tick that they are to be taken away.", code="required"
+                        "Enter who to ask for, or tick the box to remove this contact.", code="required"
                     )
                 }
             )
@@ -128,7 +128,7 @@ class ContactsField(RelatedField):
         return "" if value is None else ", ".join(filter(None, (value[name] for name in self.words)))
 
     def get_label(self, key: str, value: Value) -> str:
-        return f"Whom to ask for: {value['name'] or value['role'] or self.format(value)}" if value else "Somebody new"
+        return f"Who to ask for: {value['name'] or value['role'] or self.format(value)}" if value else "A new contact"
 
 
 class LanguagesField(RelatedField):
@@ -153,7 +153,7 @@ class LanguagesField(RelatedField):
     def validate(self, value: dict[str, Any]) -> None:
         if not value["name"]:
             raise ValidationError(
-                {"name": ValidationError("Write the language, or tick that it is to be taken away.", code="required")}
+                {"name": ValidationError("Enter the language, or tick the box to remove it.", code="required")}
             )
 
     def format(self, value: Value) -> str:

@@ -104,7 +104,7 @@ class RelatedField(Field):
         choices = [(str(venue.pk), place_label(venue.location)) for venue in places]
         return {
             "place": forms.ChoiceField(
-                label="Where?", required=False, choices=[("", "At every place"), *choices], widget=forms.RadioSelect
+                label="Where?", required=False, choices=[("", "At all venues"), *choices], widget=forms.RadioSelect
             )
         }
 
@@ -112,7 +112,7 @@ class RelatedField(Field):
         inputs = self.get_row_inputs(value)
         if key == f"{self.code}-{NEW}":
             return inputs | self.get_venue_input(service)
-        delete = forms.BooleanField(label=f"Take this {self.noun} away", help_text=self.delete_hint, required=False)
+        delete = forms.BooleanField(label=f"Remove this {self.noun}", help_text=self.delete_hint, required=False)
         return inputs | {"gone": delete}
 
     def get_row_inputs(self, value: Value) -> Input:

@@ -33,7 +33,9 @@ class VenuesField(RelatedField):
 
     model, relation, noun, at_places = ServiceAtLocation, "places", "place", False
     ignored_when_empty = ("secret",)
-    delete_hint = "Its times, prices and phone numbers go too. Have you moved? Then write the new address above."
+    delete_hint = (
+        "This also removes its times, prices and phone numbers. If you have moved, enter the new address above instead."
+    )
 
     def parts(self, service: Service) -> list[Any]:
         return [at for at in super().parts(service) if at.location.location_type != LocationType.VIRTUAL]
@@ -91,7 +93,9 @@ class VenuesField(RelatedField):
             "street": forms.CharField(label="Number and street", max_length=255, required=False),
             "town": forms.CharField(label="Town or city", max_length=255, required=False),
             "postcode": forms.CharField(label="Postcode", max_length=20, required=False),
-            "secret": forms.BooleanField(label="Keep this address secret: it is a home or a refuge", required=False),
+            "secret": forms.BooleanField(
+                label="Keep this address confidential: it is a home or a refuge", required=False
+            ),
         }
 
     def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
@@ -106,7 +110,7 @@ class VenuesField(RelatedField):
             raise ValidationError(
                 {
                     "postcode": ValidationError(
-                        "Write the whole postcode, for example SW1A 1AA.", code="incomplete_postcode"
+                        "Enter a full postcode, for example SW1A 1AA.", code="incomplete_postcode"
                     )
                 }
             )
@@ -233,7 +237,7 @@ class AccessibilityField(Field):
         value = {"answer": cleaned.get("answer", ""), "words": clean_text(cleaned.get("words") or "")}
         if value["words"] and value["answer"] == Answer.NOT_ASKED:
             raise ValidationError(
-                {"answer": ValidationError("Choose yes, partly or no to go with your words.", code="required")}
+                {"answer": ValidationError("Select yes, partly or no to go with your note.", code="required")}
             )
         return value
 

@@ -31,15 +31,15 @@ class PricesField(RelatedField):
         return {
             "option": forms.CharField(label="What is it for?", max_length=255, required=False),
             "amount": PoundsField(
-                label="How many pounds?",
-                help_text="Write 0 if it is free.",
+                label="Price in pounds",
+                help_text="Enter 0 if it is free.",
                 min_value=0,
                 max_digits=10,
                 decimal_places=2,
                 required=False,
             ),
             "per": forms.CharField(
-                label="For how long or how much?",
+                label="What does the price cover?",
                 help_text="For example, a session.",
                 max_length=255,
                 required=False,
@@ -59,11 +59,7 @@ class PricesField(RelatedField):
     def validate(self, value: dict[str, Any]) -> None:
         if value["amount"] is None and not value["per"]:
             raise ValidationError(
-                {
-                    "amount": ValidationError(
-                        "Say how many pounds, or tick that this price is to be taken away.", code="required"
-                    )
-                }
+                {"amount": ValidationError("Enter the price, or tick the box to remove it.", code="required")}
             )
 
     def format(self, value: Value) -> str:

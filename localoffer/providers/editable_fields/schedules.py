@@ -88,7 +88,7 @@ class SchedulesField(RelatedField):
             value["day"] = day
             if day and day < dates.today().isoformat() and day != (old or {}).get("day"):
                 raise ValidationError(
-                    {"day": ValidationError("This day is over. Write one that is still to come.", code="past_date")}
+                    {"day": ValidationError("This date has passed. Enter a future date.", code="past_date")}
                 )
         if (old is None and (days or not day)) or (old and "byday" in old):
             value["byday"] = days
@@ -108,23 +108,23 @@ class SchedulesField(RelatedField):
             raise ValidationError(
                 {
                     "byday": ValidationError(
-                        "Choose the days it is on, or tick that this time is to be taken away.", code="required"
+                        "Select the days it runs, or tick the box to remove this time.", code="required"
                     )
                 }
             )
         if "day" in value and not value["day"]:
-            raise ValidationError({"day": ValidationError("Say on which day it is.", code="required")})
+            raise ValidationError({"day": ValidationError("Enter the date.", code="required")})
         if "day" in value and "byday" in value:
             raise ValidationError(
                 {
                     "day": ValidationError(
-                        "Tick days of the week or write one day, not both. You can add the other after.",
+                        "Select days of the week or enter one date, not both. You can add the other afterwards.",
                         code="conflicting_days",
                     )
                 }
             )
         if value["closes"] and not value["opens"]:
-            raise ValidationError({"opens": ValidationError("Say when it starts.", code="required")})
+            raise ValidationError({"opens": ValidationError("Enter a start time.", code="required")})
 
     def format(self, value: Value) -> str:
         if value is None:

@@ -19,11 +19,11 @@ from localoffer.providers.editable_fields import BY_CODE, FIELDS, Change, Value,
 # Plain English replacements for Django's error messages.
 ERROR_MESSAGES = {
     "required": "Please answer.",
-    "invalid": "We cannot read what you wrote.",
+    "invalid": "Enter a valid answer.",
     "invalid_choice": "Choose one of the answers.",
-    "max_length": "Write %(limit_value)d letters or fewer.",
-    "min_value": "Write %(limit_value)d or more.",
-    "max_value": "Write %(limit_value)d or less.",
+    "max_length": "Enter %(limit_value)d characters or fewer.",
+    "min_value": "Enter %(limit_value)d or more.",
+    "max_value": "Enter %(limit_value)d or less.",
 }
 
 

@@ -16,10 +16,10 @@ class EmailForm(forms.Form):
     """Request a sign-in link."""
 
     email = forms.EmailField(
-        label="Your e-mail address",
+        label="Your email address",
         error_messages={
-            "required": "Write your e-mail address",
-            "invalid": "Write an e-mail address such as name@example.org",
+            "required": "Enter your email address",
+            "invalid": "Enter an email address such as name@example.org",
         },
     )
 
@@ -30,13 +30,13 @@ class ClaimForm(SpamProtectedForm):
     letters: tuple[str, ...] = ("proof",)
     email = EmailForm.base_fields["email"]
     role = forms.ChoiceField(
-        label="What do you do there?",
+        label="Your role",
         choices=[BLANK_CHOICE, *((role, role) for role in ROLES)],
-        error_messages={"required": "Choose what you do there"},
-        help_text="Families can read this when you say that the details are right.",
+        error_messages={"required": "Select your role"},
+        help_text="This will be shown on your listing when you confirm the details.",
     )
     proof = forms.CharField(
-        label="How can we tell that you run it?",
+        label="How can we check that you run it?",
         max_length=MAX_TEXT_LENGTH,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
@@ -58,21 +58,19 @@ class ProposeForm(ClaimForm):
     """Propose a new listing. `organizations` are those of the signed-in provider."""
 
     letters = ("name", "organisation_name", "description", "proof")
-    name = forms.CharField(
-        label="What is it called?", max_length=255, error_messages={"required": "Write what it is called"}
-    )
+    name = forms.CharField(label="What is it called?", max_length=255, error_messages={"required": "Enter the name"})
     kind = forms.ChoiceField(
-        label="What kind of thing is it?",
+        label="What type of service is it?",
         choices=[BLANK_CHOICE, *Kind.choices],
-        error_messages={"required": "Choose what kind of thing it is"},
+        error_messages={"required": "Select the type of service"},
     )
     organisation_name = forms.CharField(label="Who runs it?", max_length=255, required=False)
     description = forms.CharField(
-        label="What happens there?",
+        label="Description",
         max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="Say it as you would tell a parent on the phone. You can add the rest later.",
-        error_messages={"required": "Write what happens there"},
+        help_text="Describe it as you would to a parent on the phone. You can add the rest later.",
+        error_messages={"required": "Enter a description"},
     )
     field_order = ["name", "kind", "organisation_name", "description", "email", "role", "proof"]
 

@@ -15,7 +15,7 @@ from search.lib import dates
 
 
 class Answer(models.TextChoices):
-    RIGHT = "right", "Still right"
+    RIGHT = "right", "Still correct"
     CHANGED = "changed", "Something has changed"
     CLOSED = "closed", "It no longer runs"
 

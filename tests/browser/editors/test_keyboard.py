@@ -70,7 +70,7 @@ def test_moderate_individual_fields_by_keyboard(officer: Callable[..., Page]) ->
     moderator.goto("/admin/changes/?to_do=waiting")
     open_by_tab(moderator.locator("table.listing tbody .title a").first)
     moderator.wait_for_url(re.compile(r"/admin/changes/\d+/$"))
-    description = moderator.get_by_role("region", name="What happens there?")
+    description = moderator.get_by_role("region", name="Description")
     price = moderator.get_by_role("region", name=re.compile("^Price"))
 
     choose(description.get_by_label("Accept", exact=True))

@@ -71,8 +71,8 @@ def test_comment_status_page_is_accessible_and_allows_withdrawal(
     follow(phone.get_by_role("button", name="Send your comment"))
     checks.assert_usable(phone)
 
-    phone.get_by_text("Take this comment back").click()
-    follow(phone.get_by_role("button", name="Take it back"))
+    phone.get_by_text("Withdraw this comment").click()
+    follow(phone.get_by_role("button", name="Withdraw comment"))
 
-    expect(phone.get_by_text("You took this comment back.")).to_be_visible()
+    expect(phone.get_by_text("You have withdrawn this comment.")).to_be_visible()
     assert phone.get_by_text("The club is kind.").count() == 0

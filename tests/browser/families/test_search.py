@@ -181,7 +181,7 @@ def test_contact_page_names_the_referring_listing(live_demonstration, phone):
     name = phone.get_by_role("heading", level=1).inner_text()
 
     phone.get_by_role("link", name="Is something wrong or missing? Tell us").click()
-    phone.get_by_role("link", name="call us, write to us or send an e-mail").click()
+    phone.get_by_role("link", name="call us, write to us or send an email").click()
 
     expect(phone.get_by_text(f"You came from {name}")).to_be_visible()
     expect(phone.get_by_role("main").get_by_role("link", name="01632 960999")).to_be_visible()

@@ -19,7 +19,7 @@ SWIM = "Quiet swim with hoist and pool lift"
 def sign_in(page: Page, site: str) -> None:
     """Sign in with the emailed link."""
     page.goto(f"{site}/local-offer/providers/")
-    page.get_by_label("Your e-mail address").fill(EMAIL)
+    page.get_by_label("Your email address").fill(EMAIL)
     follow(page.get_by_role("button", name="Send me a link"))
     match = re.search(r"/local-offer/providers/sign-in/\S+/", str(mail.outbox[-1].body))
     assert match is not None
@@ -36,17 +36,17 @@ def test_partly_accepted_change_is_published(
     sign_in(provider, live_demonstration)
     take_screenshot(provider, "provider-listings")
     follow(provider.get_by_role("button", name=re.compile(f"Change something.*{SWIM}")))
-    follow(provider.get_by_role("link", name="What happens there"))
-    provider.get_by_label("Is there something families must know now?").fill("Bring a towel of your own.")
+    follow(provider.get_by_role("link", name="About this service"))
+    provider.get_by_label("Important notice for families").fill("Bring a towel of your own.")
     follow(provider.get_by_role("button", name="Save", exact=True))
     take_screenshot(provider, "provider-tasks")
     follow(provider.get_by_role("link", name="Days and times"))
     provider.get_by_label(re.compile("Ends at.*Time: Sunday")).fill("17:15")
     take_screenshot(provider, "provider-times")
-    follow(provider.get_by_role("button", name="Save and see the page"))
+    follow(provider.get_by_role("button", name="Save and preview"))
     expect(provider.get_by_text("Bring a towel of your own.")).to_be_visible()
     take_screenshot(provider, "provider-preview")
-    follow(provider.get_by_role("link", name="Go on changing it"))
+    follow(provider.get_by_role("link", name="Continue editing"))
     follow(provider.get_by_role("button", name="Check and send"))
     take_screenshot(provider, "provider-check")
     follow(provider.get_by_role("button", name="Send"))
@@ -58,7 +58,7 @@ def test_partly_accepted_change_is_published(
     take_screenshot(moderator, "changes")
     follow(moderator.locator("table.listing tbody a").first)  # the price change is listed first
     take_screenshot(moderator, "change")
-    description = moderator.locator("section", has=moderator.get_by_role("heading", name="What happens there?"))
+    description = moderator.locator("section", has=moderator.get_by_role("heading", name="Description"))
     description.get_by_label("Accept", exact=True).check()
     price = moderator.locator("section", has=moderator.get_by_role("heading", name=re.compile("^Price")))
     price.get_by_label("Reject").check()
@@ -85,7 +85,7 @@ def test_a_date_is_cancelled_in_two_taps(live_demonstration: str, open_page: Cal
     take_screenshot(provider, "provider-dates")
     follow(provider.get_by_role("button", name=re.compile("^Cancel ")).first)
 
-    expect(provider.get_by_text("That date is cancelled. Families see it now.")).to_be_visible()
+    expect(provider.get_by_text("That date now shows as cancelled.")).to_be_visible()
 
 
 def test_provider_pages_are_accessible(live_demonstration: str, open_page: Callable[..., Page]) -> None:
@@ -105,10 +105,10 @@ def test_provider_pages_are_accessible(live_demonstration: str, open_page: Calla
         checks.assert_usable(page)
         take_screenshot(page, f"provider-{path.replace('/', '-')}")
     page.goto(f"{listing_url}change/cost/")
-    page.get_by_label(re.compile("How many pounds")).first.fill("a lot")
+    page.get_by_label(re.compile("Price in pounds")).first.fill("a lot")
     follow(page.get_by_role("button", name="Save", exact=True))
     checks.assert_usable(page)
-    page.get_by_label(re.compile("How many pounds")).first.fill("3")
+    page.get_by_label(re.compile("Price in pounds")).first.fill("3")
     follow(page.get_by_role("button", name="Save", exact=True))
     page.goto(f"{listing_url}change/check/")
     checks.assert_usable(page)

@@ -31,8 +31,8 @@ def test_provider_confirms_from_emailed_link(live_demonstration: str, open_page:
     provider.goto(get_emailed_link())
     provider.reload()  # a mail scanner may already have opened the link
     take_screenshot(provider, "still-right")
-    provider.get_by_label("Your job there").select_option("Manager")
-    follow(provider.get_by_role("button", name="Still right"))
+    provider.get_by_label("Your role").select_option("Manager")
+    follow(provider.get_by_role("button", name="Still correct"))
     expect(provider.get_by_role("heading", name="Thank you")).to_be_visible()
     take_screenshot(provider, "still-right-thanks")
 

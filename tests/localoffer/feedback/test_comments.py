@@ -118,7 +118,7 @@ def test_overdue_comment_shows_an_apology_and_contact(client: Client, settings) 
     settings.TODAY = comment.due_on + timedelta(days=1)
 
     content = text(parse_html(client.get(comment.get_own_url())).main)
-    assert "We are late, and we are sorry." in content
+    assert "We are sorry for the delay." in content
     assert "Talk to a person" in content
     assert "We will answer by" not in content
 
@@ -223,14 +223,14 @@ def test_different_text_with_the_same_token_creates_another_comment(client: Clie
 @pytest.mark.parametrize(
     ("fields", "sentence"),
     [
-        ({"words": " "}, "Write your comment"),
+        ({"words": " "}, "Enter your comment"),
         ({"theme": ""}, "Choose what your comment is about"),
-        ({"words": "x" * 5_001}, "5,000 letters or fewer"),
+        ({"words": "x" * 5_001}, "5,000 characters or fewer"),
         ({"website": "http://spam.example"}, "Leave the last box empty"),
         ({"seal": "forged"}, antispam.TOO_OLD),
         ({"seal": ""}, antispam.TOO_OLD),
-        ({"contact": "ann@example"}, "Write a whole e-mail address or phone number"),
-        ({"contact": "ann.example.org"}, "Write a whole e-mail address or phone number"),
+        ({"contact": "ann@example"}, "Enter a full email address or phone number"),
+        ({"contact": "ann.example.org"}, "Enter a full email address or phone number"),
     ],
 )
 def test_invalid_form_shows_the_error_and_preserves_input(client: Client, fields: dict, sentence: str) -> None:
@@ -598,7 +598,7 @@ def test_withdrawn_comment_is_erased_but_counted(client: Client, editor: User) -
         "",
     )
     assert client.get(comment.get_absolute_url()).status_code == 404
-    assert "You took this comment back" in text(parse_html(client.get(comment.get_own_url())))
+    assert "You have withdrawn this comment" in text(parse_html(client.get(comment.get_own_url())))
     assert count_comments(today=TODAY).received == 1
 
 
@@ -687,7 +687,7 @@ def test_withdrawn_referral_is_erased_on_release(client: Client, moderator: User
     comment = create_comment(DANGER)
 
     client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
-    assert "You took this comment back" in client.get(comment.get_own_url()).content.decode()
+    assert "You have withdrawn this comment" in client.get(comment.get_own_url()).content.decode()
     signed_in(moderator).post(f"/admin/comment/{comment.pk}/release/")
 
     comment.refresh_from_db()

@@ -103,7 +103,7 @@ def test_all_listing_links_are_checked_and_shown_to_the_provider(client: Client,
     session[auth.SESSION_KEY] = provider.pk
     session.save()
     content = client.get(reverse("localoffer:provider-listing", args=[service.slug])).content.decode()
-    assert {path for path in paths if f"does not work any more: {server.address}{path}<" in content} == paths
+    assert {path for path in paths if f"no longer works: {server.address}{path}<" in content} == paths
 
 
 def test_working_link_is_rechecked_weekly_with_a_conditional_request(server: Server) -> None:

@@ -197,13 +197,13 @@ def test_link_signs_in_once_and_only_on_post(
     url = get_emailed_link()
 
     for _ in range(2):  # a mail scanner opens it, perhaps twice
-        assert "Press the button" in text(page(Client(), url).main)
+        assert "Sign in to manage" in text(page(Client(), url).main)
     assert SignInLink.objects.get().used_at is None
 
     assert send(client, url).headers["Location"] == url_for("providers")
     assert "Saturday swimming" in text(page(client, url_for("providers")).main)
     assert send(Client(), url).status_code == 410
-    assert "works no more" in text(page(Client(), url, status=410).main)
+    assert "no longer works" in text(page(Client(), url, status=410).main)
 
 
 def test_expired_and_forged_links_are_rejected(client: Client, provider: Provider) -> None:
@@ -328,7 +328,7 @@ def test_date_can_be_cancelled_and_reinstated_immediately(signed_in: Client, cli
     shown = text(page(client, swimming.get_absolute_url()).main)
     assert "Not on: Saturday 28 November" in shown
     again = page(signed_in, str(link["href"])).select_one("button[name=on]")
-    assert text(again) == "Put back Saturday 28 November, 10am"
+    assert text(again) == "Reinstate Saturday 28 November, 10am"
     send(signed_in, str(link["href"]), on=button["value"])
     assert Schedule.objects.get().except_dates == []
     # Both updates are queued for checking, and neither confirms the listing.
@@ -343,7 +343,7 @@ def test_cancelling_a_past_date_shows_an_error(signed_in: Client, swimming: Serv
 
     response = send(signed_in, url_for("provider-dates", swimming.slug), cancel=pressed)
 
-    assert "That date is over, or its time was changed" in response.content.decode()
+    assert "That date has passed or its time has changed" in response.content.decode()
     assert not Schedule.objects.get().except_dates
 
 
@@ -387,7 +387,7 @@ def test_availability_and_closure_need_no_review(signed_in: Client, client: Clie
     assert "Spaces available (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="full", weeks="8")
     assert "Full, with a wait of about 8 weeks (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
-    assert "Write the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
+    assert "Enter the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
 
     send(signed_in, url_for("provider-dates", swimming.slug), closed="yes")
     assert "Temporarily closed" in text(page(client, swimming.get_absolute_url()).main)
@@ -402,7 +402,7 @@ def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed
     for _ in range(2):
         send(signed_in, url_for("provider-dates", swimming.slug), ended="yes")
     assert [item.reason for item in swimming.flags.open()] == ["closed"]
-    assert "they should call first" in text(page(signed_in, url_for("providers")).main)
+    assert "asks them to call first" in text(page(signed_in, url_for("providers")).main)
     assert swimming.name not in text(page(client, "/local-offer/whats-on/").main)
     assert "Next dates" not in text(page(client, swimming.get_absolute_url()).main)
     assert "next" not in client.get("/local-offer/search.json?q=saturday+swimming").json()["results"][0]
@@ -438,11 +438,11 @@ def test_enter_key_does_not_submit_availability(signed_in: Client, swimming: Ser
 
 @pytest.mark.parametrize(("name", "code"), [("provider-places", "waiting_open"), ("provider-dates", "dates")])
 def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Service, name: str, code: str) -> None:
-    assert "Families see it at once." in text(page(signed_in, url_for(name, swimming.slug)).main)
+    assert "This will be published straight away." in text(page(signed_in, url_for(name, swimming.slug)).main)
     ChangeRule.objects.filter(code=code).update(at_once=False)
     content = text(page(signed_in, url_for(name, swimming.slug)).main)
     assert "at once" not in content
-    assert "may look at it before families see it" in content
+    assert "may review this before it is published" in content
 
 
 def test_provider_can_confirm_a_listing(signed_in: Client, client: Client, swimming: Service) -> None:
@@ -526,7 +526,11 @@ def test_times_publish_immediately_and_text_awaits_review(signed_in: Client, cli
     tasks = text(page(signed_in, url_for("provider-change", swimming.slug)).main)
     assert tasks.count("Changed") == 2
     check = text(page(signed_in, url_for("provider-check", swimming.slug)).main)
-    assert check.index("Families see this at once") < check.index("This waits for the council") < check.index("quokkas")
+    assert (
+        check.index("These changes will be published straight away")
+        < check.index("These changes need approval")
+        < check.index("quokkas")
+    )
     preview = text(page(signed_in, url_for("provider-preview", swimming.slug)).main)
     assert "Swimming with quokkas." in preview
     assert "11am to midday" in preview
@@ -549,7 +553,7 @@ def test_invalid_input_is_preserved_and_unchanged_pages_create_no_draft(signed_i
     assert "My words" in response.content.decode()
     assert "six" in response.content.decode()
     wrong = BeautifulSoup(response.content, "html.parser").select_one(".govuk-error-summary")
-    assert "From which age? We cannot read what you wrote." in text(wrong)
+    assert "Minimum age Enter a valid answer." in text(wrong)
     for code, _ in editable_fields.PAGES:
         submit_form_page(signed_in, swimming, code)
     assert not Patch.objects.exists()
@@ -561,7 +565,7 @@ def test_pending_change_is_shown_on_its_form_page(signed_in: Client, swimming: S
     pages = text(page(signed_in, url_for("provider-change", swimming.slug)).main)
     about = page(signed_in, url_for("provider-change-page", swimming.slug, "about"))
 
-    assert "What happens there Waits for the council" in pages
+    assert "About this service Waits for the council" in pages
     assert "Who it is for As it is" in pages
     assert "Swimming daily." in text(about.select_one(".govuk-inset-text"))
 
@@ -709,7 +713,7 @@ def test_phone_field_directs_personal_numbers_to_contacts(signed_in: Client, swi
     label = form_page.select_one('label[for$="phone-new-for"]')
     assert label is not None
     assert text(label).startswith("What is it for?")
-    assert "A person’s own number goes under “Whom to ask for”, once they agree." in text(label.parent)
+    assert "A person’s own number goes under “Who to ask for”, once they agree." in text(label.parent)
 
 
 @pytest.mark.slow
@@ -779,7 +783,7 @@ def test_maximum_age_cannot_be_below_the_minimum(
     youngest = patch.rows.get(key="minimum_age")
     with raises_code(ActionError, "invalid_listing") as raised:
         changes.decide(patch=patch, choices={youngest.pk: RowDecision(RowState.TAKEN, 5.0)}, by=moderator)
-    assert "Up to which age" in str(raised.value)
+    assert "Maximum age" in str(raised.value)
     review_changes(patch, moderator)
     swimming.refresh_from_db()
     assert (swimming.minimum_age, swimming.maximum_age) == (14, 18)
@@ -821,7 +825,7 @@ def test_new_postcode_creates_a_new_location(
     content = submit_form_page(
         signed_in, swimming, "where", **{f"{venue_key}-postcode": "CV1", "place-new-postcode": "CV2 1AA"}
     )
-    assert "Write the whole postcode" in content.content.decode()
+    assert "Enter a full postcode" in content.content.decode()
     moved = {
         f"{venue_key}-name": "Fern Baths",
         f"{venue_key}-street": "2 Fern Street",
@@ -890,7 +894,7 @@ def test_removing_a_venue_lists_its_times_and_prices(signed_in: Client, swimming
     Schedule.objects.create(service_at_location=at, byday="TH", opens_at=time(16), closes_at=time(17))
     CostOption.objects.create(service_at_location=at, option="Locker", amount=1)
     form = page(signed_in, url_for("provider-change-page", swimming.slug, "where"))
-    assert "Have you moved? Then write the new address above." in text(form.main)
+    assert "If you have moved, enter the new address above instead." in text(form.main)
 
     submit_form_page(signed_in, swimming, "where", **{f"place-{at.pk}-gone": "on"})
 
@@ -933,7 +937,7 @@ def test_confidential_address_is_masked_without_review(
     assert street in text(page(client, same_house.get_absolute_url()).main)
 
     submit_form_page(signed_in, swimming, "where", **{f"{venue_key}-secret": "on"})
-    assert "This waits" not in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
+    assert "need approval" not in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
     send(signed_in, url_for("provider-check", swimming.slug))
 
     for listing in (swimming, same_house):
@@ -994,7 +998,7 @@ def test_old_address_is_masked_while_a_move_awaits_review(
     venue_key, street = f"place-{at.pk}", at.location.address_1
     moved = {f"{venue_key}-secret": "on", f"{venue_key}-street": "2 Fern Street", f"{venue_key}-postcode": "CV2 1AB"}
     submit_form_page(signed_in, swimming, "where", **moved)
-    assert "Nobody reads the address" in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
+    assert "The current address will be hidden" in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
 
     send(signed_in, url_for("provider-check", swimming.slug))
 
@@ -1245,7 +1249,7 @@ def test_overnight_session_must_be_marked(signed_in: Client, swimming: Service) 
 
 def test_new_date_cannot_be_in_the_past(signed_in: Client, swimming: Service) -> None:
     over = {"schedule-new-day": "05/12/2025", "schedule-new-opens": "10am"}
-    assert "This day is over" in submit_form_page(signed_in, swimming, "times", **over).content.decode()
+    assert "This date has passed" in submit_form_page(signed_in, swimming, "times", **over).content.decode()
 
 
 @pytest.mark.slow
@@ -1263,7 +1267,7 @@ def test_ambiguous_time_is_rejected(signed_in: Client, swimming: Service, typed:
 
     content = submit_form_page(signed_in, swimming, "times", **sent).content.decode()
 
-    assert "Write a time, such as 10:00 or 4pm." in content
+    assert "Enter a time, such as 10:00 or 4pm." in content
     assert f'value="{typed}"' in content
 
 
@@ -1286,7 +1290,7 @@ def test_suspended_listing_cannot_be_changed_and_hides_the_reason(
     signed_in.post(url, typed, **SAME_ORIGIN)
     for name in ("provider-check", "provider-change", "provider-places"):
         response = signed_in.get(url_for(name, swimming.slug), follow=True)
-        assert "What you wrote is kept." in text(BeautifulSoup(response.content, "html.parser").main)
+        assert "We have saved them." in text(BeautifulSoup(response.content, "html.parser").main)
     draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "Typed while it was suspended."
@@ -1471,8 +1475,8 @@ def test_role_and_type_have_no_default(client: Client, monkeypatch: Any) -> None
 
     content = client.post(url, form, **SAME_ORIGIN).content.decode()
 
-    assert "Choose what you do there" in content
-    assert "Choose what kind of thing it is" in content
+    assert "Select your role" in content
+    assert "Select the type of service" in content
 
 
 def test_rejected_claim_emails_the_reason_and_is_later_erased(
@@ -1634,7 +1638,7 @@ def test_quick_updates_await_review_if_the_rule_requires_it(
         (url_for("provider-places", swimming.slug), {"act": "full"}),
     ):
         content = pressing_it.post(where, values, follow=True, **SAME_ORIGIN).content.decode()
-        assert "Families see it now" not in content
+        assert "shows as cancelled" not in content
     for patch in Patch.objects.waiting():
         url = reverse("changes:detail", args=[patch.pk])
         moderator_client.post(url, admin_form(moderator_client, url) | {"all": "take"})
@@ -1832,7 +1836,7 @@ def test_editor_can_preview_and_restore_a_version(editor: Client, swimming: Serv
     form = get_soup(editor, url).select("input[name=at]")[-1]
 
     shown = editor.get(url, {"at": form["value"]}).content.decode()
-    assert "This is how the page read then." in shown
+    assert "This is an earlier version of the page." in shown
     assert "Later words." not in shown
     editor.post(url, {"at": form["value"]})
 

@@ -92,7 +92,7 @@ def create_comment(received: date, answered: date | None = None, **more: object)
 def create_review(year: AcademicYear = LAST) -> OfferReview:
     review = OfferReview(begins=year.begins, reviewed_on=year.last, how_families_took_part="Two evenings.")
     parents = ConsultedGroup.objects.get(code="parents")
-    review.consultations.add(Consultation(group=parents, how="A survey", said="Fewer short forms."))
+    review.consultations.add(Consultation(group=parents, how="A survey", said="Fewer abbreviations."))
     review.save()
     return review
 
@@ -143,10 +143,10 @@ def test_comments_are_counted_by_year(client: Client) -> None:
     values = figures()
 
     counts = {what: value for (part, what, _), value in values.items() if part == "What you told us"}
-    assert counts["Came in"] == "3"
+    assert counts["Received"] == "3"
     assert counts["Answered and published"] == "2"
     assert counts["Answered, not published: it is about the help that one person gets"] == "1"
-    assert counts["Came in and not answered yet"] == "1"
+    assert counts["Waiting for an answer"] == "1"
     assert sum(what.startswith("Comment ") for what in counts) == 2
 
 
@@ -183,8 +183,8 @@ def test_coverage_and_freshness_match_their_pages() -> None:
     lines = dict(get_checklist().groups)["Social care"]
     assert values[part, "Social care", "Covered"] == str(sum(line.standing == "covered" for line in lines)) == "1"
     # One of the two listings is overdue for confirmation.
-    assert values["How true it is", "Things to do", "Overdue"] == "1"
-    assert values["How true it is", "Things to do", "Share overdue"] == "50%"
+    assert values["How up to date listings are", "Things to do", "Overdue"] == "1"
+    assert values["How up to date listings are", "Things to do", "Share overdue"] == "50%"
 
 
 def test_unmet_needs_cover_the_year_and_suppress_small_numbers() -> None:
@@ -200,7 +200,7 @@ def test_unmet_needs_cover_the_year_and_suppress_small_numbers() -> None:
 
     part = "What families could not find"
     assert values[part, "Autism", "Times"] == "11"
-    assert values[part, "ADHD", "Times"] == "fewer than 5, or held back"
+    assert values[part, "ADHD", "Times"] == "fewer than 5, or withheld"
 
 
 def test_review_lists_consulted_and_unconsulted_groups() -> None:
@@ -208,7 +208,7 @@ def test_review_lists_consulted_and_unconsulted_groups() -> None:
 
     paper = build_annual_report(LAST, today=TODAY)
 
-    assert figures()["Who was asked", "Parents and carers", "What they said"] == "Fewer short forms."
+    assert figures()["Consultation", "Parents and carers", "What they said"] == "Fewer abbreviations."
     not_consulted = paper.parts[-1].lines
     assert "NHS England" in not_consulted
     assert "Parents and carers" not in not_consulted
@@ -332,7 +332,7 @@ def test_withdrawn_comment_is_omitted(client: Client) -> None:
 
     content = text(page(client, PUBLIC_URL))
     assert "The ramp was shut." not in content
-    assert "1 comment that stood here is no longer public, or says something else now." in content
+    assert "1 comment in this report is no longer public, or says something else now." in content
     assert "The ramp was shut." not in client.get(f"{PUBLIC_URL}report.csv").content.decode()
     assert AnnualReport.objects.get().paper.comments == {comment.pk}
 
@@ -422,7 +422,7 @@ def test_withheld_versions_are_not_readable(client: Client) -> None:
 
     for report in (first, second):
         old = page(client, report.get_absolute_url())
-        assert "Nobody can read this version any more." in text(old)
+        assert "This version is no longer available." in text(old)
         assert "Zoe" not in text(old)
         assert "Zoe" not in client.get(f"{report.get_absolute_url()}report.csv").content.decode()
     assert "A girl helped." in text(page(client, "/local-offer/annual-report/2025-26-version-3/"))

@@ -101,8 +101,8 @@ def test_public_page_shows_breaks_and_gaps(offer: None, client: Client) -> None:
     assert soup.select_one(f"a[href='{club.get_absolute_url()}']")
     assert "Hidden House" not in text(soup)
     assert "No break" not in text(soup)
-    assert "Overnight We have nothing here yet." in text(soup)
-    assert "We last looked at this on 1 October 2026." in text(soup)
+    assert "Overnight None are listed yet." in text(soup)
+    assert "Last reviewed on 1 October 2026." in text(soup)
     assert get_short_breaks().gaps[0] == "In the day"
 
 

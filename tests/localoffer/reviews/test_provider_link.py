@@ -145,7 +145,7 @@ def test_a_link_works_once(client: Client, pool: Organization) -> None:
 
     assert again.status_code == 200
     assert Service.objects.get(name="Swimming teachers").checked_on == before
-    assert "still wait for an answer" in get_page_text(client)
+    assert "still need checking" in get_page_text(client)
 
 
 @pytest.mark.slow
@@ -218,7 +218,7 @@ def test_changing_the_address_revokes_the_link(client: Client, pool: Organizatio
     pool.email = "new-manager@quill.example"
     pool.save()
 
-    assert "does not work any more" in get_page_text(client, 410)
+    assert "no longer works" in get_page_text(client, 410)
     assert client.post(old + "send/", {"everything": "right"}, **SAME_ORIGIN).status_code == 410
 
     ReviewSettings.objects.update(pauses_in_holidays=False)
@@ -275,7 +275,7 @@ def test_link_expires(client: Client, pool: Organization, settings) -> None:
     assert client.get(get_link_path()).status_code == 200
     settings.TODAY += timedelta(days=1)
 
-    assert "does not work any more" in get_page_text(client, 410)
+    assert "no longer works" in get_page_text(client, 410)
     assert client.post(get_link_path() + "send/", {"everything": "right"}, **SAME_ORIGIN).status_code == 410
 
 
