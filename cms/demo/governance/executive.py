@@ -64,7 +64,7 @@ def _decide(cabinet: Body, planned: PlannedDecision, clerk: Person) -> Decision:
             outcome=Outcome.APPROVED,
             wording="That two more places for overnight short breaks be paid for, for two years.",
             decided_on=planned.decide_from,
-            reasons="Thirty families wait for a night’s rest, some of them for more than a year.",
+            reasons="Thirty families are waiting for an overnight break, some of them for more than a year.",
             alternatives="To wait for the new contracts in April. Not chosen, since families cannot wait so long.",
             formalities=Formalities(is_key=True, planned=planned, conflicts="None.", dispensations="None."),
         ),
@@ -85,7 +85,7 @@ def _decide_in_private(cabinet: Body, on: date, clerk: Person) -> None:
         privacy=Privacy(
             access=Access.EXEMPT,
             exempt_paragraph=3,
-            closed_reason="Naming the fee would harm the council’s bargaining with other firms.",
+            closed_reason="Naming the fee would harm the council’s negotiations with other firms.",
         ),
         resolution=Resolution(
             outcome=Outcome.APPROVED,
@@ -109,7 +109,7 @@ def _call_in(decision: Decision, on: date, clerk: Person) -> CallIn:
     call_in = call_in_actions.receive_call_in(
         decision=decision,
         received_at=moment(on),
-        grounds="It does not say where the places are to be, so nobody can tell which families can reach them.",
+        grounds="It does not say where the places will be, so nobody can tell which families can reach them.",
         signatories=[membership.person for membership in others.exclude(person__user__isnull=False).order_by("pk")[:2]],
         by=clerk,
     )

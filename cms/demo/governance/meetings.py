@@ -22,7 +22,7 @@ INVENTED = "Invented for the demonstration"
 ABOUT = {
     "send-strategy-workshop": "Families, schools and services together: what should the new strategy put first?",
     "send-and-ap-partnership-board": (
-        "The council, the NHS, schools, families and charities together. It looks after the strategy, the action plan "
+        "The council, the NHS, schools, families and charities together. It oversees the strategy, the action plan "
         "and the self-evaluation."
     ),
     "health-and-wellbeing-board": "Councillors, doctors and the Director of Public Health. It agrees the plans for health.",
@@ -124,7 +124,7 @@ def _add_implications(health: Body, lead: Person, clerk: Person, today: date) ->
     for name, fields, post in (
         (
             "Equality",
-            {"text": "Disabled children gain most. A full assessment was made, and no group loses by it."},
+            {"text": "Disabled children gain most. A full assessment was made, and no group is disadvantaged."},
             "Head of Equalities",
         ),
         ("Finance", {"text": "Its cost is within the agreed budget for three years."}, "Head of Finance"),
@@ -168,7 +168,7 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
         privacy=Privacy(
             access=Access.EXEMPT,
             exempt_paragraph=3,
-            closed_reason="Knowing what the council could pay would harm its bargaining.",
+            closed_reason="Knowing what the council could pay would harm its negotiating position.",
         ),
         public_title="Land for a school",
         by=lead,
@@ -191,7 +191,7 @@ def _publish_papers(meeting: Meeting, clerk: Person) -> None:
         access=Access.EXEMPT,
         exempt_paragraph=3,
         public_title="Fees of a provider",
-        closed_reason="Naming the fees would harm the council’s bargaining with others.",
+        closed_reason="Naming the fees would harm the council’s negotiating position.",
         by=clerk,
     )
     papers.publish_papers(meeting=meeting, by=clerk)

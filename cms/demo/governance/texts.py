@@ -57,7 +57,7 @@ def _priorities(*priorities: tuple[str, str]) -> dict[str, Any]:
 
 
 ACTION_PLAN = Text(
-    summary="What the partnership will do this school year, priority by priority, and how you will be able to tell.",
+    summary="What the partnership will do this school year, priority by priority, and how we will measure progress.",
     body=[
         _heading("What this plan is"),
         _paragraph(
@@ -90,8 +90,8 @@ DRAFT_STRATEGY = Text(
         ),
         _heading("What we want to change"),
         _priorities(
-            ("Notice early", "Needs are seen and met before school, and families know whom to ask."),
-            ("A confident workforce", "Everyone who works with children knows the basics, and whom to ask for more."),
+            ("Notice early", "Needs are seen and met before school, and families know who to ask."),
+            ("A confident workforce", "Everyone who works with children knows the basics, and who to ask for more."),
             ("Belong in mainstream", "Schools adapt first. A child moves only when that is best for the child."),
             ("Enough good places", "Special school places in the city, paid for in a way that lasts."),
             ("A city that includes", "Clubs, pools, cinemas and parks where everyone can take part."),
