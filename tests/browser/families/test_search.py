@@ -112,7 +112,7 @@ def test_results_start_near_the_top_and_cards_are_short(live_demonstration, phon
 
 
 def test_filters_update_the_results_in_place(live_demonstration, desktop):
-    desktop.goto(live_demonstration + "/local-offer/search/?q=swimming")
+    desktop.goto(live_demonstration + "/local-offer/search/?q=respite")
     desktop.evaluate("window.isSamePage = true")
     desktop.locator("#filters summary", has_text="Type").click()
     checkbox = desktop.get_by_role("checkbox", name="Activity")
@@ -124,7 +124,7 @@ def test_filters_update_the_results_in_place(live_demonstration, desktop):
     expect(desktop.locator(".results-chosen")).to_contain_text("Activity")
     expect(desktop.locator("form[role=search] [name=kind]")).to_have_value("activity")
     expect(checkbox).to_be_focused()
-    assert desktop.url.endswith("?q=swimming&kind=activity")
+    assert desktop.url.endswith("?q=respite&kind=activity")
     assert desktop.evaluate("window.isSamePage")
 
 

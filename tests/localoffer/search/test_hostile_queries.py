@@ -58,7 +58,7 @@ def test_hostile_input_returns_200(client, url):
         ({"q": "club age 400"}, "We could not use the age “400”"),
         ({"age": "400"}, "Enter an age such as"),
         ({"q": "swimming near CV6 9ZZ"}, "We do not know the postcode “CV6 9ZZ”"),
-        ({"q": "swimming B1 1AA"}, "We do not know the postcode “B1 1AA”"),
+        ({"q": "swimming B1 1AA"}, "B1 is outside Coventry"),
         ({"q": "swimming near ZZ99 9ZZ"}, "We do not know the postcode “ZZ99 9ZZ”"),
         ({"q": "club near me"}, "Tell us a postcode or a part of Coventry"),
         ({"near": "Atlantis"}, "We do not know the place “Atlantis”"),
