@@ -59,11 +59,11 @@ def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
 
 
 def test_index_starts_with_the_strategy_and_shows_its_progress(client, cast):
+    submit(cast, draft(cast, TEXT))
     plan = editions.create_document(title="Action plan", slug="plan", kind="action_plan", overseen_by=cast.board, by=BY)
     historic.import_edition(
         document=plan, slug="2020", title="Plan 2020", state=EditionState.IN_FORCE, source="A paper", by=BY
     )
-    submit(cast, draft(cast, TEXT))
 
     text = text_at(client, "/strategies/")
 
