@@ -71,7 +71,7 @@ def test_large_print_pack_hides_confidential_addresses(client: Client) -> None:
     assert "Saturday swimming Swimming for disabled children." in text(main)
     assert "Quill Pool" not in text(main)
     assert main.select_one("section p.govuk-body-l") is not None
-    assert "Write the first half of a postcode" in text(page(client, f"{PRINT}?area=Coventry").main)
+    assert "Enter the first half of a postcode" in text(page(client, f"{PRINT}?area=Coventry").main)
 
 
 def test_invalid_age_shows_an_error(client: Client) -> None:
