@@ -20,7 +20,7 @@ class Theme(models.TextChoices):
     CONTENT = "content", "Something is wrong or out of date"
     MISSING = "missing", "Something is missing"
     QUALITY = "quality", "How good the help is"
-    ACCESS = "access", "How easy it is to use or to get into"
+    ACCESS = "access", "Access to services"
     INVOLVEMENT = "involvement", "How families have a say"
 
 

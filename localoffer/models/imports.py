@@ -46,7 +46,7 @@ class Source(models.Model):
         max_length=10,
         choices=Rhythm,
         default=Rhythm.BY_HAND,
-        help_text="An editor reviews each import. Changes are never applied automatically.",
+        help_text="An editor reviews each import. Changes wait for review, except that anything the source hides is hidden at once.",
     )
     # Column mapping set by an editor: {"Heading": "field"}.
     columns = models.JSONField(default=dict, blank=True, editable=False)
