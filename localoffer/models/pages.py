@@ -10,7 +10,7 @@ from django.db import models
 from django.utils.html import strip_tags
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.models import BasePageManager, Page
+from wagtail.models import Page, PageManager
 from wagtail.query import PageQuerySet
 
 from localoffer.models.fields import Lines, MarkdownContentField
@@ -114,7 +114,7 @@ class GuidePage(Page):
     )
     body = MarkdownContentField()
 
-    objects = BasePageManager.from_queryset(GuideQuerySet)()
+    objects = PageManager.from_queryset(GuideQuerySet)()
 
     content_panels = [
         *Page.content_panels,

@@ -7,7 +7,7 @@ VIDEO = {"url": "https://youtu.be/abcdefghijk", "title": "Our clubs"}
 
 def test_the_player_loads_only_when_pressed(live_demonstration, browser):
     film = StandardPage(title="Film", slug="film", body=[{"type": "video", "value": VIDEO}])
-    HomePage.objects.get().add_child(instance=film)
+    HomePage.objects.get(alias_of=None).add_child(instance=film)
     requested = []
 
     def answer_for_the_video_site(route):

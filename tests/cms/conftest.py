@@ -16,7 +16,7 @@ def clear_cache():
 
 @pytest.fixture
 def home(db) -> HomePage:
-    return HomePage.objects.get()
+    return HomePage.objects.get(alias_of=None)
 
 
 @pytest.fixture
