@@ -35,7 +35,7 @@ class TranslatePageView(SubmitPageTranslationView):
         locales.help_text = "An administrator can add a language under Settings > Advanced > Locales."
         subtree.disabled, subtree.widget = True, forms.HiddenInput()
         form.show_submit = bool(locales.queryset)
-        return form  # type: ignore[no-any-return]
+        return form
 
     @transaction.atomic
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:

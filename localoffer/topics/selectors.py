@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef
 from django.http import QueryDict
 from wagtail.models import Locale, Page
+from wagtail.query import PageQuerySet
 
 from localoffer.listings.cards import summarise
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
@@ -106,7 +107,7 @@ def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: 
     ]
 
 
-def _public(pages: QuerySet[Page]) -> QuerySet[Page]:
+def _public(pages: PageQuerySet) -> PageQuerySet:
     """Return the public pages in the site's own language, in tree order."""
     return pages.live().public().filter(locale=Locale.get_default()).order_by("path")
 

@@ -35,7 +35,7 @@ from localoffer.models import (
 from localoffer.privacy.actions import redact_former_contacts, retain_former_address, retain_vacated_location
 
 # Listings written in one transaction, which holds SQLite's write lock.
-LISTINGS_PER_TRANSACTION = 50
+LISTINGS_PER_TRANSACTION = 250
 LISTED = "listed"
 
 

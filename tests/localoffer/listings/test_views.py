@@ -310,7 +310,7 @@ def test_virtual_venue_details_are_shown_with_the_listing(client):
 def test_full_listing_shows_a_warning_and_interim_support(client):
     soup = page(client, publish_listing(**FULL))
 
-    assert "Full, with a wait of about 3 months (November 2026)" in text(soup.select_one(".govuk-warning-text"))
+    assert "Full, with a wait of about 3 months (Nov 2026)" in text(soup.select_one(".govuk-warning-text"))
     assert "Come to the open day." in text(soup)
 
 

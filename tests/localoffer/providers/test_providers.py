@@ -384,9 +384,9 @@ def test_price_label_does_not_repeat_the_payer() -> None:
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
     url = url_for("provider-places", swimming.slug)
     send(signed_in, url, act="space", weeks="")
-    assert "Spaces available (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
+    assert "Spaces available (Nov 2026)" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="full", weeks="8")
-    assert "Full, with a wait of about 8 weeks (November 2026)" in text(page(client, swimming.get_absolute_url()).main)
+    assert "Full, with a wait of about 8 weeks (Nov 2026)" in text(page(client, swimming.get_absolute_url()).main)
     assert "Enter the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
 
     send(signed_in, url_for("provider-dates", swimming.slug), closed="yes")
@@ -553,7 +553,7 @@ def test_invalid_input_is_preserved_and_unchanged_pages_create_no_draft(signed_i
     assert "My words" in response.content.decode()
     assert "six" in response.content.decode()
     wrong = BeautifulSoup(response.content, "html.parser").select_one(".govuk-error-summary")
-    assert "Minimum age Enter a valid answer." in text(wrong)
+    assert "Minimum age: Enter a valid answer." in text(wrong)
     for code, _ in editable_fields.PAGES:
         submit_form_page(signed_in, swimming, code)
     assert not Patch.objects.exists()
@@ -565,8 +565,8 @@ def test_pending_change_is_shown_on_its_form_page(signed_in: Client, swimming: S
     pages = text(page(signed_in, url_for("provider-change", swimming.slug)).main)
     about = page(signed_in, url_for("provider-change-page", swimming.slug, "about"))
 
-    assert "About this service Waits for the council" in pages
-    assert "Who it is for As it is" in pages
+    assert "About this service Waiting for approval" in pages
+    assert "Who it is for Not changed" in pages
     assert "Swimming daily." in text(about.select_one(".govuk-inset-text"))
 
 
@@ -1066,7 +1066,7 @@ def test_draft_does_not_overwrite_a_newer_value(
     time.opens_at = "09:30"
     time.save()
 
-    assert "It reads now: Saturday, 09:30 to 12:00" in text(
+    assert "It now says: Saturday, 09:30 to 12:00" in text(
         page(signed_in, url_for("provider-check", swimming.slug)).main
     )
     send(signed_in, url_for("provider-check", swimming.slug))

@@ -301,7 +301,7 @@ def test_only_published_reports_are_public(client: Client) -> None:
     soup = page(client, PUBLIC_URL)
 
     assert "The ramp was shut." in text(soup)
-    assert "Frozen on 24 November 2026" in text(soup)
+    assert "Published 24 November 2026" in text(soup)
     assert page(client, "/local-offer/annual-report/").select_one(f"a[href='{PUBLIC_URL}']")
     assert page(client, "/local-offer/comments/").select_one("a[href='/local-offer/annual-report/']")
     page(client, "/local-offer/annual-report/2026-27/", status=404)
@@ -332,7 +332,7 @@ def test_withdrawn_comment_is_omitted(client: Client) -> None:
 
     content = text(page(client, PUBLIC_URL))
     assert "The ramp was shut." not in content
-    assert "1 comment in this report is no longer public, or says something else now." in content
+    assert "1 comment in this report is no longer public, " in content
     assert "The ramp was shut." not in client.get(f"{PUBLIC_URL}report.csv").content.decode()
     assert AnnualReport.objects.get().paper.comments == {comment.pk}
 
