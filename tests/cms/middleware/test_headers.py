@@ -71,7 +71,7 @@ def test_server_error_is_logged_without_query_string(client, home, caplog, monke
         raise RuntimeError("broken")
 
     client.raise_request_exception = False
-    monkeypatch.setattr("search.crisis.detection.contacts", fail)
+    monkeypatch.setattr("cms.models.HomePage.get_context", fail)
 
     client.get("/?q=my+son+in+CV6+1AA")
 

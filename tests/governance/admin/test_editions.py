@@ -112,7 +112,7 @@ def test_the_lead_officer_submits_and_the_page_says_where_it_is(cast, lead, edit
 
     shown = officers.text(response)
     assert "This version is now locked." in shown
-    assert "Awaiting a meeting" in shown
+    assert "Meeting date to be confirmed" in shown
     assert "The draft matches this version." in shown
     assert "Rowan Lead submitted Strategy 2026." in shown
 

@@ -103,7 +103,7 @@ def test_a_postcode_is_cut_to_its_district(client):
 def test_crisis_contacts_come_first_and_the_query_is_not_repeated(client):
     atom = feed(client, q="he wants to die")
 
-    assert titles(atom)[0].startswith("Someone is in danger")
+    assert titles(atom)[0].startswith("Get urgent help")
     assert "116 123" in atom.find("atom:entry/atom:summary", ATOM).text
     assert "die" not in atom.find("atom:title", ATOM).text
 

@@ -975,3 +975,10 @@ def test_support_services_are_listed_first_under_the_urgent_panel(client):
 
     assert text(soup.select_one("#results h2")) == "Support services"
     assert soup.select_one("#results a")["href"] == "/line/"
+
+
+@pytest.mark.parametrize("url", ["/local-offer/search/?q=swimming", "/local-offer/whats-on/"])
+def test_long_lists_are_compressed(client, own_index, url):
+    response = client.get(url, headers={"accept-encoding": "gzip"})
+
+    assert response.headers["Content-Encoding"] == "gzip"
