@@ -89,7 +89,7 @@ def submit(lead: Page) -> None:
     type_into(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
     press(lead.get_by_role("button", name="Submit for approval").first)
     lead.get_by_text("This version is now locked.").wait_for()
-    lead.get_by_text("Awaiting a meeting").wait_for()
+    lead.get_by_text("Meeting date to be confirmed").wait_for()
 
 
 def add_to_agenda(clerk: Page) -> None:

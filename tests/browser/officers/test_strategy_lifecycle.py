@@ -151,7 +151,7 @@ def submit(lead: Page, edition: Edition) -> None:
     health.get_by_label("Signed off by").fill("Director of Public Health")
     lead.get_by_label("Reason for submitting before every group").fill("All groups were invited to the consultation.")
     click_button(lead, "Submit for approval")
-    expect(lead.locator("[aria-current=step]")).to_contain_text("Awaiting a meeting")
+    expect(lead.locator("[aria-current=step]")).to_contain_text("Meeting date to be confirmed")
 
 
 def hold_meeting(clerk: Page, edition: Edition) -> None:

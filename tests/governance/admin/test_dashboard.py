@@ -94,7 +94,7 @@ def test_dashboard_shows_edition_status(cast, submission):
     shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:desk")))
 
     assert 'aria-current="step"' in shown
-    assert "Awaiting a meeting" in shown
+    assert "Meeting date to be confirmed" in shown
     assert "read-only access and no tasks" in shown
 
 

@@ -628,7 +628,7 @@ def test_private_submission_is_never_public(client, committee, tmp_path):
         edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed
     )
     submission = submit_in_private(committee, edition)
-    assert SECRET not in read()  # Awaiting a meeting.
+    assert SECRET not in read()  # Meeting date to be confirmed.
     meeting = schedule.schedule_meeting(
         body=committee.body, starts_at=timezone.now() + timedelta(days=30), by=committee.clerk
     )
