@@ -307,7 +307,7 @@ def test_only_published_reports_are_public(client: Client) -> None:
     page(client, "/local-offer/annual-report/2026-27/", status=404)
     page(client, "/local-offer/annual-report/2025-27/", status=404)
     rows = client.get(f"{PUBLIC_URL}report.csv").content.decode("utf-8-sig")
-    assert "What you told us,Came in,Comments,1" in rows
+    assert "What you told us,Received,Comments,1" in rows
     pdf = client.get(f"{PUBLIC_URL}report.pdf")
     assert pdf.status_code == 404 or pdf.content.startswith(b"%PDF-")
 

@@ -978,7 +978,7 @@ def test_support_services_are_listed_first_under_the_urgent_panel(client):
 
 
 @pytest.mark.parametrize("url", ["/local-offer/search/?q=swimming", "/local-offer/whats-on/"])
-def test_long_lists_are_compressed(client, own_index, url):
+def test_long_lists_are_compressed(client, url):
     response = client.get(url, headers={"accept-encoding": "gzip"})
 
     assert response.headers["Content-Encoding"] == "gzip"
