@@ -69,7 +69,7 @@ def test_search_and_filter_by_keyboard(live_demonstration, desktop):
     desktop.keyboard.press("Enter")
     press_tab_until(desktop, "Under £5")
     desktop.keyboard.press("Space")
-    expect(desktop.locator(".results-chosen")).to_contain_text("Under £5")
+    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Under £5")
 
     press_tab_until(desktop, "Quiet swim with hoist and pool lift")
     desktop.keyboard.press("Enter")
@@ -82,8 +82,8 @@ def test_remove_active_filter(live_demonstration, desktop):
 
     desktop.get_by_role("link", name="Remove: Autism").first.click()
 
-    expect(desktop.locator(".results-chosen")).not_to_contain_text("Autism")
-    expect(desktop.locator(".results-chosen")).to_contain_text("Age 7")
+    expect(desktop.locator(".results-chosen", has_text="Your filters")).not_to_contain_text("Autism")
+    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Age 7")
     assert desktop.locator("h1").inner_text() != before
 
 
@@ -121,7 +121,7 @@ def test_filters_update_the_results_in_place(live_demonstration, desktop):
     checkbox.check()
 
     expect(desktop.locator("#results-status")).to_contain_text(count)
-    expect(desktop.locator(".results-chosen")).to_contain_text("Activity")
+    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Activity")
     expect(desktop.locator("form[role=search] [name=kind]")).to_have_value("activity")
     expect(checkbox).to_be_focused()
     assert desktop.url.endswith("?q=respite&kind=activity")
@@ -173,7 +173,7 @@ def test_collapsed_content_is_expanded_in_print(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
     desktop.emulate_media(media="print")
 
-    expect(desktop.get_by_text("Can we come and see it first?")).to_be_visible()
+    expect(desktop.get_by_text("Can we visit first?")).to_be_visible()
 
 
 def test_contact_page_names_the_referring_listing(live_demonstration, phone):
@@ -190,9 +190,9 @@ def test_contact_page_names_the_referring_listing(live_demonstration, phone):
 def test_home_page_links_to_help_for_young_people(live_demonstration, phone):
     phone.goto(live_demonstration)
 
-    phone.get_by_role("link", name="I am a young person").click()
+    phone.get_by_role("main").get_by_role("link", name="get urgent help").click()
 
-    expect(phone.get_by_role("heading", name="I am a young person")).to_be_in_viewport()
+    expect(phone.get_by_role("heading", name="I am a young person")).to_be_visible()
     expect(phone.get_by_role("button", name="Exit this page")).to_be_visible()
 
 

@@ -125,7 +125,7 @@ def test_unavailable_actions_show_their_reason(clerk, upcoming_meeting):
     shown = officers.text(clerk.get(page(upcoming_meeting)))
 
     assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
-    assert "<dt>Record as inquorate</dt><dd>The meeting has not started yet" in shown
+    assert "<dt>Record as inquorate</dt><dd>A meeting cannot be marked as inquorate before it starts" in shown
     assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held first" in shown
 
 

@@ -746,7 +746,7 @@ def test_changes_from_every_form_page_are_applied(signed_in: Client, swimming: S
         "Every Monday and Wednesday",
         "By the deep end",
         "01632 960333",
-        "Ages 6.5 to 11",
+        "Ages 6 years 6 months to 11 years",
         OUTPOST_QUESTIONS[0],
         "More confidence in water.",
     ):
