@@ -111,7 +111,7 @@ MIDDLEWARE = [
     "simple_history.middleware.HistoryRequestMiddleware",
     "signpost.reserved_urls.RedirectMiddleware",
     "signpost.reserved_urls.ReservedUrlErrorMiddleware",
-    "cms.middleware.demo_marker.MarkingMiddleware",
+    "cms.middleware.demo_marker.DemoMarkerMiddleware",
     "cms.middleware.busy_database.BusyDatabaseMiddleware",
 ]
 

@@ -13,7 +13,7 @@ DATA_PATHS = ("/decisions", "/local-offer/", "/api/")
 NDJSON = "application/x-ndjson"
 
 
-class MarkingMiddleware:
+class DemoMarkerMiddleware:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 

@@ -9,11 +9,11 @@ from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
 from wagtail.admin.viewsets.model import ModelViewSet
 
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import BaseAdminView
 from localoffer.models import SchoolTerm
 
 
-class ConfirmTermsView(AdminScreen, TemplateView):
+class ConfirmTermsView(BaseAdminView, TemplateView):
     """List the unconfirmed terms, and confirm them on POST."""
 
     model = SchoolTerm

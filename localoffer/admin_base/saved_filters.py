@@ -12,7 +12,7 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic import IndexView
 from wagtail.admin.viewsets.base import ViewSet
 
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import BaseAdminView
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import SavedView
 
@@ -73,7 +73,7 @@ class SavedViewForm(forms.Form):
         return cleaned
 
 
-class BaseSavedViewsView(AdminScreen):
+class BaseSavedViewsView(BaseAdminView):
     """Base view for one list's saved views. It takes the same query string and permissions as the list."""
 
     header_icon = "view"

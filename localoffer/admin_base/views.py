@@ -28,7 +28,7 @@ class ToDoFilter(ChoiceFilter):
         super().__init__(label="To do", choices=list(choices), widget=forms.RadioSelect, empty_label="All")
 
 
-class AdminScreen(PermissionCheckedMixin, WagtailAdminTemplateMixin):
+class BaseAdminView(PermissionCheckedMixin, WagtailAdminTemplateMixin):
     """Base class for custom admin views, with permissions and breadcrumbs."""
 
     request: HttpRequest
@@ -87,7 +87,7 @@ class WorkListViewSet(ListViewSet):
             super().register_admin_url_finder()
 
 
-class ListingFormView(AdminScreen, SingleObjectMixin, FormView):
+class ListingFormView(BaseAdminView, SingleObjectMixin, FormView):
     """Base form view for one listing. Redirects to `next` on success."""
 
     model = Service

@@ -10,12 +10,12 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import BaseAdminView
 from localoffer.coverage.selectors import get_checklist
 from localoffer.models import CoverageRow
 
 
-class WriteNextView(AdminScreen, TemplateView):
+class WriteNextView(BaseAdminView, TemplateView):
     """List the missing and partly covered requirements, with the content that each needs."""
 
     model = CoverageRow  # for permission checks

@@ -26,7 +26,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import SourceForm
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
 from localoffer.imports.actions.plan import (
     create_plan,
@@ -65,7 +65,7 @@ TABS: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
 }
 
 
-class ImportScreen(AdminScreen):
+class BaseImportView(BaseAdminView):
     """Base view for imports. Requires the change permission."""
 
     model = ImportPlan
@@ -76,7 +76,7 @@ class ImportScreen(AdminScreen):
         return [(reverse("imports:index"), "Imports")]
 
 
-class NewImportView(ImportScreen, FormView):
+class NewImportView(BaseImportView, FormView):
     """Start an import from a source's feed or an uploaded file."""
 
     form_class = NewImportForm
@@ -101,7 +101,7 @@ class NewImportView(ImportScreen, FormView):
         return _redirect_to_plan(self.request, populate_plan(plan, client=client))
 
 
-class BasePlanView(ImportScreen, SingleObjectMixin):
+class BasePlanView(BaseImportView, SingleObjectMixin):
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
         self.object = self.get_object()
@@ -338,7 +338,7 @@ class ImportViewSet(WorkListViewSet):
         ]
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        views: tuple[tuple[str, str, type[ImportScreen]], ...] = (
+        views: tuple[tuple[str, str, type[BaseImportView]], ...] = (
             ("read/", "read", NewImportView),
             ("<int:pk>/", "plan", PlanView),
             ("<int:pk>/columns/", "columns", ColumnsView),

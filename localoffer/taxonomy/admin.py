@@ -22,7 +22,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import TermForm
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import BaseAdminView
 from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
 from localoffer.taxonomy.actions import UNMERGEABLE_VOCABULARIES, merge, preview, undo, validate_merge
@@ -97,7 +97,7 @@ def _listings_by(model: Any, field: str) -> dict[Any, int]:
     return dict(model.objects.order_by().values_list(field).annotate(Count("service", distinct=True)))
 
 
-class TermScreen(AdminScreen):
+class BaseTermView(BaseAdminView):
     """Base view for categories. Requires the change permission by default."""
 
     model = Term
@@ -108,7 +108,7 @@ class TermScreen(AdminScreen):
         return [(reverse("term:tree"), "Categories")]
 
 
-class TreeView(TermScreen, TemplateView):
+class TreeView(BaseTermView, TemplateView):
     page_title = "Categories"
     permission_required = "view"
     template_name = "localoffer/admin/taxonomy/index.html"
@@ -143,7 +143,7 @@ class MergeForm(forms.Form):
         self.fields["into"].queryset = others.order_by("name", "pk")  # type: ignore[attr-defined]  # a model's choice
 
 
-class MergeView(TermScreen, SingleObjectMixin, TemplateView):
+class MergeView(BaseTermView, SingleObjectMixin, TemplateView):
     """Preview a merge on GET and perform it on POST."""
 
     template_name = "localoffer/admin/taxonomy/term_merge.html"
@@ -177,7 +177,7 @@ class MergeView(TermScreen, SingleObjectMixin, TemplateView):
         return redirect("term:tree")
 
 
-class MergesView(TermScreen, TemplateView):
+class MergesView(BaseTermView, TemplateView):
     """The merge history, with links to undo."""
 
     page_title = "Merge history"
@@ -190,7 +190,7 @@ class MergesView(TermScreen, TemplateView):
         )
 
 
-class UndoView(TermScreen, TemplateView):
+class UndoView(BaseTermView, TemplateView):
     """Confirm and undo a merge."""
 
     template_name = "localoffer/admin/taxonomy/term_undo.html"

@@ -19,7 +19,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.delivery import send_test_message
@@ -64,7 +64,7 @@ class WebhookEditView(generic.EditView):
         ]
 
 
-class SendTestView(AdminScreen, SingleObjectMixin, TemplateView):
+class SendTestView(BaseAdminView, SingleObjectMixin, TemplateView):
     """Send a test message and report the response."""
 
     model = Webhook

@@ -73,5 +73,5 @@ class Engine(Protocol):
         The last word matches as a prefix. Decisions are excluded.
         """
 
-    def faults(self) -> list[str]:
+    def find_errors(self) -> list[str]:
         """Return a message for each integrity problem in the index."""

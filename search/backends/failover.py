@@ -75,8 +75,8 @@ class FailoverEngine:
     def held(self) -> Iterator[IndexedDocument]:
         return iter(self._without_fallback(lambda: list(self.cluster.held())))
 
-    def faults(self) -> list[str]:
-        return self._without_fallback(self.cluster.faults)
+    def find_errors(self) -> list[str]:
+        return self._without_fallback(self.cluster.find_errors)
 
     def _with_fallback(self, primary: Callable[[], Result], fallback: Callable[[], Result]) -> Result:
         if not self._can_try_cluster():

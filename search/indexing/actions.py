@@ -99,7 +99,7 @@ def check(progress: Progress = lambda step: None) -> list[Difference]:
 
 def _differences(replica: Replica, progress: Progress) -> Iterator[Difference]:
     try:
-        errors = replica.engine.faults()
+        errors = replica.engine.find_errors()
         yield from () if errors else _compare(replica, progress)
     except ClusterUnavailableError as error:
         yield Difference(replica.name, "", f"is unavailable: {error}", is_out_of_reach=True)
@@ -164,7 +164,7 @@ def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
 
 def _rebuild_or_refresh(replica: Replica, progress: Progress) -> IndexingResult:
     try:
-        needs_rebuild = bool(replica.engine.faults()) or next(replica.engine.held(), None) is None
+        needs_rebuild = bool(replica.engine.find_errors()) or next(replica.engine.held(), None) is None
     except ClusterUnavailableError as error:
         return IndexingResult(0, ((replica.name, "", str(error)),))
     return _rebuild(replica, progress) if needs_rebuild else _refresh(replica, progress)

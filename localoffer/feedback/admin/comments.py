@@ -20,7 +20,7 @@ from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond
 from localoffer.feedback.forms import AnswerForm, AssignForm, ChangeForm, ConfirmationForm, DeclineForm
@@ -146,7 +146,7 @@ class CommentIndexView(generic.IndexView):
         return get_readable_comments(self.request.user).in_queue_order()
 
 
-class CommentMixin(AdminScreen, SingleObjectMixin):
+class CommentMixin(BaseAdminView, SingleObjectMixin):
     """Base for views of one comment that the user can read."""
 
     model = Comment

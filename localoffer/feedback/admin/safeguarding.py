@@ -10,7 +10,7 @@ from django.views.generic import ListView
 from wagtail.admin import messages
 from wagtail.admin.menu import MenuItem
 
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import BaseAdminView
 from localoffer.feedback.safeguarding import READ_DISCLOSURE, acknowledge_alert
 from localoffer.models import Claim, SafeguardingAlert
 
@@ -20,7 +20,7 @@ class AlertMenuItem(MenuItem):
         return request.user.has_perm(f"localoffer.{READ_DISCLOSURE}")
 
 
-class AlertListView(AdminScreen, ListView):
+class AlertListView(BaseAdminView, ListView):
     """List the unread alerts, phrase matches first. A POST asks for confirmation, then deletes one."""
 
     model = SafeguardingAlert

@@ -22,7 +22,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import ChangeRule, Patch, PatchRow, RowState
 from localoffer.providers import editable_fields
@@ -96,7 +96,7 @@ class ReviewRow:
     amend: FieldForm | None = None
 
 
-class ChangeRequestMixin(AdminScreen, SingleObjectMixin):
+class ChangeRequestMixin(BaseAdminView, SingleObjectMixin):
     """Base for views of one submitted change request."""
 
     model = Patch

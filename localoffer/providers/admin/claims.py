@@ -20,7 +20,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState
 from localoffer.providers.actions import claims
@@ -82,7 +82,7 @@ class ClaimIndexView(generic.IndexView):
         return Claim.objects.in_queue_order()
 
 
-class ClaimMixin(AdminScreen, SingleObjectMixin):
+class ClaimMixin(BaseAdminView, SingleObjectMixin):
     """Base for views of one claim."""
 
     model = Claim

@@ -16,7 +16,7 @@ from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.models import ProviderAccess, Trust
 from localoffer.providers.actions import claims
 from localoffer.providers.actions.trust import count_consecutive_accepted, is_trusted, set_trust
@@ -33,7 +33,7 @@ class TrustForm(forms.Form):
     trust = forms.ChoiceField(label="Trust this provider", choices=Trust.choices, widget=forms.RadioSelect)
 
 
-class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
+class EndAccessView(BaseAdminView, SingleObjectMixin, FormView):
     """End a provider's access. The page also has the trust form."""
 
     model = ProviderAccess

@@ -18,7 +18,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.lib.outline import Report
 from localoffer.models import AnnualReport, Comment, ConsultedGroup, OfferReview
@@ -67,7 +67,7 @@ def get_year_rows() -> list[YearRow]:
     ]
 
 
-class BaseReportView(AdminScreen):
+class BaseReportView(BaseAdminView):
     model = AnnualReport
     header_icon = "doc-full"
     permission_required = "view"

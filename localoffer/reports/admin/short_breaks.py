@@ -10,7 +10,7 @@ from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
 from wagtail.admin import messages
 
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import ShortBreaksStatement
 from localoffer.reports.actions import create_statement_draft, validate_statement_draft
@@ -21,7 +21,7 @@ from search.lib import dates
 SETTING = "localoffer", "shortbreaksstatement"
 
 
-class BaseStatementView(AdminScreen):
+class BaseStatementView(BaseAdminView):
     model = ShortBreaksStatement
     page_title = "Short breaks statement"
     header_icon = "home"

@@ -19,7 +19,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import present_listing
@@ -82,7 +82,7 @@ CALL_ACTIONS = {
 }
 
 
-class BaseReviewView(AdminScreen):
+class BaseReviewView(BaseAdminView):
     model = ReviewRequest
     header_icon = "mail"
     permission_required = "change"

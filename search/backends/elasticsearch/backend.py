@@ -328,7 +328,7 @@ class ClusterEngine:
                 yield IndexedDocument(stored["id"], stored["source"], stored["fingerprint"])
             after = raw_hits[-1]["sort"]
 
-    def faults(self) -> list[str]:
+    def find_errors(self) -> list[str]:
         with translate_errors():
             response = self._search().extra(size=0).execute().to_dict()
         failed = response["_shards"]["failed"]

@@ -247,7 +247,7 @@ class EmbeddedEngine:
         query = " AND ".join([*(f'"{word}"' for word in whole), f'"{prefix}"*'])
         return [Title(*row) for row in self._connection().execute(_TITLES, (query, limit))]
 
-    def faults(self) -> list[str]:
+    def find_errors(self) -> list[str]:
         errors: list[str] = []
         try:
             db = self._connection()

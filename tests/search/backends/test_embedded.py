@@ -12,11 +12,11 @@ def club():
 
 def test_integrity_check_reports_missing_tokens(embedded):
     embedded.put("test", [club()])
-    assert embedded.faults() == []
+    assert embedded.find_errors() == []
 
     embedded._connection().execute("DELETE FROM text_docsize")
 
-    assert any("club" in fault for fault in embedded.faults())
+    assert any("club" in fault for fault in embedded.find_errors())
 
 
 def test_a_deleted_index_file_is_an_empty_index(embedded):
