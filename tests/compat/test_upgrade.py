@@ -17,7 +17,7 @@ from django.db import connection
 from django.test import override_settings
 
 from cms.models import SiteSettings
-from localoffer.models import CoverageRow
+from localoffer.models import CoverageRow, Term
 from search.areas import current
 from tests import databases
 from tests.crawler import crawl
@@ -32,6 +32,9 @@ RENUMBERED = ("wagtailcore_groupcollectionpermission", "wagtailcore_grouppageper
 # Migrations convert these on purpose. tests/cms/test_block_migration.py checks the result.
 CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in_menus")}
 CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty"), ("localoffer_guidepage", "body")}  # checked below
+# set_up adds the topic and glossary pages under the Local Offer page.
+CONVERTED_COLUMNS |= {("wagtailcore_page", "numchild")}
+RENAMED_TERMS = ("step_free", "bus_near")  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
 
 
@@ -70,6 +73,8 @@ def rows(table, columns):
         query += (
             f" WHERE content_type_id NOT IN (SELECT id FROM django_content_type WHERE model IN {CONVERTED_REVISIONS})"
         )
+    if table == "localoffer_term":
+        query += f" WHERE code NOT IN {RENAMED_TERMS}"
     with connection.cursor() as cursor:
         cursor.execute(query)
         return Counter(map(repr, cursor.fetchall()))
@@ -108,6 +113,14 @@ def test_every_row_is_unchanged(upgraded):
 def test_the_site_keeps_its_area_and_its_banner(upgraded, coventry):
     assert coventry() == current.area()
     assert "not Coventry City Council" in SiteSettings.objects.get().demo_banner_text
+
+
+def test_renamed_terms_keep_their_old_names_as_aliases(upgraded):
+    step_free, bus = (Term.objects.get(code=code) for code in RENAMED_TERMS)
+
+    assert (step_free.name, bus.name) == ("Step-free access", "Near a bus stop")
+    assert "Step-free way in" in step_free.aliases
+    assert "Bus stop near" in bus.aliases
 
 
 def test_eligibility_criteria_become_a_duty(upgraded):

@@ -68,7 +68,7 @@ def test_old_url_returns_410(client, monitoring, edition):
         answer = client.get(url)
         page = answer.content.decode()
         assert answer.status_code == 410
-        assert "no longer used" in page
+        assert "This page has been removed" in page
         assert "Sam Jones" not in page
         assert f"document-{edition.document_id}" not in page
 
