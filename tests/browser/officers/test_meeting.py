@@ -188,7 +188,7 @@ def approve_erasure(monitoring: Page, work_item: WorkItem) -> None:
     tab_to(monitoring.get_by_role("checkbox", name=f"workitem:{work_item.pk}"))
     monitoring.keyboard.press("Space")
     open_by_tab(monitoring.get_by_role("button", name="Approve and erase selected records"))
-    monitoring.get_by_text("Nothing waits.").wait_for()
+    monitoring.get_by_text("No requests are awaiting approval.").wait_for()
     checks.assert_accessible_after_animation(monitoring)
 
 
