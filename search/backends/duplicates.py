@@ -8,9 +8,9 @@ from functools import cache
 from hashlib import blake2b
 
 import numpy as np
+from django.apps import apps
 from numpy.typing import NDArray
 
-from search.areas.current import area
 from search.documents import SearchDocument
 from search.lib import analysis, data_files
 
@@ -105,7 +105,7 @@ def short_name(title: str, organisation: Name = frozenset()) -> Name:
     Words such as "club" are dropped only if the name is distinctive apart from its `organisation`.
     """
     title_tokens = _tokens(title) or frozenset({title})
-    short = title_tokens - TYPE_WORDS - MEETING_WORDS - _town(area().name)
+    short = title_tokens - TYPE_WORDS - MEETING_WORDS - _town(_get_area()[0])
     if not _is_identifying(short):
         return title_tokens
     remainder = short - organisation
@@ -114,6 +114,16 @@ def short_name(title: str, organisation: Name = frozenset()) -> Name:
         if _is_distinctive(remainder if _is_identifying(remainder) else short)
         else short | title_tokens & MEETING_WORDS
     )
+
+
+def _get_area() -> tuple[str, frozenset[str]]:
+    """Return the area's name and place words. The index also works without Django set up, and then has neither."""
+    if not apps.ready:
+        return "", frozenset()
+    from search.areas.current import area  # noqa: PLC0415 (it imports models)
+
+    current = area()
+    return current.name, current.place_words
 
 
 def _with_organisation(name: Name, organisation: Name) -> Iterator[str]:
@@ -134,7 +144,7 @@ def _is_identifying(name: Name) -> bool:
 
 def _is_distinctive(name: Name) -> bool:
     """Return whether the name has an uncommon word. Ages and numbers do not count."""
-    return any(word.isalpha() for word in name - _generic_tokens(area().place_words))
+    return any(word.isalpha() for word in name - _generic_tokens(_get_area()[1]))
 
 
 @cache
