@@ -173,7 +173,7 @@ def test_collapsed_content_is_expanded_in_print(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
     desktop.emulate_media(media="print")
 
-    expect(desktop.get_by_text("Can we visit first?")).to_be_visible()
+    expect(desktop.get_by_text("Can we visit first?", exact=True).last).to_be_visible()
 
 
 def test_contact_page_names_the_referring_listing(live_demonstration, phone):

@@ -126,7 +126,7 @@ def test_unavailable_actions_show_their_reason(clerk, upcoming_meeting):
 
     assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
     assert "<dt>Record as inquorate</dt><dd>A meeting cannot be marked as inquorate before it starts" in shown
-    assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held first" in shown
+    assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held before adjourning it" in shown
 
 
 @pytest.mark.slow
