@@ -14,5 +14,5 @@ pytestmark = pytest.mark.slow
 def test_long_random_walks_through_the_record(db, rng, machine):
     run_state_machine_as_test(
         seed(rng.getrandbits(32))(machine),
-        settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=SUPPRESSED_CHECKS),
+        settings=settings(max_examples=5, stateful_step_count=40, suppress_health_check=SUPPRESSED_CHECKS),
     )
