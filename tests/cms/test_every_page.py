@@ -9,6 +9,8 @@ from tests.crawler import crawl
 
 BANNER = "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and figures"
 MAX_QUERIES = 60
+# This page shows every live block, and each one reads its own data.
+MAX_QUERIES_BY_PATH = {"/start-here/": 75}
 
 
 @pytest.mark.slow
@@ -36,6 +38,6 @@ def _find_problems(response, text, queries):
     ]
     if re.search(r'<script(?![^>]* src=)(?![^>]*application/(?:ld\+)?json)|<style| style="| on[a-z]+="', text):
         problems.append("has an inline script or style")
-    if queries > MAX_QUERIES:
+    if queries > MAX_QUERIES_BY_PATH.get(response.request["PATH_INFO"], MAX_QUERIES):
         problems.append(f"makes {queries} queries")
     return problems
