@@ -74,7 +74,6 @@ from modelsearch import index  # noqa: E402
 from modelsearch.abstract_models import TextIDGenericRelation  # noqa: E402
 from modelsearch.backends import get_search_backend  # noqa: E402
 
-from cms.demo import area as demo_area  # noqa: E402
 from search import bootstrap  # noqa: E402
 from search.areas.actions import replace_area, replace_place_names  # noqa: E402
 from search.areas.place_names import read_place_names  # noqa: E402
@@ -82,6 +81,7 @@ from search.backends.embedded.backend import EmbeddedEngine  # noqa: E402
 from search.documents import SearchDocument  # noqa: E402
 from search.lib import analysis as our_words  # noqa: E402
 from search.lib.request_cache import request_cache_scope  # noqa: E402
+from search.models import CouncilArea  # noqa: E402
 from search.pipeline.parameters import read_parameters  # noqa: E402
 from search.pipeline.relaxations import relaxations  # noqa: E402
 from search.pipeline.run import execute_search  # noqa: E402
@@ -170,8 +170,8 @@ def build_embedded(listings: list[Listing]) -> Engine:
 def build_full_pipeline() -> Engine:
     """Query the index from `build_embedded()` as the results page does."""
     bootstrap.set_up()
-    replace_area(demo_area.build_area())
-    replace_place_names(read_place_names(demo_area.PLACE_NAMES))
+    replace_area(CouncilArea(codes=["E08000026"], postcode_letters=["CV"], districts=[f"CV{n}" for n in range(1, 8)]))
+    replace_place_names(read_place_names(Path(__file__).parents[1] / "cms" / "demo" / "data" / "places.csv"))
 
     def ask(query: Query) -> int:
         with request_cache_scope():
