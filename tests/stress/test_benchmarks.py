@@ -17,5 +17,5 @@ def test_the_benchmark_of_search_measures_every_peer():
     ).stdout
 
     for peer in ("raw FTS5", "raw tantivy", "modelsearch on SQLite"):
-        assert f"ours, as a family asks against {peer}" in output
+        assert f"ours, full pipeline against {peer}" in output
     assert "memory above the same worker" in output
