@@ -11,6 +11,7 @@ from cms.models.governed_pages import (
     StrategyPage,
 )
 from cms.models.home import HomePage
+from cms.models.jobs import JobRun
 from cms.models.launch import SiteLaunch
 from cms.models.settings import SiteSettings
 from cms.models.standard import StandardPage
@@ -22,6 +23,7 @@ __all__ = [
     "EditionPage",
     "FooterSettings",
     "HomePage",
+    "JobRun",
     "LocalOfferReportPage",
     "NeedsAssessmentPage",
     "SelfEvaluationPage",
