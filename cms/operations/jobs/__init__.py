@@ -1,0 +1,1 @@
+"""Background work: scheduled jobs, the task queue and the worker that runs both."""
