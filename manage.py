@@ -1,11 +1,7 @@
 #!/usr/bin/env python
-"""Django's command-line utility. Run `python manage.py help` to list the commands."""
+"""The `signpost` command, for a checkout. Run `python manage.py help` to list the commands."""
 
-import os
-import sys
-
-from django.core.management import execute_from_command_line
+from signpost.cli import main
 
 if __name__ == "__main__":
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
-    execute_from_command_line(sys.argv)
+    main()

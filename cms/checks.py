@@ -33,7 +33,7 @@ def _check_crisis_contacts() -> Iterator[str]:
     if errors:
         yield "The crisis contacts may be out of date."
         yield from errors
-        yield "Compare each number with the organisation's own website, then run: manage.py crisis_contacts --confirmed-by EMAIL"
+        yield "Compare each number with the organisation's own website, then run: signpost crisis_contacts --confirmed-by EMAIL"
 
 
 def _check_mail_sender() -> Iterator[str]:

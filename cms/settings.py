@@ -12,8 +12,9 @@ from django.conf.locale import LANG_INFO
 from django.core.exceptions import ImproperlyConfigured
 
 from signpost.inputs import limits
+from signpost.resources import public_templates_directory, site_directory
 
-BASE_DIR = Path(__file__).resolve().parent.parent
+BASE_DIR = site_directory()
 env = environ.Env()
 env.read_env(BASE_DIR / ".env")
 # Each request already has its own thread, so multithreaded matrix multiplication only adds contention. NumPy reads
@@ -129,7 +130,7 @@ _context_processors = [
 TEMPLATES = [
     {  # public pages
         "BACKEND": "django.template.backends.jinja2.Jinja2",
-        "DIRS": [BASE_DIR / "templates"],
+        "DIRS": [public_templates_directory()],
         "OPTIONS": {"environment": "cms.templating.environment.environment", "context_processors": _context_processors},
     },
     {  # the admin and accounts, which extend Wagtail's and allauth's own

@@ -1,4 +1,4 @@
-"""Database system checks, run by `manage.py check --database default` and by `migrate`."""
+"""Database system checks, run by `signpost check --database default` and by `migrate`."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -15,7 +15,7 @@ def check_triggers(databases: Iterable[str] | None = None, **kwargs: Any) -> lis
     return [
         Warning(
             f"The triggers on {table} are missing or changed, so it could be modified without a trace.",
-            hint="Run manage.py migrate to reinstall them.",
+            hint="Run signpost migrate to reinstall them.",
             id="governance.W001",
         )
         for using in databases or []

@@ -49,7 +49,7 @@ def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(
         prog="verify", description="Verify an exported decision ledger, or a single decision."
     )
-    parser.add_argument("file", nargs="?", metavar="EXPORT", help="a file from `manage.py ledger export`")
+    parser.add_argument("file", nargs="?", metavar="EXPORT", help="a file from `signpost ledger export`")
     parser.add_argument(
         "--checkpoint",
         metavar="HEAD",
@@ -745,7 +745,7 @@ class Key:
                 raise ValueError
         except (ValueError, InvalidDataError):
             raise UnreadableError(
-                f"{text} is not a key: that is NAME+HASH+KEY, as `manage.py ledger key` prints it."
+                f"{text} is not a key: that is NAME+HASH+KEY, as `signpost ledger key` prints it."
             ) from None
 
     def signed(self, checkpoint: Checkpoint) -> bool | None:

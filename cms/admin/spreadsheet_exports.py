@@ -9,7 +9,7 @@ from django.utils.encoding import is_protected_type
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
 from governance.lib.csv_export import strip_control_characters
-from signpost.csv_safety import escape_formula
+from signpost.tables.csv_safety import escape_formula
 
 _wagtail_preprocess_field_value = SpreadsheetExportMixin.preprocess_field_value
 _wagtail_get_heading = SpreadsheetExportMixin.get_heading

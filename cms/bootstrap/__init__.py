@@ -1,1 +1,1 @@
-"""Everything that `manage.py set_up` creates for an empty site."""
+"""Everything that `signpost set_up` creates for an empty site."""

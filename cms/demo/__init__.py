@@ -1,1 +1,1 @@
-"""The demo council that `manage.py demo` loads."""
+"""The demo council that `signpost demo` loads."""

@@ -87,7 +87,7 @@ def _check_triggers() -> Iterator[str]:
     for table in triggers.failing_statuses():
         yield (
             f"{table.table} is not protected against changes that bypass the audit trail: {', '.join(table.missing)} "
-            f"{'is' if len(table.missing) == 1 else 'are'} missing or changed. Run `manage.py migrate` to restore "
+            f"{'is' if len(table.missing) == 1 else 'are'} missing or changed. Run `signpost migrate` to restore "
             "the database triggers, and find out who removed them."
         )
 

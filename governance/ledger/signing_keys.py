@@ -1,6 +1,6 @@
 """The site's and partners' checkpoint signing keys (C2SP signed-note, Ed25519).
 
-`manage.py ledger key` creates the site's key. Without one, the site does not sign checkpoints.
+`signpost ledger key` creates the site's key. Without one, the site does not sign checkpoints.
 """
 
 import base64
@@ -92,7 +92,7 @@ def _parse_key(text: str) -> SigningKey:
             raise ValueError
     except (ValueError, verify.InvalidDataError):
         # Never include the input in the error: it may be most of a secret key.
-        raise ImproperlyConfigured("The checkpoint key is invalid. Create one with `manage.py ledger key`.") from None
+        raise ImproperlyConfigured("The checkpoint key is invalid. Create one with `signpost ledger key`.") from None
     return SigningKey(name, private)
 
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Sequence
 from io import StringIO
 
-from signpost.csv_safety import escape_formula
+from signpost.tables.csv_safety import escape_formula
 
 # Invisible characters that arrive with pasted text. XML 1.0 (section 2.2) forbids them.
 _CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")

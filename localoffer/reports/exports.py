@@ -8,7 +8,7 @@ from django.utils.text import slugify
 
 from localoffer.lib.outline import Report, as_rows
 from localoffer.reports.governance_port import get_boards
-from signpost.csv_safety import escape_formula
+from signpost.tables.csv_safety import escape_formula
 
 COLUMNS = ("part", "what", "column", "value")
 

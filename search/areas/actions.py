@@ -52,7 +52,7 @@ def load_postcodes(path: Path | None = None) -> int:
     area = CouncilArea.objects.first()
     if area is None:
         if path:
-            raise SearchError("the site has no area yet. Run: manage.py set_up --area CODE", code="no_area")
+            raise SearchError("the site has no area yet. Run: signpost set_up --area CODE", code="no_area")
         return 0
     version = _version(path)
     loaded = LoadedTable.objects.filter(name="postcodes").values_list("version", flat=True).first()

@@ -17,7 +17,7 @@ def validate_contacts(contacts: Iterable[CrisisContact], *, on: date) -> Iterato
     contacts = list(contacts)
     if not contacts:
         yield ErrorDetail(
-            "There are no crisis contacts. `manage.py set_up` loads the national numbers.", code="no_contacts"
+            "There are no crisis contacts. `signpost set_up` loads the national numbers.", code="no_contacts"
         )
     for contact in contacts:
         if fake := find_placeholder(f"{contact.phone}\n{contact.text}\n{contact.url}"):

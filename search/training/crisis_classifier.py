@@ -1,6 +1,6 @@
 """Train the linear crisis classifier on the model-labelled sentences, by deterministic logistic regression.
 
-After adding sentences, run this in `manage.py shell`:
+After adding sentences, run this in `signpost shell`:
 
     from search.training import crisis_classifier; crisis_classifier.main()
 """

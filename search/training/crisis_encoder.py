@@ -1,7 +1,7 @@
 """Fine-tune the last layers of all-MiniLM-L6-v2 (Apache-2.0) on model-labelled messages, to build
 `danger_reader.npz`.
 
-Run this in `manage.py shell`:
+Run this in `signpost shell`:
 
     from search.training import crisis_encoder; crisis_encoder.main("FOLDER")
 

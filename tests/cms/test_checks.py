@@ -122,7 +122,7 @@ def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):
 
     output = capsys.readouterr().out
     assert "Childline: nobody has confirmed this number yet." in output
-    assert "manage.py crisis_contacts --confirmed-by EMAIL" in output
+    assert "signpost crisis_contacts --confirmed-by EMAIL" in output
 
 
 def test_site_without_https_always_starts():

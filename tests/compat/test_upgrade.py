@@ -1,4 +1,4 @@
-"""A site stored by release 1 is intact after `manage.py set_up`, on SQLite and on PostgreSQL."""
+"""A site stored by release 1 is intact after `signpost set_up`, on SQLite and on PostgreSQL."""
 
 import io
 import os

@@ -1,4 +1,4 @@
-"""`manage.py demo`: load the demo council into a site that has been set up."""
+"""`signpost demo`: load the demo council into a site that has been set up."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""`manage.py set_up`: prepare a new site, or upgrade an existing one."""
+"""`signpost set_up`: prepare a new site, or upgrade an existing one."""
 
 from pathlib import Path
 from typing import Any

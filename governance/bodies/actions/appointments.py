@@ -244,7 +244,7 @@ def validate_not_self_appointment(*, person: Person, by: Actor) -> list[str]:
     return [
         ErrorDetail(
             "You cannot appoint yourself. Ask another clerk to do it. If there is no other clerk, the site "
-            "administrator can run “manage.py appoint”.",
+            "administrator can run “signpost appoint”.",
             code="self_appointment",
         )
     ]
@@ -454,7 +454,7 @@ def _validate_can_change(dated: Terms | Appointment | Membership, by: Actor) -> 
     if dated.body is None and isinstance(by, Person):
         return [
             ErrorDetail(
-                "Council-wide appointments are made and ended by the site administrator, using “manage.py appoint”.",
+                "Council-wide appointments are made and ended by the site administrator, using “signpost appoint”.",
                 code="council_wide_post",
             )
         ]

@@ -165,7 +165,7 @@ def _validate_account_link(person: Person, by: Person) -> list[str]:
         return [
             ErrorDetail(
                 "This person holds a council-wide post. Ask the site administrator to link their account using "
-                "“manage.py appoint”.",
+                "“signpost appoint”.",
                 code="account_for_council_wide_post",
             )
         ]

@@ -213,7 +213,7 @@ def validate_begin_edition(*, by: Person, document: Document | None = None, peri
         reasons.append(
             ErrorDetail(
                 "The index page for these documents does not exist yet. Ask the site administrator to run "
-                "“manage.py set_up”.",
+                "“signpost set_up”.",
                 code="no_index_page",
             )
         )

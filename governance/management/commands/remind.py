@@ -1,4 +1,4 @@
-"""`manage.py remind`: for a daily run. Reminds the owners of meeting actions, conditions and plan actions."""
+"""`signpost remind`: for a daily run. Reminds the owners of meeting actions, conditions and plan actions."""
 
 from typing import Any
 

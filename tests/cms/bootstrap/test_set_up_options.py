@@ -1,4 +1,4 @@
-"""The area and administrator options of `manage.py set_up`."""
+"""The area and administrator options of `signpost set_up`."""
 
 import io
 import re

@@ -27,7 +27,7 @@ def titles():
 
 
 def run(capsys, *arguments):
-    """Run `manage.py search` and return its exit code and output lines."""
+    """Run `signpost search` and return its exit code and output lines."""
     code = 0
     try:
         call_command("search", *arguments)

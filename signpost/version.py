@@ -1,0 +1,7 @@
+"""Signpost's version number. The package metadata reads it from here."""
+
+VERSION = "2.0.0"
+
+
+def get_version() -> str:
+    return VERSION
