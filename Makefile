@@ -28,8 +28,7 @@ setup: .venv/installed ## Install into .venv
 run: setup ## Install, set up, load the demo data once and serve it on PORT (8000)
 	@$(BIN)/python manage.py set_up
 	@$(BIN)/python manage.py demo
-	@$(BIN)/waitress-serve --host=127.0.0.1 --port=$(PORT) --threads=8 --no-expose-tracebacks \
-		--trusted-proxy=127.0.0.1 --trusted-proxy-headers="x-forwarded-for x-forwarded-proto" cms.wsgi:application
+	@$(BIN)/python manage.py serve --port $(PORT)
 
 dev: setup ## Serve with DEBUG and reload
 	@$(BIN)/python manage.py set_up

@@ -1,0 +1,55 @@
+"""`signpost serve`: run the production web server and the background worker."""
+
+import logging
+import os
+import sys
+from typing import Any
+
+from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
+from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.db import connections
+
+from cms.operations.server import startup
+from cms.operations.server.supervisor import Supervisor
+
+if sys.platform == "win32":
+    from cms.operations.server.waitress_server import serve
+else:
+    from cms.operations.server.gunicorn_server import serve
+
+
+class Command(BaseCommand):
+    help = "Serve the site in production, with a background worker. Run set_up first."
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--host", default="127.0.0.1", help="The address to listen on. Default: 127.0.0.1.")
+        parser.add_argument("--port", type=int, default=settings.PORT, help="Default: the PORT setting.")
+        parser.add_argument(
+            "--workers",
+            type=int,
+            default=settings.WEB_WORKERS or min(max(os.cpu_count() or 2, 2), 4),
+            metavar="N",
+            help="Web processes. Default: the WEB_WORKERS setting, or one for each core, from 2 to 4.",
+        )
+        parser.add_argument("--threads", type=int, default=4, metavar="N", help="Threads in each process. Default: 4.")
+        parser.add_argument("--no-worker", action="store_true", help="Do not start the background worker.")
+
+    def handle(
+        self, *args: Any, host: str, port: int, workers: int, threads: int, no_worker: bool, **options: Any
+    ) -> None:
+        if min(workers, threads) < 1:
+            raise CommandError("--workers and --threads must be at least 1.", returncode=2)
+        try:
+            startup.check_set_up()
+            listener = startup.listen(host, port)
+            application = startup.load_application()
+        except ImproperlyConfigured as error:
+            raise CommandError(str(error), returncode=2) from error
+        connections.close_all()  # forked processes must not share a connection
+        logging.getLogger("signpost.access").setLevel(logging.INFO)
+        self.stdout.write(
+            f"Serving {settings.SITE_URL}/ on {host}, port {listener.getsockname()[1]}. Press Ctrl+C to stop."
+        )
+        self.stdout.flush()
+        serve(application, listener, workers=workers, threads=threads, supervisor=None if no_worker else Supervisor())

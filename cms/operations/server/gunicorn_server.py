@@ -1,0 +1,80 @@
+"""Serve with gunicorn: several processes, each with several threads."""
+
+import logging
+import socket
+from typing import Any
+from wsgiref.types import WSGIApplication
+
+from gunicorn.app.base import BaseApplication
+from gunicorn.arbiter import Arbiter
+from gunicorn.glogging import Logger
+
+from cms.operations.server.supervisor import Supervisor
+
+# A Referer header repeats the URL of the previous search, which may be a long crisis message.
+MAX_HEADER_BYTES = 256 * 1024
+
+
+def serve(
+    application: WSGIApplication, listener: socket.socket, *, workers: int, threads: int, supervisor: Supervisor | None
+) -> None:
+    """Serve until SIGTERM or SIGINT, then exit the process."""
+    options = {
+        "bind": f"fd://{listener.detach()}",
+        "workers": workers,
+        "threads": threads,
+        "worker_class": "gthread",
+        "preload_app": True,
+        "limit_request_line": 0,  # a long crisis message must get urgent contacts, not an error
+        "limit_request_field_size": MAX_HEADER_BYTES,
+        "forwarded_allow_ips": "",  # ProxyHeaders handles these
+        "control_socket_disable": True,
+        "logger_class": _Logger,
+        "on_exit": lambda arbiter: supervisor and supervisor.stop(),  # only the master runs this
+    }
+    _Arbiter(_Application(application, options), supervisor).run()
+
+
+class _Application(BaseApplication):
+    def __init__(self, application: WSGIApplication, options: dict[str, Any]) -> None:
+        self.application = application
+        self.options = options
+        super().__init__()
+
+    def load_config(self) -> None:
+        for name, value in self.options.items():
+            self.cfg.set(name, value)
+
+    def load(self) -> WSGIApplication:
+        return self.application
+
+
+class _Arbiter(Arbiter):
+    """gunicorn's master process, which also supervises the background worker from its main loop."""
+
+    def __init__(self, application: _Application, supervisor: Supervisor | None) -> None:
+        self.supervisor = supervisor
+        super().__init__(application)
+
+    def manage_workers(self) -> None:
+        super().manage_workers()
+        if self.supervisor:
+            self.supervisor.ensure_running()
+
+
+class _Logger(Logger):
+    """Send gunicorn's messages to the site's log handlers, without the URLs and IP addresses that some contain."""
+
+    def setup(self, cfg: Any) -> None:
+        self.cfg = cfg
+        self.loglevel = logging.INFO
+        self.error_log.setLevel(self.loglevel)
+        self.error_log.propagate = True
+        self.error_log.addFilter(remove_request_details)
+
+
+def remove_request_details(record: logging.LogRecord) -> bool:
+    for message in ("Invalid request", "Error handling request"):
+        if str(record.msg).startswith(message):
+            record.msg, record.args = message, ()
+    return True

@@ -1,0 +1,55 @@
+"""Prepare to serve. Each step raises ImproperlyConfigured with a message that says what to do."""
+
+import errno
+import socket
+from wsgiref.types import WSGIApplication
+
+from django.conf import settings
+from django.contrib.staticfiles.storage import staticfiles_storage
+from django.core.exceptions import ImproperlyConfigured
+from django.core.servers.basehttp import get_internal_wsgi_application
+from django.db import DatabaseError, connection
+from django.db.migrations.executor import MigrationExecutor
+
+from cms.operations.server.proxy import ProxyHeaders
+
+CONNECTION_MAX_AGE_SECONDS = 600
+
+
+def check_set_up() -> None:
+    """Check that `set_up` has been run with this version, and on this machine."""
+    try:
+        executor = MigrationExecutor(connection)
+    except DatabaseError as error:
+        raise ImproperlyConfigured(f"Cannot connect to the database. Check DATABASE_URL.\n{error}") from error
+    if not executor.loader.applied_migrations:
+        raise ImproperlyConfigured(f"No site has been set up in {settings.DATA_DIR}. Run: signpost set_up")
+    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
+        raise ImproperlyConfigured("The database has pending migrations. Back it up, then run: signpost set_up")
+    manifest = getattr(staticfiles_storage, "manifest_name", None)
+    if manifest and not staticfiles_storage.exists(manifest):
+        raise ImproperlyConfigured(f"There are no static files in {settings.STATIC_ROOT}. Run: signpost set_up")
+
+
+def listen(host: str, port: int) -> socket.socket:
+    try:
+        return socket.create_server((host, port), family=socket.AF_INET6 if ":" in host else socket.AF_INET)
+    except (OSError, OverflowError) as error:
+        if getattr(error, "errno", None) == errno.EADDRINUSE:
+            message = f"Port {port} is already in use. Stop the program that is using it, or set PORT to another."
+        else:
+            message = f"Cannot listen on {host}, port {port}: {error}"
+        raise ImproperlyConfigured(message) from error
+
+
+def load_application() -> WSGIApplication:
+    """Return the site, with persistent database connections. Loading it runs the launch checks."""
+    database = connection.settings_dict  # shared by every thread's connection
+    database["CONN_HEALTH_CHECKS"] = True
+    if not database["CONN_MAX_AGE"] and not database["OPTIONS"].get("pool"):
+        database["CONN_MAX_AGE"] = CONNECTION_MAX_AGE_SECONDS
+    application = get_internal_wsgi_application()
+    try:
+        return ProxyHeaders(application, settings.TRUSTED_PROXIES)
+    except ValueError as error:
+        raise ImproperlyConfigured(f"TRUSTED_PROXIES must list IP addresses or networks: {error}") from error

@@ -1,0 +1,61 @@
+"""Keep the background worker running for as long as the web server does."""
+
+import ctypes
+import logging
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Sequence
+
+WORKER_COMMAND = (sys.executable, "-m", "signpost", "worker")
+# The least time between starts, so that a worker that cannot start does not use a whole core.
+RESTART_SECONDS = 10
+STOP_SECONDS = 30
+PR_SET_PDEATHSIG = 1
+
+logger = logging.getLogger(__name__)
+
+
+class Supervisor:
+    """A child process that is restarted when it ends. It has no thread of its own, because gunicorn's master forks."""
+
+    def __init__(self, command: Sequence[str] = WORKER_COMMAND) -> None:
+        self.command = command
+        self.process: subprocess.Popen[bytes] | None = None
+        self._next_start = 0.0
+
+    def ensure_running(self) -> None:
+        """Start the process if it is not running. Call this about once a second."""
+        # gunicorn's master reaps every child, so poll() can tell that the process ended but not its exit status.
+        if self.process and self.process.poll() is not None:
+            logger.error("The background worker stopped unexpectedly and will be restarted.")
+            self.process = None
+        if self.process is None and time.monotonic() >= self._next_start:
+            self._next_start = time.monotonic() + RESTART_SECONDS
+            try:
+                self.process = subprocess.Popen(  # noqa: S603 (our own command)
+                    self.command,
+                    stdin=subprocess.DEVNULL,
+                    start_new_session=True,  # Ctrl+C goes to the server only, which then stops the worker
+                    preexec_fn=_stop_with_parent if sys.platform == "linux" else None,
+                )
+            except OSError:
+                logger.exception("The background worker could not be started.")
+
+    def stop(self) -> None:
+        """Ask the process to finish its current job and exit. Kill it if that takes too long."""
+        if self.process is None:
+            return
+        self.process.terminate()
+        try:
+            self.process.wait(STOP_SECONDS)
+        except subprocess.TimeoutExpired:
+            self.process.kill()
+            self.process.wait()
+        self.process = None
+
+
+def _stop_with_parent() -> None:
+    """Have Linux send SIGTERM to this process if the server is killed."""
+    ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, int(signal.SIGTERM))
