@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Callable
+from functools import lru_cache
 
 from django.db import connection
 
@@ -23,15 +24,21 @@ def _check_search() -> bool:
     return True
 
 
-def _check_triggers() -> bool:
+def check_triggers() -> bool:
     """Check that the governance triggers are installed. Writes are not allowed without them."""
+    return _are_triggers_intact(triggers.installed_triggers())
+
+
+@lru_cache(maxsize=1)
+def _are_triggers_intact(installed: frozenset[tuple[str, ...]]) -> bool:
+    """The full check takes hundreds of queries on SQLite, so it is repeated only when the installed triggers change."""
     return all(table.is_intact for table in triggers.table_statuses()) and triggers.are_revisions_protected()
 
 
 CHECKS: dict[str, Callable[[], bool]] = {
     "database": _check_database,
     "search": _check_search,
-    "record": _check_triggers,
+    "record": check_triggers,
 }
 
 

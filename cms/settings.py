@@ -98,6 +98,8 @@ INSTALLED_APPS = [
 ]
 
 MIDDLEWARE = [
+    "cms.operations.server.probes.HealthProbeMiddleware",
+    "cms.operations.logs.middleware.RequestLogMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
@@ -157,6 +159,10 @@ else:
     # PostgreSQL's JIT can spend up to a minute compiling the query for an officer's exempt items, which then runs in
     # milliseconds.
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
+CACHES = {
+    "default": {"BACKEND": "cms.operations.server.cache.DefaultCache"},
+    "shared": {"BACKEND": "cms.operations.server.cache.SharedCache", "LOCATION": "signpost_cache"},  # rate limits
+}
 SEARCH_URL = env.list("SEARCH_URL", default=[])
 if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
     raise ImproperlyConfigured("Each URL in SEARCH_URL must start with http:// or https://.")
@@ -301,13 +307,18 @@ SIMPLE_HISTORY_REVERT_DISABLED = True
 
 # Logging. Never log query strings: they may contain a child's needs and postcode.
 
+OPERATOR_EMAIL = env.list("OPERATOR_EMAIL", default=[])
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
-    "handlers": {"console": {"class": "logging.StreamHandler"}},
-    "root": {"handlers": ["console"], "level": "WARNING"},
+    "formatters": {"line": {"()": "cms.operations.logs.formatting.LogFormatter"}},
+    "handlers": {
+        "console": {"class": "logging.StreamHandler", "formatter": "line"},
+        "operator": {"class": "cms.operations.logs.error_emails.OperatorEmailHandler"},
+    },
+    "root": {"handlers": ["console", "operator"], "level": "WARNING"},
     "loggers": {
-        "django": {"handlers": ["console"], "level": "WARNING", "propagate": False},
+        "django": {"handlers": ["console", "operator"], "level": "WARNING", "propagate": False},
         # It logs a traceback for every failed attempt. The search app logs an outage in one line.
         "elastic_transport": {"level": "ERROR"},
     },

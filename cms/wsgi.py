@@ -22,7 +22,7 @@ checks.check()
 def application(environ: "WSGIEnvironment", start_response: "StartResponse") -> Iterable[bytes]:
     """Serve the site, dropping the body of responses to HEAD.
 
-    Neither Django nor Waitress drops it, and a keep-alive client would read it as the next response (RFC 9110,
+    Django does not drop it, nor does every server, and a keep-alive client would read it as the next response (RFC 9110,
     9.3.2).
     """
     if settings.SEARCH_RENEWS_ITSELF:

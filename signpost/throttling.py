@@ -1,8 +1,13 @@
-"""Count requests per IP network in the cache. Each caller sets its own limit and decides what happens when it is hit."""
+"""Count requests per IP network in the cache that all processes share.
 
+Each caller sets its own limit and decides what happens when it is hit. Count outside a transaction, or a rollback
+undoes the count.
+"""
+
+from contextlib import suppress
 from ipaddress import IPv4Address, ip_address, ip_network
 
-from django.core.cache import cache
+from django.core.cache import caches
 from django.utils.crypto import salted_hmac
 
 # One household usually has a /56, so counting single IPv6 addresses would limit nothing.
@@ -26,5 +31,8 @@ def cache_key(scope: str, network: str) -> str:
 
 def increment(key: str, *, seconds: float) -> int:
     """Add one to a counter and return the total. The counter expires `seconds` after its first request."""
-    cache.add(key, 0, timeout=seconds)
-    return cache.incr(key)
+    cache = caches["shared"]
+    while not cache.add(key, 1, timeout=seconds):
+        with suppress(ValueError):  # the counter has just expired or been reset
+            return cache.incr(key)
+    return 1

@@ -6,6 +6,8 @@ DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 RUN_ON_POSTGRESQL = (
     "tests/cms/test_block_migration.py",
     # Triggers, constraints, locks, transactions and migrations.
+    "tests/cms/operations/server/test_cache.py",
+    "tests/cms/test_health.py",
     "tests/compat/",
     "tests/stress/",
     "tests/test_databases.py",

@@ -1,11 +1,11 @@
-"""Rate-limit incorrect confirmation codes by IP address, in the cache only.
+"""Rate-limit incorrect confirmation codes by IP address, in the shared cache.
 
 Only the offending address is locked out, so nobody elsewhere can block a chair by entering wrong codes.
 """
 
 from datetime import datetime, timedelta
 
-from django.core.cache import cache
+from django.core.cache import caches
 from django.utils import timezone
 
 from signpost.errors import ErrorDetail
@@ -16,7 +16,7 @@ LOCKOUT_DURATION = timedelta(minutes=15)
 
 
 def validate_not_locked_out(address: str) -> list[str]:
-    until: datetime | None = cache.get(_key("rests", address))
+    until: datetime | None = caches["shared"].get(_key("rests", address))
     if until is None or until <= timezone.now():
         return []
     return [
@@ -33,12 +33,14 @@ def record_failure(address: str) -> None:
     """Count an incorrect code, and lock the IP address out after `MAX_ATTEMPTS`."""
     key = _key("wrong", address)
     if increment(key, seconds=LOCKOUT_DURATION.total_seconds()) >= MAX_ATTEMPTS:
-        cache.set(_key("rests", address), timezone.now() + LOCKOUT_DURATION, timeout=LOCKOUT_DURATION.total_seconds())
-        cache.delete(key)
+        caches["shared"].set(
+            _key("rests", address), timezone.now() + LOCKOUT_DURATION, timeout=LOCKOUT_DURATION.total_seconds()
+        )
+        caches["shared"].delete(key)
 
 
 def reset_failures(address: str) -> None:
-    cache.delete(_key("wrong", address))
+    caches["shared"].delete(_key("wrong", address))
 
 
 def _key(name: str, address: str) -> str:

@@ -93,6 +93,13 @@ def failing_statuses(using: str = DEFAULT_DB_ALIAS) -> list[TableStatus]:
     return [status for status in _statuses(connections[using]).values() if not status.is_intact]
 
 
+def installed_triggers(using: str = DEFAULT_DB_ALIAS) -> frozenset[tuple[str, ...]]:
+    """Return the table, name and statement of each installed trigger, in one query."""
+    connection = connections[using]
+    read = _installed_on_postgresql if connection.vendor == "postgresql" else _installed_on_sqlite
+    return frozenset(read(connection))
+
+
 def _append_only_tables() -> list[str]:
     return [model._meta.db_table for model in registry.append_only_models()]
 
@@ -126,9 +133,7 @@ def _write_once_tables() -> list[str]:
 
 def _statuses(connection: BaseDatabaseWrapper) -> dict[str, TableStatus]:
     """Compare each existing table's triggers with the expected definitions."""
-    installed = (
-        _installed_on_postgresql(connection) if connection.vendor == "postgresql" else _installed_on_sqlite(connection)
-    )
+    installed = installed_triggers(connection.alias)
     statuses: dict[str, TableStatus] = {}
     for trigger in _expected_triggers(connection, _existing_tables(connection)):
         key = (trigger.table, trigger.name, trigger.statement)

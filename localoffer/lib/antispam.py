@@ -1,6 +1,6 @@
 """Spam protection for public forms, without a CAPTCHA, cookie or third party.
 
-It uses a signed token that records when the form was opened, a honeypot field, and an in-memory count for each
+It uses a signed token that records when the form was opened, a honeypot field, and a count for each
 network."""
 
 import secrets
@@ -9,7 +9,7 @@ from typing import Any
 
 from django import forms
 from django.core import signing
-from django.core.cache import cache
+from django.core.cache import caches
 from django.utils.crypto import salted_hmac
 
 from search.crisis import detection as crisis_detection
@@ -47,7 +47,8 @@ def validate_submission(seal: str, *, network: str) -> list[ErrorDetail]:
         return [ErrorDetail(TOO_OLD, code="form_expired")]
     if time.time() - opened["at"] < MIN_AGE_SECONDS:
         return [ErrorDetail(TOO_FAST, code="too_fast")]
-    return [] if cache.get(_key(network), 0) < MAX_PER_HOUR else [ErrorDetail(TOO_MANY, code="rate_limited")]
+    count = caches["shared"].get(_key(network), 0)
+    return [] if count < MAX_PER_HOUR else [ErrorDetail(TOO_MANY, code="rate_limited")]
 
 
 def record_submission(network: str) -> None:

@@ -8,7 +8,7 @@ from cms.models import HomePage, SiteSettings
 
 @pytest.fixture(autouse=True)
 def clear_cache():
-    """Stop rate limits and cached site settings from leaking between tests."""
+    """Stop cached site settings from leaking between tests."""
     cache.clear()
     yield
     cache.clear()

@@ -1,5 +1,8 @@
 import json
 
+import pytest
+from django.db import connection
+
 from cms import health
 
 
@@ -29,10 +32,29 @@ def test_failing_check_is_named_without_details(client, home, monkeypatch):
     assert "secret" not in json.dumps(response.json())
 
 
-def test_missing_triggers_fail_readiness(client, home, monkeypatch):
-    monkeypatch.setattr("governance.ledger.triggers.are_revisions_protected", lambda: False)
+def test_a_dropped_trigger_fails_readiness(client, home):
+    assert client.get("/health/ready").status_code == 200
+    with connection.cursor() as cursor:
+        if connection.vendor == "sqlite":
+            cursor.execute("DROP TRIGGER wagtailcore_revision_pinned_delete")
+        else:
+            cursor.execute("DROP TRIGGER governance_pinned_revision ON wagtailcore_revision")
 
     assert client.get("/health/ready").json()["parts"]["record"] == "not ready"
+
+
+def test_readiness_takes_few_queries(client, home, django_assert_max_num_queries):
+    client.get("/health/ready")
+
+    with django_assert_max_num_queries(4):
+        assert client.get("/health/ready").status_code == 200
+
+
+@pytest.mark.parametrize("url", ["/health/live", "/health/ready"])
+def test_an_https_site_answers_probes_over_http_for_any_host(client, home, settings, url):
+    settings.SECURE_SSL_REDIRECT = True
+
+    assert client.get(url, headers={"host": "probe.invalid:8000"}).status_code == 200
 
 
 def test_a_probe_cannot_be_posted_to(client):

@@ -42,12 +42,13 @@ class Command(BaseCommand):
             raise CommandError("--workers and --threads must be at least 1.", returncode=2)
         try:
             startup.check_set_up()
-            listener = startup.listen(host, port)
             application = startup.load_application()
+            listener = startup.listen(host, port)
         except ImproperlyConfigured as error:
             raise CommandError(str(error), returncode=2) from error
         connections.close_all()  # forked processes must not share a connection
         logging.getLogger("signpost.access").setLevel(logging.INFO)
+        logging.getLogger("django.request").setLevel(logging.ERROR)  # the access log already has each 4xx response
         self.stdout.write(
             f"Serving {settings.SITE_URL}/ on {host}, port {listener.getsockname()[1]}. Press Ctrl+C to stop."
         )

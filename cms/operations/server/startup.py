@@ -1,6 +1,7 @@
 """Prepare to serve. Each step raises ImproperlyConfigured with a message that says what to do."""
 
 import errno
+import logging
 import socket
 from wsgiref.types import WSGIApplication
 
@@ -11,9 +12,12 @@ from django.core.servers.basehttp import get_internal_wsgi_application
 from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 
+from cms import health
 from cms.operations.server.proxy import ProxyHeaders
 
 CONNECTION_MAX_AGE_SECONDS = 600
+
+logger = logging.getLogger(__name__)
 
 
 def check_set_up() -> None:
@@ -49,6 +53,8 @@ def load_application() -> WSGIApplication:
     if not database["CONN_MAX_AGE"] and not database["OPTIONS"].get("pool"):
         database["CONN_MAX_AGE"] = CONNECTION_MAX_AGE_SECONDS
     application = get_internal_wsgi_application()
+    if not health.check_triggers():  # also spares each process the first, full check
+        logger.error("Some audit trail triggers are missing or altered. Run: signpost ledger verify")
     try:
         return ProxyHeaders(application, settings.TRUSTED_PROXIES)
     except ValueError as error:

@@ -6,7 +6,7 @@ from base64 import b64encode
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP
 from django.contrib.auth import SESSION_KEY
-from django.core.cache import cache
+from django.core.cache import caches
 from django.test import Client
 from django.urls import URLResolver, get_resolver
 from django.utils.regex_helper import normalize
@@ -57,7 +57,7 @@ def urls_that_sign_in(email, password):
     client = Client(raise_request_exception=False, headers=basic)
     found = set()
     for url in dict.fromkeys(sample_urls(get_resolver())):
-        cache.clear()  # a rate limit must not hide a way in
+        caches["shared"].clear()  # a rate limit must not hide a way in
         client.cookies.clear()
         with skip_rendering():
             client.post(url, form)

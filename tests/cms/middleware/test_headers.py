@@ -5,7 +5,7 @@ import logging
 import pytest
 from django.test import RequestFactory
 
-PUBLIC = ("/", "/privacy/", "/no-such-page/", "/account/login/", "/health/live")
+PUBLIC = ("/", "/privacy/", "/no-such-page/", "/account/login/")
 
 
 def _policy(response):

@@ -1,7 +1,6 @@
 from datetime import timedelta
 
 import pytest
-from django.core.cache import cache
 from django.utils import timezone
 
 from governance.consultations.actions import consultations
@@ -31,7 +30,6 @@ def edition(initial_data):
 
 @pytest.fixture
 def consultation(initial_data):
-    cache.clear()  # the rate limit
     return initial_data["consultation"]
 
 

@@ -5,7 +5,6 @@ from datetime import timedelta
 
 import pytest
 from django.core import mail
-from django.core.cache import cache
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -93,11 +92,6 @@ def last_mail():
 
 
 CONFIRMS = {"confirms": "yes"}
-
-
-@pytest.fixture(autouse=True)
-def clear_throttle():
-    cache.clear()
 
 
 class TestByLink:

@@ -8,7 +8,6 @@ import pytest
 from bs4 import BeautifulSoup
 from django.contrib.auth.models import Group
 from django.core import mail
-from django.core.cache import cache
 from django.db import IntegrityError
 from django.test import Client
 from django.utils import timezone
@@ -37,11 +36,6 @@ COMMENTS = "/local-offer/comments/"
 SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 LISTING = "/local-offer/services/saturday-swimming/"
 COMMENT_TEXT = "The page says Saturday, but nobody was there."
-
-
-@pytest.fixture(autouse=True)
-def clear_rate_limits() -> None:
-    cache.clear()
 
 
 @pytest.fixture

@@ -1,0 +1,53 @@
+"""Keep sign-in tokens and personal data out of logs."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from urllib.parse import quote
+
+from django.http import HttpRequest
+from django.urls import Resolver404, ResolverMatch, resolve
+
+# URL parameters that give access to something. allauth calls its tokens "key".
+SECRET_PARAMETERS = ("token", "key")
+MAX_SEGMENTS = 6  # no URL with a token has more
+MAX_PATH_LENGTH = 300
+
+_REPLACEMENTS = (
+    (re.compile(r"\?[\w%.\[\]-]{1,100}=\S*"), "?<query>"),
+    (re.compile(r"[\w.+'%-]{1,64}@[\w-]+(?:\.[\w-]+)+"), "<email>"),
+    # PostgreSQL quotes the row that broke a constraint.
+    (re.compile(r"^DETAIL: .*", re.MULTILINE), "DETAIL: <removed>"),
+)
+
+
+def redact_text(text: str) -> str:
+    """Remove query strings, email addresses and quoted database rows, which exception messages may contain."""
+    for pattern, replacement in _REPLACEMENTS:
+        text = pattern.sub(replacement, text)
+    return text
+
+
+def redact_path(request: HttpRequest) -> str:
+    """Return the request's path as one line, with any token replaced by its parameter's name."""
+    path = request.path
+    for match in _find_matches(request):
+        for name in SECRET_PARAMETERS:
+            if isinstance(value := match.kwargs.get(name), str) and value:
+                path = path.replace(value, f"<{name}>")
+    return quote(path[:MAX_PATH_LENGTH], safe="/<>@:,+", errors="replace")
+
+
+def _find_matches(request: HttpRequest) -> Iterator[ResolverMatch]:
+    """Yield the request's route. If it reached no view of its own, yield the routes that its path starts with.
+
+    A link that was redirected to https, lost its last slash or gained some punctuation still holds a working token.
+    """
+    if request.resolver_match and request.resolver_match.url_name != "wagtail_serve":
+        yield request.resolver_match
+        return
+    prefix = "/"
+    for segment in [segment for segment in request.path_info.split("/") if segment][:MAX_SEGMENTS]:
+        prefix += f"{segment}/"
+        with suppress(Resolver404):
+            yield resolve(prefix)

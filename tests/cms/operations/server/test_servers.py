@@ -1,0 +1,101 @@
+"""Each server runs as a real process, with a small application and a sleeping child in place of the worker."""
+
+import signal
+import subprocess
+import sys
+import time
+from contextlib import closing, suppress
+from http.client import HTTPConnection
+
+import psutil
+import pytest
+from django.conf import settings
+
+SCRIPT = """
+import importlib, logging, socket, sys
+from cms.operations.server import supervisor
+from cms.operations.server.proxy import ProxyHeaders
+
+def application(environ, start_response):
+    if environ["PATH_INFO"] == "/broken":
+        raise RuntimeError
+    start_response("200 OK", [])
+    return [f"{environ['REMOTE_ADDR']} {environ['wsgi.url_scheme']} {len(environ['QUERY_STRING'])}".encode()]
+
+logging.basicConfig()
+supervisor.RESTART_SECONDS = 0
+listener = socket.create_server(("127.0.0.1", 0))
+print(listener.getsockname()[1], flush=True)
+importlib.import_module(f"cms.operations.server.{sys.argv[1]}_server").serve(
+    ProxyHeaders(application, ["127.0.0.1"]), listener, workers=2, threads=2,
+    supervisor=supervisor.Supervisor(["sleep", "120"]),
+)
+"""
+EITHER_SERVER = pytest.mark.parametrize("server", ["gunicorn", "waitress"], indirect=True)
+
+
+@pytest.fixture
+def server(request):
+    command = [sys.executable, "-c", SCRIPT, getattr(request, "param", "gunicorn")]
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    with psutil.Popen(command, cwd=settings.BASE_DIR, text=True, **pipes) as process:
+        process.port = int(process.stdout.readline())
+        yield process
+        with suppress(psutil.NoSuchProcess):
+            process.terminate()
+
+
+def get(server, url, headers=None):
+    with closing(HTTPConnection("127.0.0.1", server.port, timeout=30)) as connection:
+        connection.request("GET", url, headers=headers or {})
+        return connection.getresponse().read().decode()
+
+
+def wait_for(find):
+    for _ in range(600):
+        with suppress(psutil.NoSuchProcess):
+            if found := find():
+                return found
+        time.sleep(0.05)
+    pytest.fail("Timed out.")
+
+
+def wait_for_worker(server, other_than=None):
+    return wait_for(lambda: [each for each in server.children() if each.name() == "sleep" and each != other_than])[0]
+
+
+def has_ended(process):
+    return not process.is_running() or process.status() == psutil.STATUS_ZOMBIE
+
+
+@EITHER_SERVER
+def test_a_long_url_arrives_through_a_proxy_and_no_query_string_is_logged(server):
+    query = "q=" + "help+" * 10_000
+    headers = {"X-Forwarded-For": "81.2.3.4", "X-Forwarded-Proto": "https", "Referer": f"/?{query}"}
+
+    assert get(server, f"/?{query}", headers) == f"81.2.3.4 https {len(query)}"
+    assert "Internal Server Error" in get(server, "/broken?q=CV6")
+    server.terminate()
+    assert "CV6" not in server.stderr.read()
+
+
+@EITHER_SERVER
+def test_the_worker_is_restarted_and_sigterm_stops_everything(server):
+    first = wait_for_worker(server)
+    first.kill()
+    wait_for_worker(server, other_than=first)
+    children = server.children()
+
+    server.terminate()
+
+    assert server.wait(60) == 0
+    assert all(has_ended(child) for child in children)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux signals a child when its parent dies")
+def test_the_worker_stops_when_the_server_is_killed(server):
+    worker = wait_for_worker(server)
+
+    server.send_signal(signal.SIGKILL)
+
+    assert wait_for(lambda: has_ended(worker))
