@@ -171,13 +171,17 @@ SEARCH_INDEX = env("SEARCH_INDEX", default="") or re.sub(r"[^a-z0-9.]+", "-", f"
 SEARCH_API_KEY = env("SEARCH_API_KEY", default="")
 SEARCH_CA_FILE = env("SEARCH_CA_FILE", default="")
 SEARCH_RENEWS_ITSELF = env.bool("SEARCH_RENEWS_ITSELF", default=True)
+_task_backends = {
+    "immediate": "django_tasks.backends.immediate.ImmediateBackend",
+    "database": "django_tasks_db.DatabaseBackend",
+}
+_tasks = env("TASKS", default="") or "immediate"
+if _tasks not in _task_backends:
+    raise ImproperlyConfigured("TASKS must be immediate or database.")
 TASKS = {
-    "default": {
-        "BACKEND": {
-            "immediate": "django_tasks.backends.immediate.ImmediateBackend",
-            "database": "django_tasks_db.DatabaseBackend",
-        }[env("TASKS", default="immediate")]
-    }
+    # Wagtail's tasks never wait: the guards on governed documents read its reference index, and a deleted file must go.
+    "default": {"BACKEND": _task_backends["immediate"]},
+    "background": {"BACKEND": _task_backends[_tasks], "QUEUES": ["email", "webhooks", "imports"]},
 }
 
 # Ledger checkpoints: the origin name, the signing key and the co-signers' keys
@@ -185,6 +189,7 @@ TASKS = {
 CHECKPOINT_ORIGIN = env("CHECKPOINT_ORIGIN", default="") or f"{_site.netloc}/ledger"
 CHECKPOINT_KEY = env("CHECKPOINT_KEY", default="")
 CHECKPOINT_PARTNER_KEYS = env.list("CHECKPOINT_PARTNER_KEYS", default=[])
+CHECKPOINT_MAIL_TO = env.list("CHECKPOINT_MAIL_TO", default=[])
 
 # Language and time
 

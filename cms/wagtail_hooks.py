@@ -4,7 +4,7 @@ from typing import Any
 
 from django.http import HttpRequest
 from django.templatetags.static import static
-from django.urls import URLResolver, include, path, reverse
+from django.urls import URLPattern, URLResolver, include, path, reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
@@ -13,6 +13,7 @@ from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
 from cms.onboarding import checklist
+from cms.operations.status import views as status_views
 from cms.translations import admin as translation_admin
 from cms.translations import routing
 
@@ -34,6 +35,16 @@ for action in BULK_ACTIONS:
 @hooks.register("register_admin_urls")
 def onboarding_urls() -> list[URLResolver]:
     return [path("set-up/", include("cms.onboarding.urls"))]
+
+
+@hooks.register("register_admin_urls")
+def status_urls() -> list[URLPattern]:
+    return [path("status/", status_views.status, name="system-status")]
+
+
+@hooks.register("register_settings_menu_item")
+def status_menu_item() -> status_views.StatusMenuItem:
+    return status_views.StatusMenuItem(status_views.TITLE, reverse("system-status"), icon_name="info-circle", order=1500)
 
 
 @hooks.register("insert_global_admin_css")

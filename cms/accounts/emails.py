@@ -8,10 +8,12 @@ from allauth.account.forms import default_token_generator
 from allauth.account.utils import user_pk_to_url_str
 from django.conf import settings
 from django.core.mail import send_mail
+from django.core.mail.backends.base import BaseEmailBackend
 from django.db import transaction
 from django.template.loader import render_to_string
 from django.urls import reverse
 
+from signpost.background.mail import get_delivery_connection
 from cms.models import User
 
 logger = logging.getLogger(__name__)
@@ -29,9 +31,10 @@ def send_password_link(user: User) -> bool:
     The email is an invitation if the user has no password yet.
     """
     context = {"link": make_password_link(user), "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)}
+    connection = get_delivery_connection()
     if user.has_usable_password():
-        return _send(user.email, "Reset your Signpost password", "password_link", context)
-    return _send(user.email, "Set up your Signpost account", "invitation", context)
+        return _send(user.email, "Reset your Signpost password", "password_link", context, connection)
+    return _send(user.email, "Set up your Signpost account", "invitation", context, connection)
 
 
 def send_change_notice(address: str, changes: list[str], *, by: User) -> None:
@@ -40,10 +43,10 @@ def send_change_notice(address: str, changes: list[str], *, by: User) -> None:
     transaction.on_commit(partial(_send, address, "Your Signpost account has changed", "change_notice", context))
 
 
-def _send(address: str, subject: str, template: str, context: dict[str, Any]) -> bool:
+def _send(address: str, subject: str, template: str, context: dict[str, Any], connection: BaseEmailBackend | None = None) -> bool:
     body = render_to_string(f"account/email/{template}.txt", {"site_url": settings.SITE_URL, **context}, using="django")
     try:
-        send_mail(subject, body, None, [address])
+        send_mail(subject, body, None, [address], connection=connection)
     except OSError:  # includes SMTPException
         logger.warning("An account email could not be sent: %s", subject)
         return False

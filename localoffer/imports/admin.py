@@ -27,6 +27,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.forms import SourceForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
+from localoffer.imports import tasks
 from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
 from localoffer.imports.actions.plan import (
     create_plan,
@@ -98,7 +99,7 @@ class NewImportView(BaseImportView, FormView):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
-        return _redirect_to_plan(self.request, populate_plan(plan, client=client))
+        return _load_plan(self.request, plan, client)
 
 
 class BasePlanView(BaseImportView, SingleObjectMixin):
@@ -135,7 +136,7 @@ class ColumnsView(BasePlanView, FormView):
         source.columns |= form.columns()
         source.save(update_fields=["columns"])
         client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
-        return _redirect_to_plan(self.request, populate_plan(self.object, client=client))
+        return _load_plan(self.request, self.object, client)
 
 
 class PlanView(BasePlanView, TemplateView):
@@ -158,6 +159,8 @@ class PlanView(BasePlanView, TemplateView):
             show=show,
             waits=self.object.state == PlanState.WAITING,
             is_done=is_done,
+            is_in_queue=tasks.is_in_queue(self.object),
+            has_no_changes=is_done and is_empty(self.object),
             can_ask_again=is_done and rows.filter(outcome=Outcome.LEFT).exists(),
             is_left=rows.filter(outcome=Outcome.NOT_UNDONE).exists(),
             misses_much=self.object.state == PlanState.WAITING and has_many_missing(self.object),
@@ -253,8 +256,11 @@ class ApplyView(PlanActionView):
         return [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
 
     def perform_action(self) -> HttpResponse:
-        apply(plan=self.object, by=self.user)
-        messages.success(self.request, "Import applied. You can undo it from this page.")
+        if tasks.should_queue_changes(self.object):
+            tasks.enqueue_apply(plan=self.object, by=self.user)
+        else:
+            apply(plan=self.object, by=self.user)
+            messages.success(self.request, "Import applied. You can undo it from this page.")
         return redirect("imports:plan", self.object.pk)
 
 
@@ -269,8 +275,11 @@ class UndoView(PlanActionView):
         ]
 
     def perform_action(self) -> HttpResponse:
-        undo(plan=self.object, by=self.user)
-        messages.success(self.request, "Import undone. Any skipped listings are shown below.")
+        if tasks.should_queue_changes(self.object):
+            tasks.enqueue_undo(plan=self.object, by=self.user)
+        else:
+            undo(plan=self.object, by=self.user)
+            messages.success(self.request, "Import undone. Any skipped listings are shown below.")
         return redirect("imports:plan", self.object.pk)
 
 
@@ -456,7 +465,12 @@ def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
     return remap or len(find_saved_mapping(headings, plan.source.columns)) < len(headings)
 
 
-def _redirect_to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
+def _load_plan(request: HttpRequest, plan: ImportPlan, client: FeedClient) -> HttpResponse:
+    """Load the plan now or in the background, and redirect to the next step."""
+    if tasks.should_queue_loading(plan):
+        tasks.enqueue_loading(plan)
+        return redirect("imports:plan", plan.pk)
+    populate_plan(plan, client=client)
     if plan.state == PlanState.COLUMNS:
         messages.error(request, "Choose the column that contains the listing name.")
         return redirect("imports:columns" if plan.file else "imports:plan", plan.pk)

@@ -40,11 +40,11 @@ def deliver(*, now: datetime) -> DeliveryCounts:
     """Send each active webhook's due messages, oldest first."""
     counts = DeliveryCounts()
     for webhook in Webhook.objects.filter(is_on=True):
-        _deliver_to(webhook, now, counts)
+        deliver_to(webhook, now, counts)
     return counts
 
 
-def _deliver_to(webhook: Webhook, now: datetime, counts: DeliveryCounts) -> None:
+def deliver_to(webhook: Webhook, now: datetime, counts: DeliveryCounts) -> None:
     deadline = time.monotonic() + MAX_SECONDS_PER_RUN
     due = webhook.messages.filter(state=MessageState.WAITING, next_at__lte=now)
     for key in list(due.order_by("pk").values_list("pk", flat=True)[:MAX_MESSAGES_PER_RUN]):

@@ -16,6 +16,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
 
+from signpost.background.mail import get_delivery_connection
 from governance import emails, permissions
 from governance.approvals.actions import advance
 from governance.decisions.actions import base as decision_base
@@ -407,4 +408,6 @@ def _email_link(link: ConfirmationLink, code: str) -> None:
         message=render_to_string("governance/mail/confirmation_link.txt", context),
         from_email=None,
         recipient_list=[link.person.user.email] if link.person.user else [],
+        # The queue would store the code, and the clerk is told that the link was sent.
+        connection=get_delivery_connection(),
     )

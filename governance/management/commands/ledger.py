@@ -11,6 +11,7 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
 from tqdm import tqdm
 
+from signpost.background.mail import get_delivery_connection
 from governance import verify
 from governance.audit import integrity, last_check
 from governance.ledger import chain, checkpoints, signing_keys, triggers
@@ -104,6 +105,7 @@ class Command(BaseCommand):
             subject=f"Checkpoint of the decision ledger: {checkpoint.size} entries",
             body=EMAIL_BODY.format(checkpoint),
             to=[address],
+            connection=get_delivery_connection(),
         )
         message.attach(checkpoint.file.name, checkpoint.text, "text/plain")
         for name, text in checkpoints.consistency_proofs(checkpoint, to=address):

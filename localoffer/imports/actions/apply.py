@@ -35,12 +35,17 @@ class PlanStateError(ActionError):
     """The plan's state does not allow the action."""
 
 
-def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
-    """Apply the editor's choices. Raises PlanStateError unless the plan is awaiting review or partly applied."""
+def begin_apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> None:
+    """End the review. Raises PlanStateError unless the plan is awaiting review or partly applied."""
     plans = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.WAITING, PlanState.APPLYING))
     if not plans.update(state=PlanState.APPLYING, applied_by=by):
         raise PlanStateError("This import is no longer awaiting review.", code="not_awaiting_review")
     plan.refresh_from_db()
+
+
+def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
+    """Apply the editor's choices. Raises PlanStateError unless the plan is awaiting review or partly applied."""
+    begin_apply(plan=plan, by=by)
     applier = _PlanApplier(plan, by)
     while applier.next_batch():
         pass

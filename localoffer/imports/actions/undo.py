@@ -64,18 +64,23 @@ SHARED_CHILD_MODELS: tuple[tuple[type[models.Model], str], ...] = (
 )
 
 
-def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
-    """Undo a plan's rows in reverse order.
-
-    Running it again retries skipped rows, for example after a later import has been undone. Raises PlanStateError if
-    the plan was not applied or is too old.
-    """
+def begin_undo(*, plan: ImportPlan, by: AbstractBaseUser) -> None:
+    """Mark the plan as being undone. Raises PlanStateError if it was not applied or is too old."""
     if plan.forgotten_at:
         raise PlanStateError("This import is too old to undo. Its undo log has been deleted.", code="too_old")
     plans = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE))
     if not plans.update(state=PlanState.UNDOING, undone_by=by):
         raise PlanStateError("You can only undo an import that has been applied.", code="not_applied")
     plan.refresh_from_db()
+
+
+def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
+    """Undo a plan's rows in reverse order.
+
+    Running it again retries skipped rows, for example after a later import has been undone. Raises PlanStateError if
+    the plan was not applied or is too old.
+    """
+    begin_undo(plan=plan, by=by)
     update_in_batches(plan.rows.filter(outcome=Outcome.NOT_UNDONE), outcome=Outcome.DONE)
     undoer = _PlanUndoer(plan, by)
     while undoer.next_chunk():

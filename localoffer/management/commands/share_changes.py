@@ -2,19 +2,24 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
+from django.core.management.base import BaseCommand, CommandParser
 from django.utils import timezone
 
 from localoffer.webhooks.delivery import deliver
 from localoffer.webhooks.events import process_queued_changes, purge_old_events
+from localoffer.webhooks.tasks import enqueue_deliveries
 from search.lib import dates
 
 
 class Command(BaseCommand):
     help = "Record changes to listings and deliver webhook messages. Run every few minutes."
 
-    def handle(self, *args: Any, **options: Any) -> None:
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--queue", action="store_true", help="Leave the deliveries to the worker.")
+
+    def handle(self, *args: Any, queue: bool, **options: Any) -> None:
         changes = process_queued_changes()
-        counts = deliver(now=timezone.now())
+        now = timezone.now()
+        counts = f"{enqueue_deliveries(now=now)} webhooks queued" if queue else str(deliver(now=now))
         purge_old_events(today=dates.today())
         self.stdout.write(f"{changes} changes, {counts}")

@@ -18,6 +18,7 @@ from django.db.models import F, Q
 from django.template.loader import render_to_string
 from django.urls import reverse
 
+from signpost.background.mail import get_delivery_connection
 from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from localoffer.models.services import ServiceQuerySet
@@ -234,6 +235,8 @@ def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
         reply_to=[campaign.reply_to] if campaign.reply_to else None,
         # Message-ID identifies the request in a bounce. Auto-Submitted suppresses out-of-office replies.
         headers={"Message-ID": message_id(link), "Auto-Submitted": "auto-generated"},
+        # A rejected address must reach the call list, so this email is not queued.
+        connection=get_delivery_connection(),
     )
 
 

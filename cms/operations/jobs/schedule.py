@@ -1,0 +1,92 @@
+"""The jobs that the worker runs, and when."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import time
+from io import StringIO
+
+from django.conf import settings
+from django.core.management import CommandError, call_command
+
+from cms.models import SiteSettings
+from cms.operations.jobs import heartbeats, queue
+from cms.operations.jobs.timing import Daily, Every, Monthly
+from search.indexing import actions as indexing_actions
+
+NIGHTLY = "nightly"
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    """A recurring job. `run` returns a summary, or raises if the job failed.
+
+    A worker runs the jobs in one `group` in turn. Any other job has its own thread, so nothing delays it.
+    """
+
+    name: str
+    label: str
+    when: Every | Daily | Monthly
+    run: Callable[[], str]
+    group: str = ""
+
+
+class Command:
+    """A management command as a job. Its summary is the last `lines` lines of its output."""
+
+    def __init__(self, *args: str, lines: int = 1) -> None:
+        self.args, self.lines = args, lines
+
+    def __call__(self) -> str:
+        output = StringIO()
+        try:
+            call_command(*self.args, stdout=output)
+        except SystemExit as error:
+            if error.code:
+                raise CommandError(self._summarize(output) or f"Exit status {error.code}") from None
+        return self._summarize(output)
+
+    def _summarize(self, output: StringIO) -> str:
+        return "; ".join(output.getvalue().splitlines()[-self.lines :])
+
+
+def sync_search_index() -> str:
+    """Sync the index. Neither a rejected document nor another process holding the index is a failure of the job."""
+    result = indexing_actions.sync()
+    if result.waiting:
+        return "Another process was updating the index"
+    return f"{result.done} updated, {len(result.failures)} not indexed"
+
+
+def check_links() -> str:
+    if SiteSettings.objects.filter(demonstration=True).exists():
+        return "Skipped on a demonstration site"
+    return Command("check_links")()
+
+
+def prune_tasks() -> str:
+    heartbeats.delete_expired()
+    return f"{queue.delete_finished()} old tasks deleted"
+
+
+# No job is due between 01:00 and 02:00, when the clocks change.
+JOBS = (
+    Job("publish_scheduled", "Publish scheduled pages", Every(1), Command("publish_scheduled")),
+    Job("share_changes", "Update the change feed and webhooks", Every(1), Command("share_changes", "--queue")),
+    Job("search_sync", "Update the search index", Every(5), sync_search_index),
+    Job("chase_safeguarding", "Chase unread safeguarding items", Every(60), Command("chase_safeguarding")),
+    Job("bring_into_force", "Bring editions into force", Daily(time(0, 5)), Command("bring_into_force"), NIGHTLY),
+    Job("ledger_verify", "Check the ledger", Daily(time(2, 15)), Command("ledger", "verify"), NIGHTLY),
+    Job("ledger_checkpoint", "Create a checkpoint", Daily(time(2, 30)), Command("ledger", "checkpoint"), NIGHTLY),
+    Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
+    Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
+    Job("check_links", "Check links", Daily(time(3, 30)), check_links),
+    Job("look_after_listings", "Maintain listings", Daily(time(5, 0)), Command("look_after_listings", lines=20)),
+    Job("remind", "Remind action owners", Daily(time(6, 0)), Command("remind"), NIGHTLY),
+)
+
+
+def get_schedule() -> tuple[Job, ...]:
+    if not settings.CHECKPOINT_MAIL_TO:
+        return JOBS
+    command = Command("ledger", "checkpoint", *(f"--mail-to={address}" for address in settings.CHECKPOINT_MAIL_TO))
+    return (*JOBS, Job("email_checkpoint", "Email a checkpoint", Monthly(time(2, 45)), command, NIGHTLY))

@@ -1,0 +1,1 @@
+"""The admin page that shows the state of the site and its background work."""

@@ -1,0 +1,142 @@
+"""Collect the facts and warnings for the status page."""
+
+import logging
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db import connection
+from django.template.defaultfilters import pluralize
+from django.utils import dateformat, timezone
+from django_tasks import TaskResultStatus
+from django_tasks_db.models import DBTaskResult
+
+from cms.models import JobRun
+from cms.operations.jobs import heartbeats
+from cms.operations.jobs.queue import FAILED_RETENTION
+from cms.operations.jobs.schedule import Job, get_schedule
+from governance.audit import last_check
+from search.indexing.replicas import Replica, get_replicas
+from search.models import Note
+from signpost.background.tasks import is_queue_enabled
+from signpost.version import get_version
+
+# How long a job or a task may wait before it counts as late.
+MAX_WAIT = timedelta(minutes=30)
+# Backups and ledger checks are expected nightly.
+MAX_AGE = timedelta(days=2)
+
+logger = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class Status:
+    label: str
+    text: str
+    warning: str = ""
+    detail: str = ""
+
+
+def get_site_statuses() -> list[Status]:
+    return [
+        Status("Version", get_version()),
+        _describe_database(),
+        *(_describe_index(replica, is_local=not number) for number, replica in enumerate(get_replicas())),
+        _describe_workers(),
+        _describe_queue(),
+        _describe_backup(),
+        _describe_ledger_check(),
+    ]
+
+
+def get_job_statuses() -> list[Status]:
+    runs = JobRun.objects.in_bulk(field_name="name")
+    return [_describe_job(job, runs.get(job.name) or JobRun()) for job in get_schedule()]
+
+
+def _describe_database() -> Status:
+    version = ".".join(map(str, connection.get_database_version()))
+    return Status("Database", f"{connection.display_name} {version}")
+
+
+def _describe_index(replica: Replica, *, is_local: bool) -> Status:
+    label = "Search index" if is_local else "Search cluster"
+    unavailable = Status(label, "Unavailable", f"The {label.lower()} is not responding.")
+    try:
+        waiting, refreshed_on = len(replica.due(Note.objects.untried())), replica.renewed_on()
+    except Exception:  # noqa: BLE001 the page must work when search does not
+        logger.warning("The status page could not read %s.", replica.name)
+        return unavailable
+    if not replica.is_available():
+        return unavailable
+    text = f"{waiting} change{pluralize(waiting)} waiting."
+    if refreshed_on:
+        text += f" Last refreshed on {dateformat.format(datetime.fromisoformat(refreshed_on), 'j F Y')}."
+    failed = Note.objects.failed().values("source", "document_id").distinct().count() if is_local else 0
+    return Status(label, text, f"{failed} item{pluralize(failed)} could not be indexed for search." if failed else "")
+
+
+def _describe_workers() -> Status:
+    if count := len(heartbeats.get_live_workers()):
+        return Status("Worker", f"{count} running")
+    work = "scheduled jobs, emails and large imports" if is_queue_enabled() else "scheduled jobs"
+    return Status("Worker", "Not running", f"No worker is running, so {work} are waiting.")
+
+
+def _describe_queue() -> Status:
+    tasks = DBTaskResult.objects.all()
+    waiting = tasks.filter(status=TaskResultStatus.READY)
+    oldest = waiting.order_by("enqueued_at").values_list("enqueued_at", flat=True).first()
+    failed = tasks.failed().count()
+    text = f"{waiting.count()} waiting, {tasks.running().count()} running, {failed} failed."
+    warnings = []
+    if oldest:
+        text += f" The oldest has waited since {_format(oldest)}."
+        if timezone.now() - oldest > MAX_WAIT:
+            warnings.append(f"A task has been waiting since {_format(oldest)}.")
+    if failed:
+        names = ", ".join(sorted(set(tasks.failed().values_list("queue_name", flat=True))))
+        warnings.append(f"{failed} task{pluralize(failed)} failed in the last {FAILED_RETENTION.days} days ({names}).")
+    detail = "" if is_queue_enabled() else "The queue is switched off, so emails and imports are handled at once."
+    return Status("Queue", text, " ".join(warnings), detail)
+
+
+def _describe_backup() -> Status:
+    run = JobRun.objects.filter(name="backup").first() or JobRun()
+    warning = ""
+    if run.failures:
+        warning = "The last backup failed."
+    elif not run.succeeded_at:
+        warning = "No backup has been recorded."
+    elif timezone.now() - run.succeeded_at > MAX_AGE:
+        warning = f"The last backup is more than {MAX_AGE.days} days old."
+    return Status("Last backup", _format(run.succeeded_at) if run.succeeded_at else "None", warning, run.summary)
+
+
+def _describe_ledger_check() -> Status:
+    label = "Last ledger check"
+    check = last_check.load()
+    if check is None:
+        return Status(label, "None", "The ledger has not been checked yet.")
+    if not check.report.is_whole:
+        return Status(label, _format(check.at), "The last ledger check found problems.")
+    is_old = timezone.now() - check.at > MAX_AGE
+    warning = f"The last ledger check is more than {MAX_AGE.days} days old." if is_old else ""
+    return Status(label, _format(check.at), warning, f"No problems found in {check.report.entries} entries.")
+
+
+def _describe_job(job: Job, run: JobRun) -> Status:
+    now = timezone.now()
+    is_running = bool(run.locked_until and run.locked_until > now)
+    text = f"Last run {_format(run.finished_at)}." if run.finished_at else "Not run yet."
+    if is_running:
+        text += " Running now."
+    warning = ""
+    if run.failures:
+        warning = f"The job “{job.label}” failed. It will be tried again."
+    elif run.due_at and not is_running and now - run.due_at > MAX_WAIT:
+        warning = f"The job “{job.label}” is overdue. It was due on {_format(run.due_at)}."
+    return Status(job.label, f"{job.when}. {text}", warning, run.summary)
+
+
+def _format(moment: datetime) -> str:
+    return dateformat.format(timezone.localtime(moment), r"j F Y \a\t H:i")

@@ -1,0 +1,1 @@
+"""Queue work for the background worker."""
