@@ -248,8 +248,10 @@ MFA_TOTP_ISSUER = "Signpost"
 # Mail
 
 _email = env.email_url("EMAIL_URL", default="consolemail://")
-EMAIL_BACKEND = _email.pop("EMAIL_BACKEND")
+EMAIL_DELIVERY_BACKEND = _email.pop("EMAIL_BACKEND")
 globals().update(_email)
+EMAIL_BACKEND = "signpost.background.mail.QueuedEmailBackend" if _tasks == "database" else EMAIL_DELIVERY_BACKEND
+EMAIL_TIMEOUT = 30  # seconds; a stalled mail server would otherwise stop all email
 MAIL_FROM = env("MAIL_FROM", default="")
 DEFAULT_FROM_EMAIL = SERVER_EMAIL = MAIL_FROM or "signpost@localhost"
 

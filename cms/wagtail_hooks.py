@@ -44,7 +44,9 @@ def status_urls() -> list[URLPattern]:
 
 @hooks.register("register_settings_menu_item")
 def status_menu_item() -> status_views.StatusMenuItem:
-    return status_views.StatusMenuItem(status_views.TITLE, reverse("system-status"), icon_name="info-circle", order=1500)
+    return status_views.StatusMenuItem(
+        status_views.TITLE, reverse("system-status"), icon_name="info-circle", order=1500
+    )
 
 
 @hooks.register("insert_global_admin_css")

@@ -165,6 +165,14 @@ def fresh_copy(template: str, django_db_blocker: pytest.FixtureRequest) -> Itera
 
 
 @pytest.fixture
+def queued(settings) -> None:
+    """Queue tasks and email in the database, as `serve` does. Run them with `tests.background.run_tasks`."""
+    background = settings.TASKS["background"] | {"BACKEND": "django_tasks_db.DatabaseBackend"}
+    settings.TASKS = settings.TASKS | {"background": background}
+    settings.EMAIL_BACKEND = "signpost.background.mail.QueuedEmailBackend"
+
+
+@pytest.fixture
 def committed(
     django_db_setup: None, empty_site_template: str, django_db_blocker: pytest.FixtureRequest
 ) -> Iterator[None]:

@@ -13,8 +13,8 @@ from django.db import transaction
 from django.template.loader import render_to_string
 from django.urls import reverse
 
-from signpost.background.mail import get_delivery_connection
 from cms.models import User
+from signpost.background.mail import get_delivery_connection
 
 logger = logging.getLogger(__name__)
 
@@ -43,7 +43,9 @@ def send_change_notice(address: str, changes: list[str], *, by: User) -> None:
     transaction.on_commit(partial(_send, address, "Your Signpost account has changed", "change_notice", context))
 
 
-def _send(address: str, subject: str, template: str, context: dict[str, Any], connection: BaseEmailBackend | None = None) -> bool:
+def _send(
+    address: str, subject: str, template: str, context: dict[str, Any], connection: BaseEmailBackend | None = None
+) -> bool:
     body = render_to_string(f"account/email/{template}.txt", {"site_url": settings.SITE_URL, **context}, using="django")
     try:
         send_mail(subject, body, None, [address], connection=connection)

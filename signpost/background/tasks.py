@@ -4,6 +4,7 @@ from typing import Any
 
 from django_tasks import TaskResultStatus, task_backends
 from django_tasks.base import Task
+from django_tasks_db.models import DBTaskResult
 
 BACKEND = "background"
 EMAIL_QUEUE, WEBHOOK_QUEUE, IMPORT_QUEUE = "email", "webhooks", "imports"
@@ -20,9 +21,6 @@ def is_queue_enabled() -> bool:
 
 def is_pending(task: Task[..., Any], **kwargs: Any) -> bool:
     """Return whether the task is waiting or running with these keyword arguments."""
-    # Django imports the email backend, and so this module, before the models are ready.
-    from django_tasks_db.models import DBTaskResult
-
     return DBTaskResult.objects.filter(
         task_path=task.module_path,
         status__in=(TaskResultStatus.READY, TaskResultStatus.RUNNING),

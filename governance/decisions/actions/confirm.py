@@ -16,7 +16,6 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
 
-from signpost.background.mail import get_delivery_connection
 from governance import emails, permissions
 from governance.approvals.actions import advance
 from governance.decisions.actions import base as decision_base
@@ -48,6 +47,7 @@ from governance.rules import (
 )
 from governance.rules.resolutions import validate_kind_quorum, validate_postponement, validate_rescission_outcome
 from governance.signals import record_changed
+from signpost.background.mail import get_delivery_connection
 from signpost.errors import ErrorDetail, error_codes
 
 LINK_LIFETIME = timedelta(days=7)

@@ -11,10 +11,10 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
 from tqdm import tqdm
 
-from signpost.background.mail import get_delivery_connection
 from governance import verify
 from governance.audit import integrity, last_check
 from governance.ledger import chain, checkpoints, signing_keys, triggers
+from signpost.background.mail import get_delivery_connection
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 

@@ -18,12 +18,12 @@ from django.db.models import F, Q
 from django.template.loader import render_to_string
 from django.urls import reverse
 
-from signpost.background.mail import get_delivery_connection
 from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from localoffer.models.services import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import school_breaks
+from signpost.background.mail import get_delivery_connection
 from signpost.transactions import batch_transaction
 
 SATURDAY = 5

@@ -1,0 +1,70 @@
+"""The admin status page."""
+
+from datetime import timedelta
+from io import StringIO
+
+import pytest
+from bs4 import BeautifulSoup
+from django.core import mail
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
+
+from cms.models import JobRun
+from cms.operations.jobs import heartbeats
+from cms.operations.jobs.runs import record_run
+from cms.operations.status import report
+from signpost.version import get_version
+from tests.localoffer.admin.test_listings import signed_in
+
+pytestmark = pytest.mark.usefixtures("db", "queued")
+
+
+@pytest.fixture
+def healthy(db, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    heartbeats.renew("test")
+    call_command("ledger", "verify", stdout=StringIO())
+    with record_run("backup"):
+        pass
+
+
+def get_warned() -> set[str]:
+    return {item.label for item in (*report.get_site_statuses(), *report.get_job_statuses()) if item.warning}
+
+
+def test_only_administrators_can_open_the_page(healthy):
+    url = reverse("system-status")
+    response = signed_in("Administrator").get(url)
+    text = BeautifulSoup(response.content, "html.parser").get_text()
+    assert get_version() in text
+    assert "Tell whoever runs the server" not in text
+    assert f'"{url}"' in response.content.decode()
+
+    response = signed_in("Editor").get(url, follow=True)
+    assert response.redirect_chain
+    assert f'"{url}"' not in response.content.decode()
+
+
+def test_a_new_site_is_warned_about_what_has_never_run(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    assert get_warned() == {"Worker", "Last backup", "Last ledger check"}
+
+
+def test_late_work_is_warned_about(healthy, monkeypatch):
+    mail.send_mail("Hello", "", None, ["a@example.org"])
+    JobRun.objects.create(name="check_links", due_at=timezone.now())
+    assert get_warned() == set()
+    later = timezone.now() + timedelta(days=3)
+    monkeypatch.setattr(timezone, "now", lambda: later)
+    assert get_warned() == {"Worker", "Queue", "Last backup", "Last ledger check", "Check links"}
+
+
+def test_failed_work_is_warned_about(healthy):
+    mail.send_mail("Hello", "", None, ["a@example.org"])
+    DBTaskResult.objects.update(status="FAILED")
+    for name in ("backup", "check_links"):
+        with pytest.raises(OSError, match="full"), record_run(name):
+            raise OSError("The disk is full")
+    assert get_warned() == {"Queue", "Last backup", "Check links"}
