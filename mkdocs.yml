@@ -31,6 +31,7 @@ nav:
   - Operations:
       - operations/setup.md
       - operations/running.md
+      - operations/backup.md
   - Reference:
       - reference/settings.md
       - reference/commands.md

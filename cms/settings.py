@@ -191,6 +191,13 @@ CHECKPOINT_KEY = env("CHECKPOINT_KEY", default="")
 CHECKPOINT_PARTNER_KEYS = env.list("CHECKPOINT_PARTNER_KEYS", default=[])
 CHECKPOINT_MAIL_TO = env.list("CHECKPOINT_MAIL_TO", default=[])
 
+# Nightly backups
+
+BACKUP_DIR = env("BACKUP_DIR", default="")
+BACKUP_KEEP = env.int("BACKUP_KEEP", default=14)
+if BACKUP_KEEP < 1:
+    raise ImproperlyConfigured("BACKUP_KEEP must be at least 1.")
+
 # Language and time
 
 LANGUAGE_CODE = "en-gb"

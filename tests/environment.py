@@ -28,6 +28,7 @@ os.environ.update(
     CHECKPOINT_ORIGIN="",
     CHECKPOINT_KEY="",
     CHECKPOINT_PARTNER_KEYS="",
+    BACKUP_DIR="",
     CHECKPOINT_MAIL_TO="",
     DJANGO_ALLOW_ASYNC_UNSAFE="1",  # Playwright runs its event loop in the test's thread
 )

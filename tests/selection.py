@@ -9,6 +9,7 @@ RUN_ON_POSTGRESQL = (
     "tests/cms/operations/server/test_cache.py",
     "tests/cms/test_health.py",
     "tests/compat/",
+    "tests/cms/operations/backup/",
     "tests/stress/",
     "tests/test_databases.py",
     "tests/governance/bodies/",

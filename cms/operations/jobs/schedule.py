@@ -9,6 +9,8 @@ from django.conf import settings
 from django.core.management import CommandError, call_command
 
 from cms.models import SiteSettings
+from cms.operations.backup.create import JOB_NAME
+from cms.operations.backup.nightly import back_up_and_prune
 from cms.operations.jobs import heartbeats, queue
 from cms.operations.jobs.timing import Daily, Every, Monthly
 from search.indexing import actions as indexing_actions
@@ -86,7 +88,11 @@ JOBS = (
 
 
 def get_schedule() -> tuple[Job, ...]:
-    if not settings.CHECKPOINT_MAIL_TO:
-        return JOBS
-    command = Command("ledger", "checkpoint", *(f"--mail-to={address}" for address in settings.CHECKPOINT_MAIL_TO))
-    return (*JOBS, Job("email_checkpoint", "Email a checkpoint", Monthly(time(2, 45)), command, NIGHTLY))
+    jobs = list(JOBS)
+    if settings.BACKUP_DIR:
+        jobs.append(Job(JOB_NAME, "Back up the site", Daily(time(4, 0)), back_up_and_prune, NIGHTLY))
+    if settings.CHECKPOINT_MAIL_TO:
+        recipients = (f"--mail-to={address}" for address in settings.CHECKPOINT_MAIL_TO)
+        command = Command("ledger", "checkpoint", *recipients)
+        jobs.append(Job("email_checkpoint", "Email a checkpoint", Monthly(time(2, 45)), command, NIGHTLY))
+    return tuple(jobs)

@@ -1,0 +1,35 @@
+"""`signpost restore`: restore a backup into an empty site."""
+
+import sqlite3
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.db import DatabaseError
+from django.utils import timezone
+from tqdm import tqdm
+
+from cms.operations.backup.exceptions import BackupError
+from cms.operations.backup.restore import restore
+
+
+class Command(BaseCommand):
+    help = "Restore a backup into a new DATA_DIR and an empty database. A SQLite backup can go into PostgreSQL."
+    requires_system_checks: list[str] = []
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("file", type=Path, help="An archive made by `signpost backup`.")
+
+    def handle(self, *args: Any, file: Path, **options: Any) -> None:
+        try:
+            with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
+                result = restore(file, lambda step: bar.set_description_str(f"Restoring: {step}"))
+        except (BackupError, DatabaseError, sqlite3.Error, OSError) as error:
+            raise CommandError(f"Nothing was restored. {error}", returncode=2) from error
+        made = timezone.localtime(result.manifest.created_at)
+        self.stdout.write(f"Restored the backup of {made.day} {made:%B %Y at %H:%M}.")
+        for message in (*result.warnings, *result.ledger.problems):
+            self.stderr.write(message)
+        if not result.ledger.is_whole:
+            raise CommandError("The site was restored, but its ledger failed the integrity check.", returncode=1)
+        self.stdout.write(f"The ledger's {result.ledger.entries:,} entries are verified. Head {result.ledger.head}")

@@ -1,0 +1,1 @@
+"""Back up a running site to one archive, and restore it into an empty site."""

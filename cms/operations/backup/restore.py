@@ -1,0 +1,147 @@
+"""Restore a backup into an empty site."""
+
+import os
+import shutil
+import tempfile
+import zipfile
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from django.conf import settings
+from django.contrib.contenttypes.models import ContentType
+from django.core.management import call_command
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
+
+import search.indexing.actions
+from cms.bootstrap import static_files
+from cms.bootstrap.site import create_initial_data
+from cms.operations.backup import archive, databases, pending_work, site_files
+from cms.operations.backup.exceptions import BackupError
+from governance.audit import integrity, last_check
+from search.backends.embedded.checks import get_sqlite_problem
+from signpost.durable_files import write_durably
+
+Report = Callable[[str], None]
+
+
+@dataclass(frozen=True, slots=True)
+class RestoreResult:
+    manifest: archive.Manifest
+    ledger: integrity.Report
+    warnings: list[str]
+
+
+def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
+    """Restore the archive, calling `report` with the name of each step. On any error the site is left empty.
+
+    A failed integrity check is returned, not raised: the backup may be the only copy of the evidence.
+    """
+    _validate_site()
+    report("checking the archive")
+    manifest = archive.verify(path)
+    _validate_compatibility(manifest)
+    with _remove_files_on_failure(), databases.empty_on_failure():
+        with zipfile.ZipFile(path) as zip_file:
+            report("files")
+            warnings = _restore_files(zip_file, manifest)
+            report("database")
+            _restore_database(zip_file, manifest)
+        warnings += pending_work.reset(manifest.created_at)
+        report("static files")
+        static_files.collect()
+        create_initial_data(report)
+        report("search index")
+        warnings += _rebuild_indexes(manifest)
+        report("checking the ledger")
+        return RestoreResult(manifest, last_check.save(integrity.verify()).report, warnings)
+
+
+def _validate_site() -> None:
+    if problem := get_sqlite_problem():
+        raise BackupError(problem, code="sqlite_unsuitable")
+    advice = "Restore needs a new DATA_DIR and an empty database. Do not run `signpost set_up` first."
+    if connection.introspection.table_names(include_views=True):
+        raise BackupError(f"The database already has tables. {advice}", code="not_empty")
+    # Loading the settings has already generated a secret key.
+    if existing := site_files.list_files(site_files.BACKED_UP) - {site_files.SECRET_KEY}:
+        raise BackupError(f"{settings.DATA_DIR} already holds {min(existing)}. {advice}", code="not_empty")
+
+
+def _validate_compatibility(manifest: archive.Manifest) -> None:
+    if manifest.database == "postgresql" and connection.vendor != "postgresql":
+        raise BackupError(
+            "A PostgreSQL backup cannot be restored into SQLite. Set DATABASE_URL to an empty PostgreSQL database.",
+            code="needs_postgresql",
+        )
+    on_disk = MigrationLoader(None).disk_migrations
+    known = {*on_disk, *(replaced for migration in on_disk.values() for replaced in migration.replaces)}
+    if unknown := set(manifest.migrations) - known:
+        raise BackupError(
+            f"The backup is from a newer release, which has the migration {'.'.join(min(unknown))}. "
+            f"Restore it with Signpost {manifest.version} or later.",
+            code="newer_release",
+        )
+
+
+def _restore_files(zip_file: zipfile.ZipFile, manifest: archive.Manifest) -> list[str]:
+    """Write the files and keys. Return a warning for each key that the environment overrides."""
+    site_files.get_path(site_files.SECRET_KEY).unlink(missing_ok=True)
+    for name in manifest.data_files:
+        archive.extract(zip_file, archive.DATA + name, site_files.get_path(name), site_files.get_mode(name))
+    if not os.environ.get("SECRET_KEY"):
+        # The remaining steps derive public IDs from the key, as the server will.
+        settings.SECRET_KEY = site_files.get_path(site_files.SECRET_KEY).read_text()
+    return [
+        f"{name.upper()} is set to a different key from the backup's. Unset it to use the restored key."
+        for name, key in site_files.read_keys().items()
+        if name in manifest.data_files and site_files.get_path(name).read_text().strip() != key.strip()
+    ]
+
+
+def _restore_database(zip_file: zipfile.ZipFile, manifest: archive.Manifest) -> None:
+    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=".restore-") as folder:
+        snapshot = Path(folder) / archive.DATABASE
+        archive.extract(zip_file, archive.DATABASE, snapshot)
+        databases.load(snapshot, manifest)
+    ContentType.objects.clear_cache()
+    call_command("migrate", verbosity=0, interactive=False)
+
+
+def _rebuild_indexes(manifest: archive.Manifest) -> list[str]:
+    if manifest.database != connection.vendor:
+        call_command("wagtail_update_index", verbosity=0)  # the admin's search
+    result = search.indexing.actions.rebuild()
+    if result.failures or result.waiting:
+        return ["The search index is incomplete. Run `signpost search rebuild` to see why."]
+    return []
+
+
+@contextmanager
+def _remove_files_on_failure() -> Iterator[None]:
+    """Put DATA_DIR and the secret key back as they were if the block fails."""
+    before = set(_list_removable())
+    key_file, key_in_use = site_files.get_path(site_files.SECRET_KEY), settings.SECRET_KEY
+    stored_key = key_file.read_bytes() if key_file.exists() else None
+    try:
+        yield
+    except BaseException:
+        for path in sorted(set(_list_removable()) - before, reverse=True):
+            if path.is_dir():
+                shutil.rmtree(path)
+            else:
+                path.unlink()
+        if stored_key is not None:
+            write_durably(key_file, stored_key, mode=0o600)
+        settings.SECRET_KEY = key_in_use
+        raise
+
+
+def _list_removable() -> Iterator[Path]:
+    """Yield DATA_DIR's entries, and the contents of folders such as `media`, which may be mount points."""
+    yield from Path(settings.DATA_DIR).iterdir()
+    for name in site_files.BACKED_UP:
+        if (folder := site_files.get_path(name)).is_dir():
+            yield from folder.rglob("*")

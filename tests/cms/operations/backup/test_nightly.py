@@ -1,0 +1,20 @@
+from cms.operations.backup import archive
+from cms.operations.jobs.schedule import get_schedule
+
+
+def find_jobs():
+    return [job for job in get_schedule() if job.name == "backup"]
+
+
+def test_nightly_backup_keeps_the_newest_and_other_files(committed, settings, tmp_path):
+    assert find_jobs() == []
+    settings.BACKUP_DIR, settings.BACKUP_KEEP = str(tmp_path), 2
+    oldest, *others = ["nightly-2020-01-01T040000Z.zip", "nightly-2020-01-02T040000Z.zip", "before-upgrade.zip"]
+    for name in (oldest, *others):
+        (tmp_path / name).touch()
+
+    find_jobs()[0].run()
+
+    (new,) = (path for path in tmp_path.iterdir() if path.name not in others)
+    assert archive.verify(new).migrations
+    assert all((tmp_path / name).exists() for name in others)

@@ -1,0 +1,131 @@
+import pytest
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.db import connection
+
+from cms.models import JobRun
+from cms.operations.backup import restore, site_files
+from governance.ledger import chain, checkpoints, signing_keys
+from search.indexing import actions as indexing
+from tests.cms.operations.backup.sites import assert_empty, empty_site, get_error_code, run, write_archive
+
+# Restore rebuilds or resets these, and grants each role its permissions again.
+CHANGED = ("cms_jobrun", "search_note", "signpost_cache", "wagtailsearch_", "wagtailcore_group")
+
+
+def read_rows():
+    with connection.cursor() as cursor:
+        return {
+            table: sorted(map(repr, cursor.execute(f'SELECT * FROM "{table}"').fetchall()))
+            for table in connection.introspection.table_names()
+            if not table.startswith(CHANGED)
+        }
+
+
+def read_files():
+    names = site_files.list_files([*site_files.CONTENT, "checkpoints", "checkpoint_key"])
+    return {name: site_files.get_path(name).read_bytes() for name in names - {"checkpoints/last-check.json"}}
+
+
+@pytest.mark.slow
+def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
+    signing_keys.get_or_create_key()
+    checkpoints.issue()
+    rows, files, key, head = read_rows(), read_files(), settings.SECRET_KEY, chain.head().hash
+    assert {"media", "pinned", "checkpoints", "checkpoint_key"} <= {name.partition("/")[0] for name in files}
+    run("backup", tmp_path / "site.zip")
+
+    with empty_site(tmp_path / "new") as folder:
+        assert head in run("restore", tmp_path / "site.zip")
+
+        assert read_rows() == rows
+        assert read_files() == files
+        assert (folder / "secret_key").read_text() == settings.SECRET_KEY == key
+        assert indexing.check() == []
+        assert JobRun.objects.get(name="backup").succeeded_at
+        assert client.get("/").status_code == 200
+
+
+@pytest.fixture
+def backup(committed, tmp_path, monkeypatch):
+    """A backup of a site with no content. Restoring it skips the slow steps that the demo's restore covers."""
+    monkeypatch.setattr(restore, "call_command", lambda *arguments, **options: None)
+    monkeypatch.setattr(restore, "create_initial_data", lambda report: None)
+    monkeypatch.setattr(restore.static_files, "collect", lambda: None)
+    checkpoints.folder().mkdir(exist_ok=True)
+    (checkpoints.folder() / "7.txt").write_text("damaged")
+    run("backup", tmp_path / "site.zip")
+    return tmp_path / "site.zip"
+
+
+def test_late_failure_leaves_a_site_that_can_be_restored_into(backup, tmp_path, monkeypatch):
+    def fill_the_disk():
+        raise OSError("No space left on device")
+
+    with empty_site(tmp_path / "new") as folder:
+        with monkeypatch.context() as patch:
+            patch.setattr(restore.integrity, "verify", fill_the_disk)
+            assert get_error_code("restore", backup) == "OSError"
+        assert_empty(folder)
+        assert settings.SECRET_KEY == "generated"
+
+        monkeypatch.setenv("SECRET_KEY", "generated")
+        assert [warning.split()[0] for warning in restore.restore(backup).warnings] == ["SECRET_KEY"]
+
+
+def test_site_that_fails_the_integrity_check_is_restored_with_status_1(backup, tmp_path):
+    with empty_site(tmp_path / "new") as folder:
+        with pytest.raises(CommandError) as raised:
+            run("restore", backup)
+
+        assert raised.value.returncode == 1
+        assert (folder / "checkpoints/7.txt").exists()
+        assert JobRun.objects.exists()
+
+
+def test_bad_archives_are_refused_before_anything_is_written(new_site, tmp_path, monkeypatch):
+    monkeypatch.setattr(restore.archive, "extract", lambda *arguments: pytest.fail("A file was written."))
+    unsafe = ["data/../outside", "data/media/../../outside", str(tmp_path / "outside"), "data/.env", "data/media/..\\a"]
+    cases = [
+        ({"after_hashing": {"data/media/a.txt": b"changed"}}, "damaged"),
+        ({"after_hashing": {"data/media/a.txt": None}}, "damaged"),
+        ({"after_hashing": {"data/media/extra.txt": b"extra"}}, "damaged"),
+        ({"after_hashing": {"manifest.json": None}}, "damaged"),
+        ({"after_hashing": {"manifest.json": b"[]"}}, "damaged"),
+        ({"format": 2}, "newer_release"),
+        ({"migrations": [["cms", "9999_later"]]}, "newer_release"),
+        *(({"members": {name: b"x"}}, "unsafe_name") for name in unsafe),
+    ]
+    for arguments, code in cases:
+        assert get_error_code("restore", write_archive(tmp_path / "site.zip", **arguments)) == code, arguments
+    whole = write_archive(tmp_path / "site.zip").read_bytes()
+    for data in (b"", whole[: len(whole) // 2], whole[:-1], whole.replace(b"not a", b"NOT A")):
+        (tmp_path / "site.zip").write_bytes(data)
+        assert get_error_code("restore", tmp_path / "site.zip") == "damaged"
+    assert get_error_code("restore", tmp_path / "missing.zip") == "FileNotFoundError"
+    assert_empty(new_site)
+
+
+def test_unreadable_database_leaves_the_site_empty(new_site, tmp_path):
+    assert get_error_code("restore", write_archive(tmp_path / "site.zip")) in ("DatabaseError", "client_failed")
+    assert_empty(new_site)
+
+
+def test_database_with_a_table_is_refused_and_left_alone(new_site, tmp_path):
+    with connection.cursor() as cursor:
+        cursor.execute("CREATE TABLE other (id integer)")
+
+    assert get_error_code("restore", write_archive(tmp_path / "site.zip")) == "not_empty"
+    assert connection.introspection.table_names() == ["other"]
+
+
+def test_data_directory_with_a_file_is_refused_and_left_alone(new_site, tmp_path):
+    (new_site / "checkpoint_key").write_text("in use")
+
+    assert get_error_code("restore", write_archive(tmp_path / "site.zip")) == "not_empty"
+    assert (new_site / "checkpoint_key").read_text() == "in use"
+
+
+@pytest.mark.only_on("sqlite")
+def test_postgresql_backup_is_refused_on_sqlite(new_site, tmp_path):
+    assert get_error_code("restore", write_archive(tmp_path / "site.zip", database="postgresql")) == "needs_postgresql"
