@@ -49,8 +49,9 @@ class Command(BaseCommand):
         connections.close_all()  # forked processes must not share a connection
         logging.getLogger("signpost.access").setLevel(logging.INFO)
         logging.getLogger("django.request").setLevel(logging.ERROR)  # the access log already has each 4xx response
-        self.stdout.write(
-            f"Serving {settings.SITE_URL}/ on {host}, port {listener.getsockname()[1]}. Press Ctrl+C to stop."
-        )
+        url = f"http://{f'[{host}]' if ':' in host else host}:{listener.getsockname()[1]}"
+        self.stdout.write(f"Serving the site at {url}/. Press Ctrl+C to stop.")
+        if url != settings.SITE_URL:
+            self.stdout.write(f"Its public URL (SITE_URL) is {settings.SITE_URL}/.")
         self.stdout.flush()
         serve(application, listener, workers=workers, threads=threads, supervisor=None if no_worker else Supervisor())

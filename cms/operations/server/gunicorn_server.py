@@ -1,5 +1,6 @@
 """Serve with gunicorn: several processes, each with several threads."""
 
+import gc
 import logging
 import socket
 from typing import Any
@@ -32,6 +33,7 @@ def serve(
         "logger_class": _Logger,
         "on_exit": lambda arbiter: supervisor and supervisor.stop(),  # only the master runs this
     }
+    gc.freeze()  # otherwise garbage collection makes each process copy the memory that it shares with the master
     _Arbiter(_Application(application, options), supervisor).run()
 
 
@@ -60,6 +62,11 @@ class _Arbiter(Arbiter):
         super().manage_workers()
         if self.supervisor:
             self.supervisor.ensure_running()
+
+    def stop(self, graceful: bool = True) -> None:
+        if self.supervisor:
+            self.supervisor.ask_to_stop()  # now, so that it finishes while the web processes do
+        super().stop(graceful)
 
 
 class _Logger(Logger):

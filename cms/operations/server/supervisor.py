@@ -24,6 +24,7 @@ class Supervisor:
         self.command = command
         self.process: subprocess.Popen[bytes] | None = None
         self._next_start = 0.0
+        self._deadline: float | None = None
 
     def ensure_running(self) -> None:
         """Start the process if it is not running. Call this about once a second."""
@@ -43,13 +44,20 @@ class Supervisor:
             except OSError:
                 logger.exception("The background worker could not be started.")
 
+    def ask_to_stop(self) -> float:
+        """Ask the process, once, to finish its current job and exit. Return the seconds that it has left."""
+        if self._deadline is None:
+            self._deadline = time.monotonic() + STOP_SECONDS
+            if self.process:
+                self.process.terminate()
+        return max(self._deadline - time.monotonic(), 0)
+
     def stop(self) -> None:
-        """Ask the process to finish its current job and exit. Kill it if that takes too long."""
+        """Wait for the process to stop, and kill it if that takes too long."""
         if self.process is None:
             return
-        self.process.terminate()
         try:
-            self.process.wait(STOP_SECONDS)
+            self.process.wait(self.ask_to_stop())
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait()
