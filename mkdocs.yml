@@ -30,6 +30,7 @@ nav:
       - guides/information-governance.md
   - Operations:
       - operations/setup.md
+      - operations/sign-in.md
       - operations/running.md
       - operations/backup.md
   - Reference:

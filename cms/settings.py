@@ -12,6 +12,7 @@ from django.conf.locale import LANG_INFO
 from django.core.exceptions import ImproperlyConfigured
 
 from signpost.inputs import limits
+from signpost.inputs.oidc import validate_provider
 from signpost.resources import public_templates_directory, site_directory
 
 BASE_DIR = site_directory()
@@ -107,6 +108,7 @@ MIDDLEWARE = [
     "signpost.inputs.uploads.RequestSizeMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
+    "cms.accounts.sign_in.middleware.SecondFactorMiddleware",
     "governance.middleware.PublicReadingMiddleware",
     "governance.middleware.OfficerReadingMiddleware",
     "governance.middleware.PreservePostMiddleware",
@@ -251,13 +253,27 @@ MFA_SUPPORTED_TYPES = ["totp", "recovery_codes"]
 # allauth's default guards against signing up with someone else's address. Nobody can sign up here.
 MFA_ALLOW_UNVERIFIED_EMAIL = True
 MFA_TOTP_ISSUER = "Signpost"
+MFA_ADAPTER = "cms.accounts.sign_in.second_factor.MFAAdapter"
+SOCIALACCOUNT_ADAPTER = "cms.accounts.sign_in.single_sign_on.SocialAccountAdapter"
+OIDC_ISSUER = env("OIDC_ISSUER", default="").rstrip("/")
+OIDC_CLIENT_ID = env("OIDC_CLIENT_ID", default="")
+OIDC_CLIENT_SECRET = env.str("OIDC_CLIENT_SECRET", default="")
+OIDC_NAME = env("OIDC_NAME", default="") or "Microsoft"
+OIDC_TRUST_SECOND_FACTOR = env.bool("OIDC_TRUST_SECOND_FACTOR", default=False)
+validate_provider(OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET)
 
 # Mail
 
 _email = env.email_url("EMAIL_URL", default="consolemail://")
+# The console backend would write one-time links to a live site's log.
+CAN_SEND_EMAIL = not (IS_HTTPS and _email["EMAIL_BACKEND"] == "django.core.mail.backends.console.EmailBackend")
+if not CAN_SEND_EMAIL:
+    _email["EMAIL_BACKEND"] = "signpost.mail.DiscardingBackend"
 EMAIL_DELIVERY_BACKEND = _email.pop("EMAIL_BACKEND")
 globals().update(_email)
-EMAIL_BACKEND = "signpost.background.mail.QueuedEmailBackend" if _tasks == "database" else EMAIL_DELIVERY_BACKEND
+EMAIL_BACKEND = (
+    "signpost.background.mail.QueuedEmailBackend" if _tasks == "database" and CAN_SEND_EMAIL else EMAIL_DELIVERY_BACKEND
+)
 EMAIL_TIMEOUT = 30  # seconds; a stalled mail server would otherwise stop all email
 MAIL_FROM = env("MAIL_FROM", default="")
 DEFAULT_FROM_EMAIL = SERVER_EMAIL = MAIL_FROM or "signpost@localhost"

@@ -9,7 +9,6 @@ from wagtail.contrib.sitemaps.views import sitemap
 from wagtail.documents import urls as wagtaildocs_urls
 
 from cms import sitemaps, views
-from cms.accounts.views import change_email
 from cms.admin import workflow_reports
 from cms.translations.routing import page_urls
 
@@ -25,8 +24,7 @@ urlpatterns = [
     re_path(r"^admin/password_reset/", RedirectView.as_view(pattern_name="account_reset_password")),
     path("admin/reports/", include(workflow_reports)),
     path("admin/", include(wagtailadmin_urls)),
-    path("account/email/", change_email),
-    path("account/", include("allauth.urls")),
+    path("account/", include("cms.accounts.urls")),
     path("documents/", include(wagtaildocs_urls)),
     # Images only. Documents go through Wagtail's view, which checks permissions.
     re_path(

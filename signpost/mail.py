@@ -1,12 +1,13 @@
 """Send notification emails after the transaction commits, unless notifications are muted."""
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
 
-from django.core.mail import send_mail
+from django.core.mail import EmailMessage, send_mail
+from django.core.mail.backends.base import BaseEmailBackend
 from django.db import transaction
 
 logger = logging.getLogger(__name__)
@@ -34,3 +35,11 @@ def _send(address: str, subject: str, body: str) -> None:
         send_mail(subject, body, None, [address])
     except OSError:  # includes SMTPException
         logger.warning("A notification email could not be sent.")
+
+
+class DiscardingBackend(BaseEmailBackend):
+    """The backend for an https site with no mail server. It logs nothing from a message, which may hold a link."""
+
+    def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
+        logger.warning("An email was not sent, because EMAIL_URL does not name a mail server.")
+        return 0

@@ -1,10 +1,15 @@
 """The site's rules for django-allauth."""
 
+from typing import Any
+
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
+from django.conf import settings
 from django.http import HttpRequest
+from django.urls import reverse
 
 from cms.accounts.audit import track_changes
+from cms.accounts.sign_in import session
 
 
 class AccountAdapter(DefaultAccountAdapter):
@@ -15,3 +20,21 @@ class AccountAdapter(DefaultAccountAdapter):
         """Make the confirmed address the account's address, and record the change."""
         with track_changes(email_address.user, by=email_address.user):
             return bool(super().confirm_email(request, email_address))
+
+    def get_login_stages(self) -> list[str]:
+        ours = {"allauth.mfa.stages.AuthenticateStage": "cms.accounts.sign_in.second_factor.AuthenticateStage"}
+        return [ours.get(stage, stage) for stage in super().get_login_stages()]
+
+    def is_reauthentication_required(self, *, app: str) -> bool:
+        """Accept a recent sign-in for managing a second factor, and a recent single sign-on for any change."""
+        is_enough = app == "allauth.mfa" or session.used_single_sign_on(self.request)
+        if is_enough and session.signed_in_recently(self.request):
+            return False
+        return bool(super().is_reauthentication_required(app=app))
+
+    def get_reauthentication_methods(self, user: Any) -> list[dict[str, str]]:
+        methods: list[dict[str, str]] = super().get_reauthentication_methods(user)
+        if user.is_authenticated and session.used_single_sign_on(self.request):
+            description = f"Sign in with {settings.OIDC_NAME}"
+            methods.append({"id": "single_sign_on", "description": description, "url": reverse("single_sign_on")})
+        return methods

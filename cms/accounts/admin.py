@@ -3,7 +3,10 @@
 from contextlib import ExitStack
 from typing import Any
 
+from allauth.socialaccount.models import SocialAccount
+from django.conf import settings
 from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
@@ -20,6 +23,7 @@ from cms.accounts.actions import reset_email_addresses
 from cms.accounts.audit import describe_roles, log_event, track_changes
 from cms.accounts.forms import EditUserForm, InviteUserForm, UserForm
 from cms.accounts.permissions import can_manage
+from cms.accounts.sign_in import recovery, session
 from cms.models import User
 
 
@@ -27,6 +31,8 @@ def _send_password_link(request: Any, account: User) -> None:
     if emails.send_password_link(account):
         log_event(account, "account.password_link", f"Password link sent to {account.email}", by=request.user)
         messages.success(request, f"We have emailed a password link to {account.email}.")
+    elif not settings.CAN_SEND_EMAIL:
+        messages.error(request, emails.NOT_SET_UP)
     else:
         messages.error(request, f"The email to {account.email} could not be sent. Try sending a password link later.")
 
@@ -83,8 +89,14 @@ class EditUserView(users.EditView):
 
     @cached_property
     def header_buttons(self) -> list[HeaderButton]:
-        url = reverse("wagtailusers_users:password_link", args=[self.object.pk])
-        return [HeaderButton("Send password link", url=url, icon_name="mail")] if self.object.is_active else []
+        buttons = []
+        if self.object.is_active:
+            url = reverse("wagtailusers_users:password_link", args=[self.object.pk])
+            buttons.append(HeaderButton("Send password link", url=url, icon_name="mail"))
+        if self.object != self.request.user:
+            url = reverse("wagtailusers_users:sign_in_methods", args=[self.object.pk])
+            buttons.append(HeaderButton("Sign-in methods", url=url, icon_name="key"))
+        return buttons
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return {**super().get_form_kwargs(), "actor": self.request.user}
@@ -94,20 +106,21 @@ class EditUserView(users.EditView):
             account: User = super().save_instance()
             if "email" in self.form.changed_data:
                 reset_email_addresses(account)
+                if account != self.request.user:  # the account may be passing to someone else
+                    recovery.unlink_identity(account, by=self.request.user)
         return account
 
 
-class PasswordLinkView(WagtailAdminTemplateMixin, TemplateView):
-    """Send a password reset link, or a new invitation, to the account's own address."""
+class ManageAccountView(WagtailAdminTemplateMixin, TemplateView):
+    """A page about one account, for those who may manage it."""
 
-    template_name = "account/admin/password_link.html"
-    page_title = "Send password link"
-    header_icon = "mail"
+    def get_accounts(self) -> QuerySet[User]:
+        raise NotImplementedError
 
     def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if not request.user.has_perm("cms.change_user"):
             raise PermissionDenied
-        self.account = get_object_or_404(User, pk=kwargs["pk"], is_active=True)
+        self.account = get_object_or_404(self.get_accounts(), pk=kwargs["pk"])
         if not can_manage(request.user, self.account):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
@@ -118,6 +131,43 @@ class PasswordLinkView(WagtailAdminTemplateMixin, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return {**super().get_context_data(**kwargs), "account": self.account}
+
+
+class SignInMethodsView(ManageAccountView):
+    """Reset someone else's second factor, or remove their single sign-on link."""
+
+    template_name = "account/admin/sign_in_methods.html"
+    page_title = "Sign-in methods"
+    header_icon = "key"
+
+    def get_accounts(self) -> QuerySet[User]:
+        return User.objects.exclude(pk=self.request.user.pk)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return {
+            **super().get_context_data(**kwargs),
+            "has_second_factor": session.get_authenticator_id(self.account) is not None,
+            "link": SocialAccount.objects.filter(user=self.account).first(),
+        }
+
+    def post(self, request: Any, **kwargs: Any) -> HttpResponse:
+        method = request.POST.get("remove")
+        if method == "second_factor" and recovery.reset_second_factor(self.account, by=request.user):
+            messages.success(request, f"Two-factor authentication has been reset for {self.account.email}.")
+        elif method == "single_sign_on" and recovery.unlink_identity(self.account, by=request.user):
+            messages.success(request, f"The single sign-on link has been removed for {self.account.email}.")
+        return redirect(request.path)
+
+
+class PasswordLinkView(ManageAccountView):
+    """Send a password reset link, or a new invitation, to the account's own address."""
+
+    template_name = "account/admin/password_link.html"
+    page_title = "Send password link"
+    header_icon = "mail"
+
+    def get_accounts(self) -> QuerySet[User]:
+        return User.objects.filter(is_active=True)
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         _send_password_link(request, self.account)
@@ -139,7 +189,8 @@ class UserViewSet(users.UserViewSet):
 
     def get_urlpatterns(self) -> list[URLPattern]:
         password_link = path("password-link/<int:pk>/", PasswordLinkView.as_view(), name="password_link")
-        return [*super().get_urlpatterns(), password_link]
+        methods = path("sign-in-methods/<int:pk>/", SignInMethodsView.as_view(), name="sign_in_methods")
+        return [*super().get_urlpatterns(), password_link, methods]
 
 
 class DeleteGroupView(groups.DeleteView):

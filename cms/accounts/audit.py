@@ -18,6 +18,8 @@ ACTIONS = {
     "account.roles": "Change roles",
     "account.active": "Activate or deactivate account",
     "account.second_factor": "Change two-factor authentication",
+    "account.single_sign_on": "Link or unlink single sign-on",
+    "account.sign_in": "Sign in by single sign-on",
     "account.set_up": "Set up boards",
     "account.delete": "Delete account",
 }
@@ -62,13 +64,13 @@ def track_changes(user: User, *, by: User) -> Iterator[None]:
             emails.send_change_notice(before.email, list(changes.values()), by=by)
 
 
-def record_change(user: User, action: str, message: str, *, by: User) -> None:
+def record_change(user: User, action: str, message: str, *, by: User | None) -> None:
     """Log one change and email the owner about it."""
     log_event(user, action, message, by=by)
     emails.send_change_notice(user.email, [message], by=by)
 
 
-def log_event(user: User, action: str, message: str, *, by: User) -> None:
+def log_event(user: User, action: str, message: str, *, by: User | None) -> None:
     log(user, action, user=by, data={"message": message})
 
 

@@ -18,6 +18,11 @@ from signpost.background.mail import get_delivery_connection
 
 logger = logging.getLogger(__name__)
 
+NOT_SET_UP = (
+    "Email is not set up, so no link was sent. "
+    "Whoever runs this site can print one with: signpost recover_account EMAIL --password"
+)
+
 
 def make_password_link(user: User) -> str:
     """Return a single-use link for choosing a password."""
@@ -30,6 +35,8 @@ def send_password_link(user: User) -> bool:
 
     The email is an invitation if the user has no password yet.
     """
+    if not settings.CAN_SEND_EMAIL:
+        return False
     context = {"link": make_password_link(user), "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)}
     connection = get_delivery_connection()
     if user.has_usable_password():
@@ -37,9 +44,9 @@ def send_password_link(user: User) -> bool:
     return _send(user.email, "Set up your Signpost account", "invitation", context, connection)
 
 
-def send_change_notice(address: str, changes: list[str], *, by: User) -> None:
+def send_change_notice(address: str, changes: list[str], *, by: User | None) -> None:
     """Email a list of account changes once they are committed."""
-    context = {"changes": changes, "by": str(by)}
+    context = {"changes": changes, "by": str(by or "the site's operator")}
     transaction.on_commit(partial(_send, address, "Your Signpost account has changed", "change_notice", context))
 
 

@@ -1,14 +1,29 @@
-"""Signal handlers that record changes to two-factor authentication, and the deletion of accounts."""
+"""Signal handlers that record sign-ins, changes to two-factor authentication, and the deletion of accounts."""
 
 from typing import Any
 
+from allauth.account.signals import user_logged_in
 from allauth.mfa import signals as mfa_signals
 from allauth.mfa.models import Authenticator
+from django.conf import settings
 from django.db.models.signals import pre_delete
+from django.http import HttpRequest
 from wagtail.log_actions import get_active_log_context
 
-from cms.accounts.audit import record_change
+from cms.accounts.audit import log_event, record_change
+from cms.accounts.sign_in import session
 from cms.models import User
+
+
+def on_signed_in(request: HttpRequest, user: User, **kwargs: Any) -> None:
+    single_sign_on = "sociallogin" in kwargs
+    session.record_sign_in(request, single_sign_on=single_sign_on)
+    if single_sign_on:
+        log_event(user, "account.sign_in", f"Signed in with {settings.OIDC_NAME}", by=user)
+
+
+def on_authenticator_used(request: HttpRequest, user: User, **kwargs: Any) -> None:
+    session.record_second_factor(request, user)
 
 
 def on_authenticator_added(user: User, authenticator: Authenticator, **kwargs: Any) -> None:
@@ -33,6 +48,8 @@ def on_user_deleted(instance: User, **kwargs: Any) -> None:
 
 
 def connect() -> None:
+    user_logged_in.connect(on_signed_in)
+    mfa_signals.authenticator_used.connect(on_authenticator_used)
     mfa_signals.authenticator_added.connect(on_authenticator_added)
     mfa_signals.authenticator_removed.connect(on_authenticator_removed)
     mfa_signals.authenticator_reset.connect(on_recovery_codes_reset)

@@ -17,8 +17,9 @@ def create_first_administrator(email: str) -> str | None:
     """
     user = User.objects.filter(email__iexact=email).first()
     if user is None:
-        # An administrator who never chose a password does not count, so that a mistyped address can be corrected.
-        if any(other.has_usable_password() for other in User.objects.filter(is_superuser=True, is_active=True)):
+        # An administrator with no way to sign in does not count, so that a mistyped address can be corrected.
+        others = User.objects.filter(is_superuser=True, is_active=True)
+        if others.filter(socialaccount__isnull=False).exists() or any(each.has_usable_password() for each in others):
             raise ValidationError(
                 "This site already has an administrator. They can invite others from Settings > Users.",
                 code="administrator_exists",

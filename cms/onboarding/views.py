@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from http import HTTPStatus
 from typing import Any
 
+from django.conf import settings
 from django.forms import Form
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -95,7 +96,9 @@ def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], su
     messages.success(
         request, f"{success} We have emailed an invitation to {', '.join(invited)}." if invited else success
     )
-    if failed:
+    if failed and not settings.CAN_SEND_EMAIL:
+        messages.error(request, emails.NOT_SET_UP)
+    elif failed:
         messages.error(
             request, f"We could not email {', '.join(failed)}. Send them a password link from Settings > Users."
         )

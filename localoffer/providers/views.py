@@ -4,6 +4,8 @@ from collections.abc import Callable
 from functools import partial, wraps
 from typing import Any, Concatenate, ParamSpec
 
+from django.conf import settings
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
@@ -107,6 +109,10 @@ def landing_page(request: HttpRequest) -> HttpResponse:
 def request_link(request: HttpRequest) -> HttpResponse:
     form = EmailForm(request.POST)
     if not form.is_valid():
+        return render(request, "localoffer/providers/front.html", {"form": form})
+    if not settings.CAN_SEND_EMAIL:
+        message = "Email is not set up on this website, so we cannot send you a link. Contact us to update a listing."
+        form.add_error("email", ValidationError(message, code="email_not_set_up"))
         return render(request, "localoffer/providers/front.html", {"form": form})
     auth.send_link(form.cleaned_data["email"])
     return redirect("localoffer:provider-link-sent")

@@ -133,6 +133,8 @@ def validate_send_link(*, decision: Decision, by: Person, person: Person | None 
     errors += _validate_method(decision, Terms.Confirming.LINK)
     if person is None:
         return errors
+    if not settings.CAN_SEND_EMAIL:
+        errors.append(ErrorDetail("Email is not set up, so the link cannot be sent.", code="email_not_set_up"))
     if person.user is None or not person.user.email:
         errors.append(
             ErrorDetail(

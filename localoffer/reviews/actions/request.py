@@ -200,6 +200,8 @@ def send(request: ReviewRequest, *, today: date) -> bool:
         message = build_email(link, number=locked.mails_sent)
     # Send after the commit, so that a slow mail server does not hold the write lock.
     try:
+        if not settings.CAN_SEND_EMAIL:  # a discarded email must not count against the provider
+            raise SMTPException("Email is not set up.")
         message.send()
     except (OSError, SMTPException) as error:
         with batch_transaction():

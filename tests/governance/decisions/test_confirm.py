@@ -263,6 +263,14 @@ class TestByLink:
         assert_rejected("not_chair", confirm.send_link, person=send_board.chair, **sending)
         assert_rejected("no_email_address", confirm.send_link, person=person("A guest"), **sending)
 
+    def test_link_is_not_sent_without_a_mail_server(self, by_link, settings):
+        decision = record(by_link, item(by_link))
+        settings.CAN_SEND_EMAIL = False
+
+        assert_rejected(
+            "email_not_set_up", confirm.send_link, decision=decision, by=by_link.clerk, person=by_link.chair
+        )
+
     def test_link_requires_link_method(self, send_board):
         decision = record(send_board, item(send_board))
 

@@ -337,3 +337,12 @@ def test_confirmation_rate_excludes_imports() -> None:
 
 def test_between_counts_only_sending_days() -> None:
     assert SendingDays().between(MONDAY, MONDAY + timedelta(days=6)) == 5
+
+
+def test_email_does_not_count_as_sent_without_a_mail_server(settings: Any) -> None:
+    listing("One")
+    settings.CAN_SEND_EMAIL = False
+
+    send_review_requests(today=MONDAY)
+
+    assert ReviewRequest.objects.get().mails_sent == 0

@@ -1,0 +1,1 @@
+"""Sign-in: the compulsory second factor, single sign-on, and recovering an account."""

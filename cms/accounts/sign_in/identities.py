@@ -1,0 +1,63 @@
+"""Match the claims from an OpenID Connect provider to an existing account."""
+
+import hashlib
+from typing import Any
+
+from allauth.socialaccount.models import SocialAccount
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from cms.accounts.audit import record_change
+from cms.models import User
+
+PROVIDER_ID = "sso"
+
+
+def get_addresses(claims: dict[str, Any]) -> list[str]:
+    """Return the email addresses that may identify the person, best first."""
+    # Entra, whose tokens have a tenant ID, may send only the sign-in name, which the tenant's administrators control.
+    # Other providers may let people choose their own username.
+    names = ("email", "preferred_username", "upn") if "tid" in claims else ("email",)
+    values = (claims.get(name) for name in names)
+    # A case-insensitive match treats some other letters as ASCII ones.
+    return [value for value in values if isinstance(value, str) and "@" in value and value.isascii()]
+
+
+@transaction.atomic
+def match_identity(claims: dict[str, Any]) -> SocialAccount:
+    """Return the identity's link to an active account, matching by email address only the first time.
+
+    Raises ValidationError if the person may not sign in.
+    """
+    # xms_edov is Entra's optional equivalent of email_verified.
+    if any(str(claims.get(name)).lower() in ("false", "0") for name in ("email_verified", "xms_edov")):
+        raise ValidationError(
+            f"{settings.OIDC_NAME} has not verified your email address. Contact your IT support team.",
+            code="unverified_email",
+        )
+    # A subject is unique only within its issuer.
+    uid = hashlib.sha256(f"{claims['iss']} {claims['sub']}".encode()).hexdigest()
+    link = SocialAccount.objects.filter(provider=PROVIDER_ID, uid=uid).first()
+    user = link.user if link else _find_user(claims)
+    if user is None or not user.is_active:
+        raise ValidationError(
+            "You do not have an active account on this website. Ask its administrator to invite you, "
+            "using your work email address.",
+            code="no_account",
+        )
+    if link:
+        return link
+    if SocialAccount.objects.filter(user=user).exists():
+        raise ValidationError(
+            f"The account with your email address is linked to a different {settings.OIDC_NAME} user. "
+            "Ask this website's administrator to check it.",
+            code="different_subject",
+        )
+    record_change(user, "account.single_sign_on", f"Linked to {settings.OIDC_NAME} for single sign-on", by=user)
+    return SocialAccount.objects.create(user=user, provider=PROVIDER_ID, uid=uid)
+
+
+def _find_user(claims: dict[str, Any]) -> User | None:
+    matches = (User.objects.select_for_update().filter(email__iexact=each).first() for each in get_addresses(claims))
+    return next(filter(None, matches), None)
