@@ -1,0 +1,56 @@
+"""The `signpost` command's own behaviour, before it hands over to Django."""
+
+import os
+import sys
+
+import environ
+import pytest
+
+from signpost import cli, resources
+from signpost.version import get_version
+
+
+@pytest.fixture
+def run(monkeypatch, tmp_path):
+    """Run the command as if it were installed, in an empty folder, and return what Django would be given."""
+    environment = {}
+    monkeypatch.setattr(os, "environ", environment)
+    monkeypatch.setattr(environ.Env, "ENVIRON", environment)
+    monkeypatch.setattr(resources, "CHECKOUT", None)
+    monkeypatch.chdir(tmp_path)
+
+    def run(*arguments, **variables):
+        calls = []
+        environment.update(variables)
+        monkeypatch.setattr(cli, "execute_from_command_line", calls.append)
+        monkeypatch.setattr(sys, "argv", ["manage.py", *arguments])
+        cli.main()
+        return calls, environment.get("TASKS")
+
+    return run
+
+
+def test_version_is_signposts_and_not_djangos(run, capsys):
+    assert run("--version") == ([], None)
+    assert capsys.readouterr().out == f"Signpost {get_version()}\n"
+
+
+@pytest.mark.parametrize(("command", "tasks"), [("serve", "database"), ("worker", "database"), ("remind", None)])
+def test_only_serve_and_worker_default_to_the_queue(run, command, tasks):
+    assert run(command, "--help") == ([["signpost", command, "--help"]], tasks)
+
+
+def test_the_environment_overrides_the_default_queue(run):
+    assert run("serve", TASKS="immediate")[1] == "immediate"
+
+
+def test_an_env_file_in_the_current_directory_overrides_the_default_queue(run, tmp_path):
+    (tmp_path / ".env").write_text("TASKS=immediate\n")
+
+    assert run("serve")[1] == "immediate"
+
+
+def test_a_checkout_keeps_its_files_wherever_the_command_runs(monkeypatch, tmp_path, pytestconfig):
+    monkeypatch.chdir(tmp_path)
+
+    assert resources.site_directory() == pytestconfig.rootpath
