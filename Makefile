@@ -7,7 +7,7 @@ BIN := .venv/bin
 export PORT
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster prove check docs bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-package prove check docs bench cluster lock assets
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -54,7 +54,10 @@ test-postgresql: .venv/installed-dev ## The tests that depend on the database, o
 test-cluster: .venv/installed-dev ## The tests that depend on the search backend, on TEST_SEARCH_URL or a temporary OpenSearch
 	LONG_PROPERTY_RUNS=1 $(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster 1) $(PYTEST) -m cluster
 
-prove: test-slow test-postgresql test-cluster ## What test-all adds to test
+test-package: .venv/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo
+	$(BIN)/python -m ops.check_package
+
+prove: test-slow test-postgresql test-cluster test-package ## What test-all adds to test
 
 check: .venv/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .
