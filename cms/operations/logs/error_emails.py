@@ -93,7 +93,6 @@ def _format_tracebacks(error: BaseException | None) -> list[str]:
 
 def _send(email: EmailMessage) -> None:
     try:
-        backend = getattr(settings, "EMAIL_DELIVERY_BACKEND", settings.EMAIL_BACKEND)
-        get_connection(backend, timeout=SEND_TIMEOUT_SECONDS).send_messages([email])
+        get_connection(settings.EMAIL_DELIVERY_BACKEND, timeout=SEND_TIMEOUT_SECONDS).send_messages([email])
     except Exception as error:  # noqa: BLE001 (logging must never raise)
         logger.warning("An error could not be emailed to the operator (%s).", type(error).__name__)
