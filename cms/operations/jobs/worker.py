@@ -18,7 +18,7 @@ from cms.operations.jobs.schedule import Job
 POLL_SECONDS = 1.0
 HEARTBEAT_SECONDS = 30
 # Work that takes longer than this to stop is abandoned, and runs again when its lease has expired.
-SHUTDOWN_SECONDS = 8
+SHUTDOWN_SECONDS = 20
 
 logger = logging.getLogger(__name__)
 

@@ -27,6 +27,7 @@ from localoffer.webhooks import delivery, feeds
 from localoffer.webhooks.delivery import RETRY_DELAYS, deliver
 from localoffer.webhooks.events import process_queued_changes
 from search.indexing import actions as indexing_actions
+from tests.background import run_tasks
 from tests.localoffer.support.council import LISTINGS
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 from tests.localoffer.support.feeds import run
@@ -137,6 +138,18 @@ def test_message_has_standard_webhooks_signature(swimming: Service, server: Serv
     expected = base64.b64encode(hmac.new(key, signed, hashlib.sha256).digest()).decode()
     assert request.headers["webhook-signature"] == f"v1,{expected}"
     assert abs(int(request.headers["webhook-timestamp"]) - timezone.now().timestamp()) < 60
+
+
+def test_deliveries_can_be_left_to_the_worker(swimming: Service, server: Server, queued: None) -> None:
+    Webhook.objects.create(name="A neighbour", address=f"{server.address}/")
+    swimming.description = "Now on Sundays."
+    swimming.save()
+
+    assert run("share_changes", "--queue") == (["1 changes, 1 webhooks queued"], 0)
+    assert run("share_changes", "--queue") == (["0 changes, 0 webhooks queued"], 0)
+    assert not server.asked
+    run_tasks()
+    assert WebhookMessage.objects.get().state == MessageState.DELIVERED
 
 
 def test_failed_delivery_is_retried_then_webhook_is_switched_off(swimming: Service, server: Server) -> None:
