@@ -16,7 +16,9 @@ from urllib.parse import urlsplit
 import pytest
 from django.contrib.auth import get_user_model
 from django.core.cache import cache
+from django.db import connections
 from django.test import Client
+from django.urls import reverse
 from playwright.sync_api import (
     Browser,
     BrowserContext,
@@ -101,7 +103,8 @@ def browser() -> Iterator[Browser]:
     """Start Chromium for one module.
 
     Django uses a separate set of database connections while Playwright's event loop is running. If the loop outlived
-    the browser tests, a later test that forks would get a stale connection in its child process.
+    the browser tests, a later test that forks would get a stale connection in its child process. That set is
+    closed here, or the next module would write to this module's deleted database.
     """
     chromium = next(filter(None, map(shutil.which, CHROMIUM)), None)
     if chromium is None:
@@ -111,6 +114,7 @@ def browser() -> Iterator[Browser]:
         browser = playwright.chromium.launch(executable_path=chromium, args=ARGUMENTS)
         yield browser
         browser.close()
+        connections.close_all()
 
 
 @contextmanager
@@ -167,6 +171,9 @@ def force_login(page: Page, site: str, email: str) -> None:
     client = Client()
     client.force_login(get_user_model().objects.get(email=email), backend=BACKEND)
     page.context.add_cookies([{"name": "sessionid", "value": client.cookies["sessionid"].value, "url": site}])
+    # The sign-in page redirects a signed-in user. Without this check, a test could pass by inspecting that page.
+    response = page.request.get(site + reverse("account_login"), max_redirects=0)
+    assert response.status == 302, "The server does not know the session"
 
 
 def _errors(message: ConsoleMessage) -> list[str]:

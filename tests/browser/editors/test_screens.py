@@ -8,6 +8,7 @@ from playwright.sync_api import Page
 from localoffer.models import Service
 from tests.browser.conftest import SIZES, force_login
 from tests.browser.support import checks
+from tests.browser.support.navigation import visit
 
 
 @pytest.fixture(scope="module")
@@ -49,23 +50,25 @@ SCREENS = (
 
 @pytest.mark.parametrize("screen", SCREENS)
 def test_admin_view_is_accessible(editor: Page, screen: str) -> None:
-    editor.goto(f"/admin/{screen}")
+    visit(editor, f"/admin/{screen}")
 
     assert_usable_at_every_size(editor)
 
 
 def test_every_listing_form_tab_is_accessible(editor: Page) -> None:
     swim = Service.objects.get(name__startswith="Quiet swim")
-    editor.goto(f"/admin/service/edit/{swim.pk}/")
+    visit(editor, f"/admin/service/edit/{swim.pk}/")
 
-    for part in editor.get_by_role("tab").all():
-        part.click()
+    tabs = editor.get_by_role("tab").all()
+    assert len(tabs) > 1
+    for tab in tabs:
+        tab.click()
         assert_usable_at_every_size(editor)
 
 
 def test_the_nested_menus_are_accessible(editor: Page) -> None:
     editor.set_viewport_size(SIZES["desktop"])
-    editor.goto("/admin/")
+    visit(editor, "/admin/")
     editor.get_by_role("button", name="Local Offer", exact=True).click()
     editor.get_by_role("button", name="Directory data").click()
     editor.wait_for_function("() => document.getAnimations().length === 0")

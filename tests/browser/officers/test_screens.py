@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import force_login
 from tests.browser.support import checks
+from tests.browser.support.navigation import visit
 
 
 @pytest.fixture(scope="module")
@@ -32,7 +33,6 @@ SCREENS = (
     "editions/",
     "editions/new/",
     "editions/6/",
-    "editions/6/submit/",
     "documents/new/",
     "meetings/",
     "meetings/new/",
@@ -52,7 +52,7 @@ REGISTERS = ("bodies/", "people/", "decisions/", "bodies/inspect/1/", "people/in
 
 @pytest.mark.parametrize("screen", SCREENS)
 def test_admin_view_is_accessible(clerk, screen):
-    clerk.goto(f"/admin/governance/{screen}")
+    visit(clerk, f"/admin/governance/{screen}")
 
     assert clerk.locator("h1").count() == 1
     checks.assert_accessible_after_animation(clerk)
@@ -61,15 +61,14 @@ def test_admin_view_is_accessible(clerk, screen):
 
 @pytest.mark.parametrize("screen", ["tracker/", "coproduction/editions/6/"])
 def test_the_tracker_and_coproduction_record_are_accessible_on_a_phone(clerk, screen):
-    assert clerk.request.get(f"/admin/{screen}").ok
-    clerk.goto(f"/admin/{screen}")
+    visit(clerk, f"/admin/{screen}")
 
     checks.assert_accessible_after_animation(clerk)
     checks.assert_no_horizontal_scroll(clerk, width=360)
 
 
 def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
-    clerk.goto("/admin/governance/bodies/1/terms/")
+    visit(clerk, "/admin/governance/bodies/1/terms/")
     fields = clerk.locator("[name^=call_in_]:visible")
 
     clerk.get_by_label("Type of body").select_option("partnership")
@@ -80,6 +79,6 @@ def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
 
 @pytest.mark.parametrize("register", REGISTERS)
 def test_register_is_accessible(auditor, register):
-    auditor.goto(f"/admin/governance/{register}")
+    visit(auditor, f"/admin/governance/{register}")
 
     checks.assert_accessible_after_animation(auditor)

@@ -1,6 +1,13 @@
 """Navigation helpers."""
 
-from playwright.sync_api import Locator
+from playwright.sync_api import Locator, Page
+
+
+def visit(page: Page, url: str) -> None:
+    """Open a URL, and assert that it is not a redirect or an error page, which a generic check would accept."""
+    response = page.goto(url)
+    assert response.status == 200
+    assert response.request.redirected_from is None, f"Redirected to {page.url}"
 
 
 def follow(control: Locator) -> None:
