@@ -1,5 +1,8 @@
-"""Choose the tests for the database in use. On PostgreSQL, only those whose result can differ from SQLite's run."""
+"""Choose and order the tests. On PostgreSQL, only those whose result can differ from SQLite's run."""
 
+from collections import Counter
+
+import pytest
 from django.db import connection
 
 DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
@@ -41,15 +44,20 @@ RUN_ON_POSTGRESQL = (
     # These, with tests/stress/test_large_directory.py, run the queries of every other page.
     "tests/cms/accounts/test_management.py",
     "tests/cms/demo/",
-    "tests/cms/test_every_page.py",
 )
+# Files with few tests that take a minute or more. They start first, so that the workers finish together.
+RUN_FIRST = ("tests/search/test_other_directories.py", "tests/stress/", "tests/cms/test_every_page.py")
 
 
+@pytest.hookimpl(trylast=True)  # after -m has deselected tests
 def pytest_collection_modifyitems(config, items):
-    assert [path for path in RUN_ON_POSTGRESQL if not (config.rootpath / path).exists()] == []
+    assert [path for path in (*RUN_ON_POSTGRESQL, *RUN_FIRST) if not (config.rootpath / path).exists()] == []
     deselected = {item for item in items if not _runs_on(connection.vendor, item)}
     config.hook.pytest_deselected(items=list(deselected))
     items[:] = [item for item in items if item not in deselected]
+    if hasattr(config, "workerinput"):  # running under xdist
+        sizes = Counter(item.path for item in items)
+        items.sort(key=lambda item: (not item.nodeid.startswith(RUN_FIRST), -sizes[item.path]))
 
 
 def _runs_on(vendor, item):

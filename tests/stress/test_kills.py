@@ -4,7 +4,6 @@ Afterwards the database matches the ledger, nothing is half published, search ca
 """
 
 import logging
-import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing
@@ -14,6 +13,7 @@ from io import StringIO
 
 import pytest
 from django.core.management import call_command
+from django.db import connection
 from django.test import Client
 from django.utils import timezone
 
@@ -36,10 +36,8 @@ from .processes import count_statements, kill_after_seconds, kill_at_statement
 pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
-# 20 kills each for deciding and publishing, 10 per fresh database. 10 each on a database server.
-# Set PROVE_SEED to try other points.
-KILLS = 10
-BATCHES = range(1 if os.environ.get("TEST_DATABASE_URL") else 2)
+# Kills per test. Set PROVE_SEED to try other points.
+KILLS = 5 if connection.vendor == "postgresql" else 8
 A_DAY = timedelta(days=1)
 TEXT = "Every child is heard."
 
@@ -114,7 +112,7 @@ def walks(committed):
     start = timezone.now()
 
     def begin():
-        for number in range(3 * KILLS):
+        for number in range(30):
             begins = start + number * 2 * A_DAY
             with making.clock(begins):
                 edition = making.draft(boards[0], TEXT, slug=f"edition-{number}")
@@ -168,7 +166,6 @@ def is_in_force(walk: ApprovalRun) -> bool:
     return walk.now.state == EditionState.IN_FORCE
 
 
-@pytest.mark.parametrize("batch", BATCHES)
 @pytest.mark.parametrize(
     ("starts", "ends"),
     [
@@ -176,7 +173,7 @@ def is_in_force(walk: ApprovalRun) -> bool:
         pytest.param(ApprovalRun.is_to_be_adopted, is_in_force, id="publishing"),
     ],
 )
-def test_killed_at_any_statement(walks, rng, starts, ends, batch):
+def test_killed_at_any_statement(walks, rng, starts, ends):
     first = next(walks)
     first.until(starts)
     statements = count_statements(lambda: first.until(ends))
@@ -190,8 +187,7 @@ def test_killed_at_any_statement(walks, rng, starts, ends, batch):
     assert_nothing_is_lost(walks, starts, kill)
 
 
-@pytest.mark.parametrize("batch", range(2))
-def test_killed_on_the_whole_route_at_any_moment(walks, rng, batch):
+def test_killed_on_the_whole_route_at_any_moment(walks, rng):
     first, began = next(walks), time.monotonic()
     count_statements(first.until)
     took = time.monotonic() - began

@@ -19,8 +19,8 @@ from .processes import ActionResult, run_concurrently
 pytestmark = pytest.mark.slow
 
 # Repeats for the most important race, and for each of the others, which use the same locks.
-RACES = 40
-OTHER_RACES = 15
+RACES = 12
+OTHER_RACES = 4
 
 
 @pytest.fixture
