@@ -76,14 +76,21 @@ def _validate_compatibility(manifest: archive.Manifest) -> None:
             "A PostgreSQL backup cannot be restored into SQLite. Set DATABASE_URL to an empty PostgreSQL database.",
             code="needs_postgresql",
         )
-    on_disk = MigrationLoader(None).disk_migrations
-    known = {*on_disk, *(replaced for migration in on_disk.values() for replaced in migration.replaces)}
-    if unknown := set(manifest.migrations) - known:
+    if unknown := _find_newer_migrations(manifest):
         raise BackupError(
             f"The backup is from a newer release, which has the migration {'.'.join(min(unknown))}. "
             f"Restore it with Signpost {manifest.version} or later.",
             code="newer_release",
         )
+
+
+def _find_newer_migrations(manifest: archive.Manifest) -> list[tuple[str, str]]:
+    """Return the backup's migrations that come after this release's.
+
+    Compare numbers, not names: a database still lists migrations that have since been squashed and deleted.
+    """
+    latest = {app: name[:4] for app, name in sorted(MigrationLoader(None).disk_migrations)}
+    return [(app, name) for app, name in manifest.migrations if name[:4] > latest.get(app, "")]
 
 
 def _restore_files(zip_file: zipfile.ZipFile, manifest: archive.Manifest) -> list[str]:

@@ -94,6 +94,7 @@ def test_bad_archives_are_refused_before_anything_is_written(new_site, tmp_path,
         ({"after_hashing": {"manifest.json": b"[]"}}, "damaged"),
         ({"format": 2}, "newer_release"),
         ({"migrations": [["cms", "9999_later"]]}, "newer_release"),
+        ({"migrations": [["new_app", "0001_initial"]]}, "newer_release"),
         *(({"members": {name: b"x"}}, "unsafe_name") for name in unsafe),
     ]
     for arguments, code in cases:
