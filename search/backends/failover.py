@@ -13,7 +13,7 @@ from typing import TypeVar
 
 from search.backends.base import Engine, IndexedDocument, Lexicon, Title
 from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import ClusterUnavailableError
+from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.documents import SearchDocument
 from search.query import SearchRequest, SearchResult
 
@@ -96,6 +96,9 @@ class FailoverEngine:
             result = operation()
         except ClusterUnavailableError as error:
             self._record_failure(error)
+            raise
+        except DocumentsRejectedError:
+            self._retry_at = 0.0
             raise
         self._retry_at = 0.0
         return result

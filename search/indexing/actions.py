@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from search.backends.elasticsearch.client import ClusterUnavailableError
+from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
 from search.exceptions import SearchError
@@ -99,12 +99,18 @@ def check(progress: Progress = lambda step: None) -> list[Difference]:
 
 def _differences(replica: Replica, progress: Progress) -> Iterator[Difference]:
     try:
-        errors = replica.engine.find_errors()
+        errors = _find_errors(replica)
         yield from () if errors else _compare(replica, progress)
     except ClusterUnavailableError as error:
         yield Difference(replica.name, "", f"is unavailable: {error}", is_out_of_reach=True)
         return
     yield from (Difference(replica.name, "", message) for message in errors)
+
+
+def _find_errors(replica: Replica) -> list[str]:
+    # The integrity check blocks writes to the index file. Holding the lock makes a search skip them instead of waiting.
+    with replica.write_lock(LOCK_TIMEOUT_SECONDS):
+        return replica.engine.find_errors()
 
 
 def _compare(replica: Replica, progress: Progress) -> Iterator[Difference]:
@@ -153,6 +159,9 @@ def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
 
         try:
             count = replica.engine.replace_all(documents())
+        except DocumentsRejectedError as error:
+            count = error.indexed
+            failures += _flatten_failures(error.reasons)
         except _LockTimeoutError:
             return IndexingResult(0, tuple(failures), waiting=True)
         except ClusterUnavailableError as error:
@@ -164,7 +173,7 @@ def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
 
 def _rebuild_or_refresh(replica: Replica, progress: Progress) -> IndexingResult:
     try:
-        needs_rebuild = bool(replica.engine.find_errors()) or next(replica.engine.held(), None) is None
+        needs_rebuild = bool(_find_errors(replica)) or next(replica.engine.held(), None) is None
     except ClusterUnavailableError as error:
         return IndexingResult(0, ((replica.name, "", str(error)),))
     return _rebuild(replica, progress) if needs_rebuild else _refresh(replica, progress)

@@ -1,6 +1,7 @@
-"""Refresh the index daily from a thread in the web process, so that no cron job is needed.
+"""Keep the index up to date from a thread in the web process, so that no worker or cron job is needed.
 
-Documents change without any edit, as events pass and new dates enter the horizon.
+The thread processes waiting outbox entries. It also refreshes the index daily, because documents change without any
+edit, as events pass and new dates enter the horizon.
 """
 
 import logging
@@ -11,7 +12,7 @@ from django.conf import settings
 from django.db import connections
 
 from search.backends import embedded_engine
-from search.indexing import actions
+from search.indexing import actions, outbox
 
 POLL_SECONDS = 10
 
@@ -36,8 +37,9 @@ def start_once(process: int) -> threading.Event:
 
 
 def refresh_if_due() -> None:
-    """Refresh the replicas that are due today. Errors are logged, and the next poll retries."""
+    """Process the outbox and refresh the replicas that are due today. Errors are logged, and the next poll retries."""
     try:
+        outbox.catch_up()
         if actions.replicas_due_for_refresh():
             actions.sync()
     except Exception:

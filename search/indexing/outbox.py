@@ -1,7 +1,7 @@
 """A transactional outbox of changes to index.
 
 Entries are written in the same transaction as the change. They are processed after the commit or, failing that, by
-the next search or `search sync`, so a crash loses nothing. Entries are retained for some days and each replica
+the background thread or `search sync`, so a crash loses nothing. Entries are retained for some days and each replica
 tracks its own progress (search.indexing.replicas), so a power cut loses nothing either.
 """
 
@@ -20,10 +20,10 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from search.backends import embedded_engine
-from search.backends.elasticsearch.client import ClusterUnavailableError
+from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
-from search.indexing.replicas import Replica, get_replicas
+from search.indexing.replicas import LocalReplica, Replica, get_replicas
 from search.models import Note, NoteQuerySet
 from search.registry import DocumentSource, source
 
@@ -34,6 +34,8 @@ RETENTION_DAYS = 3
 # Each search checks this many of the newest entries. The total is counted periodically.
 NEWEST_CHECKED = 20
 SECONDS_BETWEEN_COUNTS = 60
+# A search leaves a longer backlog to the background thread.
+MAX_ENTRIES_PER_SEARCH = 20
 CLUSTER_WRITE_FAILED = "the write to the search cluster failed"
 
 logger = logging.getLogger(__name__)
@@ -63,7 +65,7 @@ def enqueue(source_key: str, ids: str | Iterable[str]) -> None:
 
 @contextmanager
 def defer_indexing() -> Iterator[None]:
-    """Delay indexing until the block ends or somebody searches. For bulk changes that span many transactions."""
+    """Skip indexing after each commit until the block ends. For bulk changes that span many transactions."""
     before = _is_deferred.set(True)
     try:
         yield
@@ -73,16 +75,37 @@ def defer_indexing() -> Iterator[None]:
 
 
 def drain_if_needed() -> None:
-    """Drain the outbox if a cheap check shows new entries. Called before every search.
+    """Apply the latest edits to the local index if a cheap check shows new entries. Called before every search.
 
-    Never raises, because slightly stale results are better than none.
+    It never waits for a lock or writes to the cluster. It never raises, because slightly stale results are better
+    than none.
     """
     try:
         seen = _outbox_state()
-        if _seen.get(_cache_key()) != seen and not drain(seconds_to_wait=0).waiting:
+        if _seen.get(_cache_key()) != seen and not _drain_for_search().waiting:
             _seen[_cache_key()] = seen
     except Exception:
         logger.exception("The search index could not be brought up to date.")
+
+
+def _drain_for_search() -> DrainResult:
+    replica = LocalReplica()
+    with replica.write_lock(0) as locked:
+        if not locked:
+            return DrainResult(waiting=True)
+        due = replica.due(Note.objects.untried())
+        if settings.SEARCH_RENEWS_ITSELF and len(due) > MAX_ENTRIES_PER_SEARCH:
+            return DrainResult()
+        return _drain(replica, _batches(due, set()), set())
+
+
+def catch_up() -> None:
+    """Drain the outbox to every replica if a cheap check shows work to do. Called by the background thread."""
+    seen = _outbox_state()
+    is_cluster_behind = settings.SEARCH_URL and Note.objects.untried().pending_for_cluster().exists()
+    if is_cluster_behind or _caught_up.get(_cache_key()) != seen:
+        result = drain(seconds_to_wait=0)
+        _caught_up[_cache_key()] = None if result.waiting or result.done else seen
 
 
 def drain(
@@ -105,15 +128,17 @@ def drain(
             if not locked:
                 waiting = True
                 continue
-            drained = _drain(replica, also_failed=also_failed, progress=progress)
+            entries, tried = Note.objects.all() if also_failed else Note.objects.untried(), set[UUID]()
+            drained = _drain(replica, _pending_batches(replica, entries, tried), tried, progress)
             done = max(done, drained.done)
             failures += drained.failures
     _prune_entries()
     return DrainResult(done, tuple(dict.fromkeys(failures)), waiting and not done)
 
 
-# The outbox state at this process's last complete drain, by data directory and database.
+# The outbox state that this process's searches and its background thread last dealt with, by data directory and database.
 _seen: dict[tuple[str, str], object] = {}
+_caught_up: dict[tuple[str, str], object] = {}
 # When the entries were last counted, and the count.
 _counted: dict[tuple[str, str], tuple[float, int]] = {}
 
@@ -122,17 +147,15 @@ def _cache_key() -> tuple[str, str]:
     return str(settings.DATA_DIR), str(connection.settings_dict["NAME"])
 
 
-def _outbox_state() -> tuple[tuple[UUID, ...], int, bool, int]:
+def _outbox_state() -> tuple[tuple[UUID, ...], int, int]:
     """Return a cheap summary of the outbox that changes whenever there is work to do.
 
-    It holds the newest entries, the count, whether the cluster is behind, and the index generation. An entry from a
+    It holds the newest entries, the count and the index generation. An entry from a
     long transaction may show only in the count, which is updated once a minute. The generation matters because a
     rebuilt index may lack the latest writes to the old one.
     """
     newest = Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:NEWEST_CHECKED]
-    shared = any(replica.is_available() for replica in get_replicas()[1:])
-    owed = shared and Note.objects.untried().pending_for_cluster().exists()
-    return tuple(newest), _cached_count(), owed, embedded_engine().generation()
+    return tuple(newest), _cached_count(), embedded_engine().generation()
 
 
 def _cached_count() -> int:
@@ -157,11 +180,12 @@ def _is_drained_after_commit() -> bool:
     return any(work is _drain_after_commit and points <= within for points, work, *_ in connection.run_on_commit)
 
 
-def _drain(replica: Replica, *, also_failed: bool, progress: Callable[[int], object] | None) -> DrainResult:
-    entries = Note.objects.all() if also_failed else Note.objects.untried()
-    done, tried = 0, set[UUID]()
+def _drain(
+    replica: Replica, batches: Iterable[list[UUID]], tried: set[UUID], progress: Callable[[int], object] | None = None
+) -> DrainResult:
+    done = 0
     failures: dict[tuple[str, str], str] = {}
-    for batch in _pending_batches(replica, entries, tried):
+    for batch in batches:
         # Only entries read before the documents are built can be marked as processed.
         keys = _entries_by_document(list(Note.objects.filter(pk__in=batch)))
         failed = index(replica, list(keys))
@@ -174,7 +198,9 @@ def _drain(replica: Replica, *, also_failed: bool, progress: Callable[[int], obj
         for start in range(0, len(processed), BATCH_SIZE):
             part = processed[start : start + BATCH_SIZE]
             replica.settle(part)
-            Note.objects.failed().filter(pk__in=part).update(error="")
+            # Check first, because on SQLite even an update of no rows waits for other writers.
+            if (recovered := Note.objects.failed().filter(pk__in=part)).exists():
+                recovered.update(error="")
         done += len(keys) - len(failed)
         failures |= failed
         if progress:
@@ -185,10 +211,14 @@ def _drain(replica: Replica, *, also_failed: bool, progress: Callable[[int], obj
 def _pending_batches(replica: Replica, entries: NoteQuerySet, tried: set[UUID]) -> Iterator[list[UUID]]:
     """Yield batches of pending entries and add them to `tried`. Query again afterwards, in case more have arrived."""
     while due := [key for key in replica.due(entries) if key not in tried]:
-        for start in range(0, len(due), BATCH_SIZE):
-            if batch := [key for key in due[start : start + BATCH_SIZE] if key not in tried]:
-                tried.update(batch)
-                yield batch
+        yield from _batches(due, tried)
+
+
+def _batches(due: list[UUID], tried: set[UUID]) -> Iterator[list[UUID]]:
+    for start in range(0, len(due), BATCH_SIZE):
+        if batch := [key for key in due[start : start + BATCH_SIZE] if key not in tried]:
+            tried.update(batch)
+            yield batch
 
 
 def _prune_entries() -> None:
@@ -223,8 +253,10 @@ def index(copy: Replica, named: Collection[tuple[str, str]]) -> dict[tuple[str, 
         failed.update({(key, doc_id): error for doc_id, error in reasons.items()})
         gone = [doc_id for doc_id in ids if doc_id not in documents and doc_id not in reasons]
         try:
-            copy.engine.put(key, documents.values())
             copy.engine.remove(key, gone)
+            copy.engine.put(key, documents.values())
+        except DocumentsRejectedError as error:
+            failed.update(error.reasons)
         except ClusterUnavailableError:
             failed.update({(key, doc_id): CLUSTER_WRITE_FAILED for doc_id in (*documents, *gone)})
     return failed

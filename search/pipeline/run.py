@@ -34,7 +34,7 @@ class SearchResponse:
 
 
 def execute_search(request: SearchRequest) -> SearchResponse:
-    """Process any pending outbox entries, then run the search."""
+    """Apply the latest edits to the local index, then run the search."""
     outbox.drain_if_needed()
     urgent = (
         crisis_detection.help_now() if request.in_danger else crisis_detection.urgent(request.question or request.words)

@@ -20,7 +20,12 @@ from elasticsearch_dsl import A, MultiSearch, Q, Search
 from elasticsearch_dsl.query import Bool, MatchAll, Query, Term
 
 from search.backends.base import IndexedDocument, Lexicon, Title
-from search.backends.elasticsearch.client import WRITE_TIMEOUT_SECONDS, ClusterUnavailableError, translate_errors
+from search.backends.elasticsearch.client import (
+    WRITE_TIMEOUT_SECONDS,
+    ClusterUnavailableError,
+    DocumentsRejectedError,
+    translate_errors,
+)
 from search.backends.elasticsearch.mapping import (
     MAX_RESULT_WINDOW,
     SCHEMA,
@@ -44,7 +49,6 @@ from search.backends.embedded import storage
 from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
-from search.exceptions import SearchError
 from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -61,6 +65,8 @@ from search.semantic import embeddings
 
 MAX_FACET_CODES = 1000
 BATCH_SIZE = 500
+# How often a rebuild retries a batch that an overloaded cluster turns away. Other writes wait in the outbox instead.
+REBUILD_RETRIES = 3
 LEXICON_PAGE_SIZE = 10_000
 # How long to cache the lexicon, which changes with every document.
 LEXICON_CACHE_SECONDS = 1.0
@@ -88,7 +94,10 @@ class _Candidate:
 
 
 class ClusterEngine:
-    """An `Engine` for the cluster index called `name`. Cluster failures raise ClusterUnavailableError."""
+    """An `Engine` for the cluster index called `name`. Cluster failures raise ClusterUnavailableError.
+
+    A write raises DocumentsRejectedError, after indexing the rest, if the cluster rejects some of its documents.
+    """
 
     def __init__(self, client: Elasticsearch, name: str) -> None:
         self.client = client
@@ -269,26 +278,32 @@ class ClusterEngine:
             return
         with translate_errors():
             try:
-                self._send(actions, self.alias, refresh=True)
+                rejected = self._send(actions, self.alias)
             except _MissingIndexError:
                 self._create_index()
-                self._send(actions, self.alias, refresh=True)
+                rejected = self._send(actions, self.alias)
         self._lexicon.expire()
+        if rejected:
+            raise DocumentsRejectedError(rejected, len(actions) - len(rejected))
 
     def remove(self, source: str, ids: Iterable[str]) -> None:
         keys = [key(document_id) for document_id in ids]
-        if not keys:
-            return
-        query = Bool(filter=[Q("ids", values=keys), Term(source=source)])
-        with translate_errors():
-            self._write_client.delete_by_query(
-                index=self.alias, query=query.to_dict(), refresh=True, conflicts="proceed", ignore_unavailable=True
-            )
-        self._lexicon.expire()
+        for start in range(0, len(keys), BATCH_SIZE):
+            query = Bool(filter=[Q("ids", values=keys[start : start + BATCH_SIZE]), Term(source=source)])
+            search = self._search(query).source(False).extra(size=BATCH_SIZE).params(ignore_unavailable=True)
+            with translate_errors():
+                raw_hits = search.execute().to_dict()["hits"]["hits"]
+                self._send([{"_op_type": "delete", "_id": raw_hit["_id"]} for raw_hit in raw_hits], self.alias)
+            self._lexicon.expire()
 
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
         with self.rebuilding() as take:
-            return sum(1 for _ in take(documents))
+            indexed = sum(1 for _ in take(documents)) - len(take.rejected)
+            if take.rejected and not indexed:
+                raise ClusterUnavailableError("every document was rejected")
+        if take.rejected:
+            raise DocumentsRejectedError(take.rejected, indexed)
+        return indexed
 
     @contextmanager
     def rebuilding(self) -> Iterator["_BulkLoader"]:
@@ -301,14 +316,29 @@ class ClusterEngine:
             with translate_errors():
                 self._write_client.indices.refresh(index=new)
                 old = [name for name in self._indices() if name != new]
-                actions = [{"add": {"index": new, "alias": self.alias, "is_write_index": True}}]
-                actions += [{"remove_index": {"index": name}} for name in old]
-                self._write_client.indices.update_aliases(actions=actions)
         except BaseException:
-            with translate_errors():
-                self._write_client.options(ignore_status=404).indices.delete(index=new)
+            with suppress(ClusterUnavailableError), translate_errors():
+                self._write_client.indices.delete(index=new)
             raise
+        self._swap(new, old)
         self._lexicon.expire()
+
+    def _swap(self, new: str, old: Iterable[str]) -> None:
+        """Point the alias at `new` and delete `old`, atomically.
+
+        A request that seems to fail may have been applied, or may still be, so `new` is never deleted here. If it
+        stays unused, the next rebuild deletes it.
+        """
+        actions: list[dict[str, Any]] = [{"add": {"index": new, "alias": self.alias, "is_write_index": True}}]
+        actions += [{"remove_index": {"index": name}} for name in old]
+        try:
+            with translate_errors():
+                self._write_client.indices.update_aliases(actions=actions)
+        except ClusterUnavailableError:
+            with translate_errors():
+                indexes = self._write_client.indices.get(index=new).body
+            if self.alias not in indexes.get(new, {}).get("aliases", ()):
+                raise
 
     def held(self) -> Iterator[IndexedDocument]:
         after: list[Any] = []
@@ -330,9 +360,9 @@ class ClusterEngine:
 
     def find_errors(self) -> list[str]:
         with translate_errors():
-            response = self._search().extra(size=0).execute().to_dict()
-        failed = response["_shards"]["failed"]
-        return [f"{failed} shards failed"] if failed else []
+            self._search().extra(size=0).execute()
+        # The cluster repairs its own shards, and a failed one raises above.
+        return []
 
     def version(self) -> tuple[Any, ...]:
         with translate_errors():
@@ -365,16 +395,26 @@ class ClusterEngine:
     def _write_client(self) -> Elasticsearch:
         return self.client.options(request_timeout=WRITE_TIMEOUT_SECONDS)
 
-    def _send(self, actions: Iterable[dict[str, Any]], index: str, *, refresh: bool) -> None:
-        for done, response in streaming_bulk(
-            self._write_client, actions, index=index, chunk_size=BATCH_SIZE, raise_on_error=False, max_retries=3,
-            refresh=refresh, require_alias=index == self.alias,
+    def _send(self, actions: Sequence[dict[str, Any]], index: str) -> dict[tuple[str, str], str]:
+        """Send bulk actions to the live alias or a new index. Return the reason for each rejected (source, id)."""
+        is_live = index == self.alias
+        documents = {action["_id"]: action.get("_source") for action in actions}
+        rejected = {}
+        for _, response in streaming_bulk(
+            self._write_client, actions, index=index, chunk_size=BATCH_SIZE, raise_on_error=False, yield_ok=False,
+            max_retries=0 if is_live else REBUILD_RETRIES, refresh=is_live, require_alias=is_live,
         ):  # fmt: skip
-            if not done:
-                [(_, details)] = response.items()
-                if details.get("status") == 404:
-                    raise _MissingIndexError("The index does not exist.", code="missing_index")
-                raise ClusterUnavailableError(f"document rejected, status {details.get('status')}")
+            [(operation, details)] = response.items()
+            status = details.get("status")
+            if status == 400 and (document := documents[details["_id"]]):
+                # The error's own reason is left out, because it quotes the document.
+                reason = f"rejected by the search cluster: {details['error']['type']}"
+                rejected[document["source"], document["id"]] = reason
+            elif status != 404:
+                raise ClusterUnavailableError(f"bulk write failed, status {status}")
+            elif operation != "delete":
+                raise _MissingIndexError("the index does not exist")
+        return rejected
 
     def _create_index(self) -> None:
         definition = mapping() | {"aliases": {self.alias: {"is_write_index": True}}}
@@ -387,7 +427,7 @@ class ClusterEngine:
         return sorted(self._write_client.indices.get(index=f"{self.alias}-*", ignore_unavailable=True).body)
 
 
-class _MissingIndexError(SearchError):
+class _MissingIndexError(ClusterUnavailableError):
     """The index has not been created yet."""
 
 
@@ -396,6 +436,7 @@ class _BulkLoader:
 
     def __init__(self, engine: ClusterEngine, index: str) -> None:
         self.engine, self.index = engine, index
+        self.rejected: dict[tuple[str, str], str] = {}
 
     def __call__(self, documents: Iterable[tuple[str, SearchDocument]]) -> Iterator[tuple[str, SearchDocument]]:
         """Yield each document after sending it."""
@@ -410,7 +451,7 @@ class _BulkLoader:
     def _send_batch(self, batch: list[tuple[str, SearchDocument]]) -> list[tuple[str, SearchDocument]]:
         actions = [_action(source, document) for source, document in batch]
         with translate_errors():
-            self.engine._send(actions, self.index, refresh=False)
+            self.rejected |= self.engine._send(actions, self.index)
         return batch
 
 

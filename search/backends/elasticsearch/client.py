@@ -1,10 +1,10 @@
-"""A client for Elasticsearch 8 or 9 or OpenSearch, which detects the product on first use."""
+"""A client that sends the same requests to Elasticsearch and OpenSearch, and checks their responses."""
 
-import logging
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any
+from urllib.parse import urlsplit
 
 from elastic_transport import HttpHeaders, Transport, TransportApiResponse, TransportError
 from elastic_transport.client_utils import url_to_node_config
@@ -15,13 +15,13 @@ from search.exceptions import SearchError
 READ_TIMEOUT_SECONDS = 2
 WRITE_TIMEOUT_SECONDS = 60
 PRODUCT = "x-elastic-product"
-# The client's media types, mapped to those that OpenSearch accepts.
+# The client's media types, mapped to those that both products accept.
 _MEDIA_TYPES = {
     "application/vnd.elasticsearch+json": "application/json",
     "application/vnd.elasticsearch+x-ndjson": "application/x-ndjson",
 }
-
-logger = logging.getLogger(__name__)
+# A field that each endpoint's response always has, and a proxy's own page does not.
+_REQUIRED_FIELDS = {"_search": "hits", "_msearch": "responses", "_bulk": "items", "_aliases": "acknowledged"}
 
 
 class ClusterUnavailableError(SearchError):
@@ -33,6 +33,14 @@ class ClusterUnavailableError(SearchError):
     def __init__(self, message: str, *, is_about_the_question: bool = False) -> None:
         super().__init__(message, code="query_rejected" if is_about_the_question else "cluster_unavailable")
         self.is_about_the_question = is_about_the_question
+
+
+class DocumentsRejectedError(SearchError):
+    """The cluster rejected some documents and indexed the other `indexed`. `reasons` is keyed by (source, id)."""
+
+    def __init__(self, reasons: Mapping[tuple[str, str], str], indexed: int) -> None:
+        super().__init__("The search cluster rejected some documents.", code="documents_rejected")
+        self.reasons, self.indexed = reasons, indexed
 
 
 @contextmanager
@@ -69,28 +77,31 @@ def connect(urls: Sequence[str], *, api_key: str = "", ca_file: str = "") -> Ela
 
 
 class CompatibleTransport(Transport):
-    """A transport that also supports OpenSearch, by using plain JSON media types.
-
-    The product is detected from a header that Elasticsearch has sent since 7.14.
-    """
-
-    _is_elasticsearch: bool | None = None
+    """A transport that uses plain JSON media types, so that it never needs to know which product it is talking to."""
 
     def perform_request(  # type: ignore[override]  # options are passed through
         self, method: str, target: str, *, headers: Mapping[str, str] | None = None, **options: Any
     ) -> TransportApiResponse:
         headers = HttpHeaders(headers or {})
-        if self._is_elasticsearch is None:
-            probe_headers = HttpHeaders({**headers, "accept": "application/json"})
-            probe_headers.pop("content-type", None)
-            response = super().perform_request("GET", "/", headers=probe_headers, **(options | {"body": None}))
-            self._is_elasticsearch = PRODUCT in response.meta.headers
-        if self._is_elasticsearch:
-            return super().perform_request(method, target, headers=headers, **options)
         for name in ("accept", "content-type"):
             if name in headers:
                 media_type = headers[name].partition(";")[0]
                 headers[name] = _MEDIA_TYPES.get(media_type, media_type)
         response = super().perform_request(method, target, headers=headers, **options)
+        if 200 <= response.meta.status < 300:
+            _validate_response(urlsplit(target).path.rpartition("/")[2], response.body)
+        # The client refuses a response without this header, which OpenSearch does not send.
         response_headers = HttpHeaders({**response.meta.headers, PRODUCT: "Elasticsearch"})
         return TransportApiResponse(replace(response.meta, headers=response_headers), response.body)
+
+
+def _validate_response(endpoint: str, body: object) -> None:
+    """Raise ClusterUnavailableError if a successful response is incomplete or did not come from a cluster."""
+    if not isinstance(body, dict) or (endpoint in _REQUIRED_FIELDS and _REQUIRED_FIELDS[endpoint] not in body):
+        raise ClusterUnavailableError("the response did not come from a search cluster")
+    if endpoint in ("_search", "_msearch"):
+        for result in body.get("responses", [body]):
+            if result.get("timed_out"):
+                raise ClusterUnavailableError("the search timed out")
+            if result.get("_shards", {}).get("failed"):
+                raise ClusterUnavailableError("a shard failed")

@@ -119,14 +119,14 @@ class TestClusterRecovery:
         assert ([hit.id for hit in response.hits], response.stood_in) == (["sleep"], False)
         assert indexing_actions.check() == []
 
-    def test_next_search_replays_pending_entries(self, back, source):
+    def test_catching_up_replays_pending_entries(self, back, source):
         source.put("sleep", "Sleep well")
         back.embedded.put("memory", source.values())
         Note.objects.create(source="memory", document_id="sleep")
 
-        response = execute_search(SearchRequest("sleep"))
+        outbox.catch_up()
 
-        assert [hit.id for hit in response.result.hits] == ["sleep"]
+        assert [hit.id for hit in back.cluster.search(SearchRequest("sleep")).hits] == ["sleep"]
         assert not Note.objects.pending_for_cluster().exists()
 
     def test_edit_during_rebuild_reaches_new_index(self, back, source):

@@ -8,6 +8,7 @@ from django.test.utils import CaptureQueriesContext
 from search import registry
 from search.backends import engine
 from search.documents import SearchDocument
+from search.indexing import actions as indexing_actions
 from search.indexing import outbox
 from search.indexing.replicas import LocalReplica
 from search.models import Note
@@ -54,7 +55,7 @@ def test_one_transaction_drains_once(committed, source, monkeypatch):
     assert drains == ["once"]
 
 
-def test_deferred_entries_drain_on_search_or_exit(committed, source, monkeypatch):
+def test_deferred_entries_drain_on_exit(committed, source, monkeypatch):
     drains = []
     monkeypatch.setattr(outbox, "drain", lambda **how: drains.append("once") or outbox.DrainResult())
 
@@ -63,10 +64,8 @@ def test_deferred_entries_drain_on_search_or_exit(committed, source, monkeypatch
             with transaction.atomic():
                 outbox.enqueue("memory", part)
         assert drains == []
-        outbox.drain_if_needed()
-        assert drains == ["once"]
 
-    assert drains == ["once", "once"]
+    assert drains == ["once"]
 
 
 def test_savepoint_rollback_keeps_other_entries(committed, source):
@@ -188,6 +187,41 @@ def test_entries_wait_while_lock_is_held(committed, source):
     outbox.drain_if_needed()
 
     assert titles() == ["Sleep well"]
+
+
+def test_search_leaves_a_backlog_to_the_background_thread(committed, source, settings):
+    settings.SEARCH_RENEWS_ITSELF = True
+    source.put("sleep", "Sleep well")
+    Note.objects.bulk_create(
+        Note(source="memory", document_id="sleep") for _ in range(outbox.MAX_ENTRIES_PER_SEARCH + 1)
+    )
+
+    outbox.drain_if_needed()
+    assert titles() == []
+
+    outbox.catch_up()
+    assert titles() == ["Sleep well"]
+
+
+def test_search_does_not_need_the_database_write_lock(committed, source):
+    source.put("sleep", "Sleep well")
+    Note.objects.create(source="memory", document_id="sleep")
+
+    with CaptureQueriesContext(connection) as queries:
+        outbox.drain_if_needed()
+
+    assert titles() == ["Sleep well"]
+    assert {query["sql"].split()[0] for query in queries} == {"SELECT"}
+
+
+def test_search_does_not_write_to_the_index_during_an_integrity_check(committed, source, monkeypatch):
+    source.put("sleep", "Sleep well")
+    Note.objects.create(source="memory", document_id="sleep")
+    monkeypatch.setattr(engine(), "find_errors", lambda: outbox.drain_if_needed() or [])
+
+    indexing_actions.check()
+
+    assert titles() == []
 
 
 def test_entries_are_indexed_in_batches(committed, source):
