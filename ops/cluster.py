@@ -1,11 +1,13 @@
-"""Run a local OpenSearch cluster without Docker, with one Java process per node.
+"""Run a local OpenSearch or Elasticsearch cluster without Docker, with one Java process per node.
 
-    python -m ops.cluster [NODES] [COMMAND ...]
+    python -m ops.cluster [--elasticsearch] [NODES] [COMMAND ...]
 
 For tests and trials only: it listens on 127.0.0.1 and has no authentication.
 """
 
+import argparse
 import os
+import pwd
 import shutil
 import signal
 import socket
@@ -15,16 +17,21 @@ import tempfile
 import time
 import urllib.error
 import urllib.request
+import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 HERE = Path(__file__).resolve().parent
 JARS = HERE.parent / ".cache" / "cluster"
 START_TIMEOUT = 180
 STOP_TIMEOUT = 20
-HEAP_MEGABYTES = 400
+JAVA_OPTIONS = ("-Xms400m", "-Xmx400m")
+# The only Elasticsearch server on Maven Central. It is Elastic's own build, without Painless and most other modules.
+ELASTICSEARCH = "8.19.21"
+ELASTICSEARCH_ARTIFACT = f"org.elasticsearch.distribution.integ-test-zip:elasticsearch:{ELASTICSEARCH}:zip"
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,18 +44,18 @@ class Node:
 
     def kill(self) -> None:
         """Kill the node without a clean shutdown."""
-        self.process.kill()
+        # Elasticsearch runs as a child of its launcher, in the same process group.
+        os.killpg(self.process.pid, signal.SIGKILL)
         self.process.wait()
 
 
 @contextmanager
-def cluster(nodes: int = 1) -> Iterator[list[Node]]:
+def cluster(nodes: int = 1, *, elasticsearch: bool = False) -> Iterator[list[Node]]:
     """Start a temporary cluster, and delete it and its data on exit.
 
     Raises RuntimeError if it does not start, or if Java or Maven is missing.
     """
-    java = _java()
-    jars = _jars()
+    prepare = _prepare_elasticsearch if elasticsearch else _prepare_opensearch
     folder = Path(tempfile.mkdtemp(prefix="signpost-cluster-"))
     names = [f"node-{number}" for number in range(1, nodes + 1)]
     ports = _free_ports(2 * nodes)
@@ -56,14 +63,11 @@ def cluster(nodes: int = 1) -> Iterator[list[Node]]:
     started: list[Node] = []
     try:
         for name, http, transport in zip(names, https, transports, strict=True):
-            command = [
-                java, f"-Xms{HEAP_MEGABYTES}m", f"-Xmx{HEAP_MEGABYTES}m", "-XX:+UseSerialGC", "-cp", f"{jars}/*",
-                str(HERE / "SearchNode.java"), name, str(folder / name), str(http), str(transport),
-                ",".join(f"127.0.0.1:{port}" for port in transports), ",".join(names),
-            ]  # fmt: skip
+            seeds = ",".join(f"127.0.0.1:{port}" for port in transports)
+            options = prepare(folder / name, http, transport, seeds, ",".join(names))
             with (folder / f"{name}.log").open("wb") as log:
                 # Use a new process session, so that Ctrl-C reaches only this process, which stops the nodes cleanly.
-                process = subprocess.Popen(command, stdout=log, stderr=log, cwd=folder, start_new_session=True)  # noqa: S603 (trusted arguments)
+                process = subprocess.Popen(**options, stdout=log, stderr=log, cwd=folder, start_new_session=True)
             started.append(Node(name, f"http://127.0.0.1:{http}", process))
         _wait_for(started, folder)
         yield started
@@ -76,6 +80,46 @@ def cluster(nodes: int = 1) -> Iterator[list[Node]]:
             except subprocess.TimeoutExpired:
                 node.kill()
         shutil.rmtree(folder, ignore_errors=True)
+
+
+def _prepare_opensearch(home: Path, http: int, transport: int, seeds: str, names: str) -> dict[str, Any]:
+    """Return the Popen arguments for an OpenSearch node."""
+    java = [_java(), *JAVA_OPTIONS, "-XX:+UseSerialGC", "-cp", f"{_jars()}/*", str(HERE / "SearchNode.java")]
+    return {"args": [*java, home.name, str(home), str(http), str(transport), seeds, names]}
+
+
+def _prepare_elasticsearch(home: Path, http: int, transport: int, seeds: str, names: str) -> dict[str, Any]:
+    """Unpack an Elasticsearch node into `home`, and return its Popen arguments."""
+    with zipfile.ZipFile(_elasticsearch_zip()) as archive:
+        archive.extractall(home.parent)
+    (home.parent / f"elasticsearch-{ELASTICSEARCH}").rename(home)
+    (home / "tmp").mkdir()
+    (home / "config" / "elasticsearch.yml").write_text(
+        f"node.name: {home.name}\n"
+        "network.host: 127.0.0.1\n"
+        f"http.port: {http}\n"
+        f"transport.port: {transport}\n"
+        f"discovery.seed_hosts: {seeds}\n"
+        f"cluster.initial_master_nodes: {names}\n"
+        "cluster.routing.allocation.disk.threshold_enabled: false\n"
+        "xpack.security.enabled: false\n"
+    )
+    environment = {
+        "PATH": os.defpath,
+        "ES_JAVA_HOME": str(Path(_java()).resolve().parents[1]),
+        "ES_JAVA_OPTS": " ".join((*JAVA_OPTIONS, "-XX:TieredStopAtLevel=1")),  # Starts faster, for short runs.
+        "ES_TMPDIR": str(home / "tmp"),
+    }
+    launcher = home / "bin" / "elasticsearch"
+    launcher.chmod(0o755)
+    options = {"args": [str(launcher)], "env": environment}
+    if os.geteuid() != 0:
+        return options
+    # Elasticsearch refuses to run as root.
+    user = pwd.getpwnam("nobody")
+    for path in (home.parent, home, *home.rglob("*")):
+        os.chown(path, user.pw_uid, user.pw_gid)
+    return options | {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": []}
 
 
 def _wait_for(nodes: list[Node], folder: Path) -> None:
@@ -114,15 +158,26 @@ def _jars() -> Path:
     jars = JARS / (version or "default")
     marker = jars / "pom.xml"
     if not marker.exists() or marker.read_bytes() != pom:
-        maven = shutil.which("mvn")
-        if not maven:
-            raise RuntimeError("Fetching the search cluster needs Maven (on Debian: maven).")
         shutil.rmtree(jars, ignore_errors=True)
-        command = [maven, "-q", "-B", "-f", str(HERE / "pom.xml"), "dependency:copy-dependencies"]
-        chosen = [f"-Dopensearch={version}"] if version else []
-        subprocess.run([*command, *chosen, f"-DoutputDirectory={jars}"], check=True, stdout=sys.stderr)  # noqa: S603 (trusted arguments)
+        _maven("dependency:copy-dependencies", jars, *([f"-Dopensearch={version}"] if version else []))
         marker.write_bytes(pom)
     return jars
+
+
+def _elasticsearch_zip() -> Path:
+    """Return the Elasticsearch distribution, fetching it with Maven on first use."""
+    path = JARS / f"elasticsearch-{ELASTICSEARCH}.zip"
+    if not path.exists():
+        _maven("dependency:copy", JARS, f"-Dartifact={ELASTICSEARCH_ARTIFACT}")
+    return path
+
+
+def _maven(goal: str, output: Path, *options: str) -> None:
+    maven = shutil.which("mvn")
+    if not maven:
+        raise RuntimeError("Fetching the search cluster needs Maven (on Debian: maven).")
+    command = [maven, "-q", "-B", "-f", str(HERE / "pom.xml"), goal, *options, f"-DoutputDirectory={output}"]
+    subprocess.run(command, check=True, stdout=sys.stderr)  # noqa: S603 (trusted arguments)
 
 
 def _free_ports(number: int) -> list[int]:
@@ -136,11 +191,11 @@ def _free_ports(number: int) -> list[int]:
             sock.close()
 
 
-def main(nodes: int, command: list[str]) -> int:
+def main(nodes: int, command: list[str], *, elasticsearch: bool = False) -> int:
     """Run `command` with TEST_SEARCH_URL set to a new cluster. With no command, print its URL and wait for Ctrl-C."""
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        with cluster(nodes) as started:
+        with cluster(nodes, elasticsearch=elasticsearch) as started:
             urls = ",".join(node.url for node in started)
             if command:
                 return subprocess.call(command, env=os.environ | {"TEST_SEARCH_URL": urls})  # noqa: S603 (the user's own command)
@@ -156,4 +211,8 @@ def main(nodes: int, command: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(int(sys.argv[1]) if len(sys.argv) > 1 else 3, sys.argv[2:]))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--elasticsearch", action="store_true", help="run Elasticsearch instead of OpenSearch")
+    parser.add_argument("nodes", nargs="?", type=int, default=3)
+    parser.add_argument("command", nargs=argparse.REMAINDER)
+    sys.exit(main(**vars(parser.parse_args())))

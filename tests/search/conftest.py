@@ -62,21 +62,28 @@ def engine_factory(request, tmp_path_factory) -> EngineFactory:
     if request.param == "embedded":
         return EngineFactory(lambda: EmbeddedEngine(tmp_path_factory.mktemp("index") / "search.sqlite3"))
     clusters_index = request.getfixturevalue("cluster_index")
-    if not clusters_index._indices():
-        clusters_index.replace_all(())
 
     def empty() -> Engine:
-        clusters_index.client.delete_by_query(index=clusters_index.alias, query={"match_all": {}}, refresh=True)
-        clusters_index._lexicon.expire()
+        clusters_index.replace_all(())
         return clusters_index
 
-    return EngineFactory(empty, share=0.2)
+    return EngineFactory(empty, share=0.1)
 
 
 @pytest.fixture
 def index(engine_factory) -> Engine:
     """An empty index on each backend in turn."""
     return engine_factory()
+
+
+@pytest.fixture
+def needs_painless(index) -> None:
+    """Skip a test on Maven's build of Elasticsearch, which has no scripting language."""
+    if isinstance(index, ClusterEngine):
+        nodes = index.client.nodes.info(metric="plugins")["nodes"].values()
+        modules = {module["name"] for node in nodes for module in node["modules"]}
+        if "x-pack-core" in modules and "lang-painless" not in modules:
+            pytest.skip("This Elasticsearch server has no Painless module")
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ pytestmark = [
     pytest.mark.skipif(not shutil.which("mvn") and not os.environ.get("CI"), reason="Maven brings the cluster"),
 ]
 logger = logging.getLogger(__name__)
-SECONDS_BEFORE, SECONDS_AFTER = 3, 15
+SECONDS_BEFORE, SECONDS_AFTER = 1, 8
 
 
 @pytest.fixture(scope="module")

@@ -310,7 +310,7 @@ class ClusterEngine:
         """Build a new index and swap it in on exit. Searches use the old index meanwhile, and keep it on failure."""
         new = f"{self.alias}-{time.time_ns()}"
         with translate_errors():
-            self._write_client.indices.create(index=new, **mapping())
+            self._create(new)
         try:
             yield _BulkLoader(self, new)
             with translate_errors():
@@ -417,10 +417,16 @@ class ClusterEngine:
         return rejected
 
     def _create_index(self) -> None:
-        definition = mapping() | {"aliases": {self.alias: {"is_write_index": True}}}
         # Another process may have just created it. Any other problem surfaces on the retry.
         with suppress(BadRequestError):
-            self._write_client.indices.create(index=f"{self.alias}-first", **definition)
+            self._create(f"{self.alias}-first", aliases={self.alias: {"is_write_index": True}})
+
+    def _create(self, index: str, **options: Any) -> None:
+        # SQLite's BM25 includes a factor of k1 + 1. OpenSearch 3 calls that form LegacyBM25, a name the others reject.
+        try:
+            self._write_client.indices.create(index=index, **mapping("LegacyBM25"), **options)
+        except BadRequestError:
+            self._write_client.indices.create(index=index, **mapping("BM25"), **options)
 
     def _indices(self) -> list[str]:
         """Return this alias's indexes, including any left by an interrupted rebuild."""

@@ -35,7 +35,7 @@ from search.ranking import weights
 from search.semantic import embeddings
 
 # Increment this when the fields below change. Tokenisation is versioned separately.
-SCHEMA = 8
+SCHEMA = 9
 MAX_SORT_LENGTH = 500
 # The code point for 0 in an encoded embedding. No code point near it has a special meaning.
 ZERO = 0x180
@@ -43,13 +43,6 @@ ZERO = 0x180
 MAX_RESULT_WINDOW = 10_000
 
 _whitespace = analyzer("whitespace")
-# SQLite's BM25 without the IDF, which is passed as the query boost because clusters compute it differently and with
-# different constant factors. A phrase is scored once per word.
-_BM25_SCRIPT = """
-double often = doc.freq;
-double length = (double) doc.length * field.docCount / field.sumTotalTermFreq;
-return query.boost * often * 2.2 / (often + 1.2 * (0.25 + 0.75 * length));
-"""
 
 
 class IndexedListing(Document):
@@ -87,7 +80,6 @@ class IndexedListing(Document):
             "number_of_shards": 1,
             "auto_expand_replicas": "0-2",
             "max_result_window": MAX_RESULT_WINDOW,
-            "similarity": {"saturating": {"type": "scripted", "script": {"source": _BM25_SCRIPT}}},
         }
 
     class Meta:
@@ -95,9 +87,10 @@ class IndexedListing(Document):
         source = MetaField(excludes=["text", "named", "name"])
 
 
-def mapping() -> dict[str, Any]:
-    """Return the settings and mappings for a new index."""
-    return IndexedListing._index.to_dict()
+def mapping(similarity: str) -> dict[str, Any]:
+    """Return the settings and mappings for a new index that scores text with the named similarity."""
+    definition = IndexedListing._index.to_dict()
+    return definition | {"settings": definition["settings"] | {"similarity": {"saturating": {"type": similarity}}}}
 
 
 def key(document_id: str) -> str:

@@ -255,7 +255,7 @@ class RequestQueries:
 
     def _words(self, counts: Counts) -> list[Query]:
         asides = [(concept, OPTIONAL_WEIGHT) for concept in self.asides]
-        hints = [_token(token, TEXT, OPTIONAL_WEIGHT * _token_idf(counts, token)) for token in self.hints]
+        hints = [_scored_token(counts, token, OPTIONAL_WEIGHT) for token in self.hints]
         concepts = [(concept, concept.weight) for concept in self.concepts]
         return [*hints, *(_scored(concept, counts, factor) for concept, factor in (*concepts, *asides))]
 
@@ -399,10 +399,25 @@ def _scored(concept: Concept, counts: Counts, factor: float) -> Query:
 
 def _scored_variant(counts: Counts, variant: Variant, weight: float) -> Query:
     if variant.apart or len(variant.tokens) == 1:
-        return Bool(must=[_token(token, TEXT, weight * _token_idf(counts, token)) for token in variant.tokens])
-    # The cluster scores a phrase once per word.
-    boost = weight * _variant_idf(counts, variant) / len(variant.tokens)
+        return Bool(must=[_scored_token(counts, token, weight) for token in variant.tokens])
+    boost = weight * _variant_idf(counts, variant) / _cluster_idf(counts, variant.tokens)
     return MatchPhrase(**{TEXT: {"query": " ".join(variant.tokens), "boost": boost}})
+
+
+def _scored_token(counts: Counts, token: str, weight: float) -> Query:
+    return _token(token, TEXT, weight * _token_idf(counts, token) / _cluster_idf(counts, [token]))
+
+
+def _cluster_idf(counts: Counts, tokens: Iterable[str]) -> float:
+    """Return the IDF that the cluster gives a term or phrase. Boosts divide by it, so that SQLite's takes its place.
+
+    The cluster also counts replaced documents until it merges them away, so the two cancel exactly only after a rebuild.
+    """
+    return sum(_lucene_idf(counts, counts[_token(token, TEXT)]) for token in tokens)
+
+
+def _lucene_idf(counts: Counts, number: int) -> float:
+    return math.log1p(max(counts.everything - number + 0.5, 0.5) / (number + 0.5))
 
 
 def _concept_idf(counts: Counts, concept: Concept) -> float:
@@ -429,9 +444,7 @@ def _idf(counts: Counts, number: int) -> float:
 
 def _boost(fit: Fit, counts: Counts) -> Query:
     def constant_score(query: Query) -> Query:
-        number = counts[query]
-        idf = math.log1p(max(counts.everything - number + 0.5, 0.5) / (number + 0.5))
-        return Q("constant_score", filter=query, boost=PREFERENCE_WEIGHT * idf)
+        return Q("constant_score", filter=query, boost=PREFERENCE_WEIGHT * _lucene_idf(counts, counts[query]))
 
     exclusive = fit.exclusive_match
     boost = (

@@ -1,14 +1,17 @@
 """Cluster behaviour: shared indexes, rebuilds and credentials."""
 
 import logging
+import math
 
 import pytest
 
 from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import ClusterUnavailableError, connect
+from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError, connect
 from search.backends.elasticsearch.mapping import MAX_SORT_LENGTH
-from search.documents import SearchDocument
+from search.backends.elasticsearch.queries import RequestQueries
+from search.documents import DocumentPlace, Point, SearchDocument
 from search.query import Concept, SearchRequest, Variant
+from search.ranking import weights
 
 
 def guide(document_id: str, title: str = "Guide", **more) -> SearchDocument:
@@ -105,6 +108,25 @@ class TestOnACluster:
 
         assert before.only_named == {"rebownd"}
         assert cluster.lexicon().words == {"rebound", "rebownd", "boccia"}
+
+    def test_text_score_is_sqlites_bm25(self, cluster):
+        cluster.put("test", [guide("one", "Boccia"), guide("two", "Tennis"), guide("three", "Chess")])
+        queries = RequestQueries(SearchRequest("boccia"))
+
+        [match] = cluster._find(queries, cluster._count(queries.to_count())).results
+
+        frequency = round(weights().texts[0])
+        assert match.score == pytest.approx(math.log(2.5 / 1.5) * frequency * 2.2 / (frequency + 1.2), rel=0.01)
+
+    def test_rejected_document_does_not_stop_the_rest(self, cluster):
+        off_the_map = guide("bad", places=(DocumentPlace(Point(52.4, -1.5), "CV1"),))
+        object.__setattr__(off_the_map.places[0].point, "latitude", 100.0)
+
+        with pytest.raises(DocumentsRejectedError) as error:
+            cluster.put("test", [off_the_map, guide("good")])
+
+        assert list(error.value.reasons) == [("test", "bad")]
+        assert result_ids(cluster) == ["good"]
 
     def test_oversized_query_is_not_a_cluster_failure(self, cluster):
         cluster.put("test", [guide("one")])

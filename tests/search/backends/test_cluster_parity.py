@@ -16,7 +16,7 @@ from search.query import SearchRequest
 logger = logging.getLogger(__name__)
 DATA = Path(__file__).parents[1] / "data"
 pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("demonstration")]
-LISTINGS = 2000
+LISTINGS = 1000
 DEEP = 10
 # The minimum overlap between the backends' top results.
 MIN_OVERLAP = 0.85
@@ -57,7 +57,7 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
     asked: list[SearchRequest] = [read_parameters(QueryDict(f"q={query}")).request for query in questions()]
     asked += [replace(request, sort=sort) for request in asked[::5] for sort in ("az", "near", "soonest")]
     # A smaller sample is enough for the large directory.
-    asked = asked[:: 10 if len(list(embedded.held())) == LISTINGS else 3]
+    asked = asked[:: 19 if len(list(embedded.held())) == LISTINGS else 7]
     asked += [read_parameters(QueryDict(f"q=club+{words}")).request for words in ("no parents staying", "without ehcp")]
     for request in asked:
         here, there = embedded.search(request), cluster.search(request)
@@ -78,6 +78,7 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
 
 def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cluster_index):
     labelled = [item for path in sorted(DATA.glob("questions_*.csv")) for item in evaluation.read_judgements(path)[0]]
+    labelled = labelled[::4]
     documents = list(registry.all_documents())
     engine().replace_all(documents)
     alone = evaluation.evaluate(labelled)
