@@ -32,6 +32,7 @@ nav:
       - operations/setup.md
       - operations/sign-in.md
       - operations/running.md
+      - operations/search-cluster.md
       - operations/backup.md
   - Reference:
       - reference/settings.md

@@ -50,7 +50,9 @@ def translate_errors() -> Iterator[None]:
         yield
     except ApiError as error:
         status = error.meta.status
-        # Too many clauses. Inside a multi-search response this has a different status.
+        if status == 200:  # One search in a multi-search failed.
+            status = error.body.get("status")
+        # Too many clauses can have a different status.
         is_rejected = status == 400 or "too_many_" in str(error.body)
         raise ClusterUnavailableError(
             f"{type(error).__name__}, status {status}", is_about_the_question=is_rejected

@@ -78,6 +78,13 @@ def test_proxy_page_counts_as_an_outage(server, page):
         engine().cluster.replace_all(())
 
 
+def test_query_rejected_in_a_multi_search_is_not_an_outage(server):
+    server.search_fields = {"_msearch": {"status": 400, "error": {"type": "illegal_argument_exception"}}}
+
+    assert engine().search(SearchRequest("sleep")).total == 1
+    assert not engine().is_failed_over
+
+
 def test_lost_reply_to_alias_swap_keeps_the_new_index(server):
     indexing_actions.rebuild()
     [old] = server.indexes

@@ -449,6 +449,7 @@ def test_pages_neither_repeat_nor_miss_any(index):
     assert len(set(shown)) == 130
 
 
+@needs_painless
 def test_empty_index_returns_no_results(index):
     result = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
 
