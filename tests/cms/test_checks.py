@@ -24,6 +24,7 @@ from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis.checks import CONFIRMATION_PERIOD
 from search.lib import dates
 from search.models import CrisisContact
+from tests.cms.support.sign_in import pass_second_factor
 from tests.databases import ROOT
 
 pytestmark = pytest.mark.django_db
@@ -146,6 +147,7 @@ def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, c
     CrisisContact.objects.confirm(by=editor, on=dates.today())
     checks.check()
     client.force_login(editor)
+    pass_second_factor(client, editor)
     assert "The crisis contacts need checking" not in client.get("/admin/").text
     let_confirmation_expire()
 

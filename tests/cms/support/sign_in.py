@@ -3,7 +3,7 @@
 from contextlib import contextmanager
 
 import requests
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value, yield_hotp_counters_from_time
+from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value, yield_hotp_counters_from_time
 from oidc_provider_mock import run_server_in_thread
 
 SECRET = "JBSWY3DPEHPK3PXP"
@@ -11,6 +11,12 @@ SECRET = "JBSWY3DPEHPK3PXP"
 
 def make_code(secret=SECRET):
     return format_hotp_value(hotp_value(secret, next(yield_hotp_counters_from_time())))
+
+
+def pass_second_factor(client, user):
+    """Give a signed-in user an authenticator app and enter its code, as an https site requires."""
+    TOTP.activate(user, SECRET)
+    client.post("/account/2fa/reauthenticate/", {"code": make_code()})
 
 
 @contextmanager
