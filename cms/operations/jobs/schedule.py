@@ -33,10 +33,10 @@ class Job:
 
 
 class Command:
-    """A management command as a job. Its summary is the last `lines` lines of its output."""
+    """A management command as a job. `summary` selects lines of its output, by default the last."""
 
-    def __init__(self, *args: str, lines: int = 1) -> None:
-        self.args, self.lines = args, lines
+    def __init__(self, *args: str, summary: slice = slice(-1, None)) -> None:
+        self.args, self.summary = args, summary
 
     def __call__(self) -> str:
         output = StringIO()
@@ -48,7 +48,7 @@ class Command:
         return self._summarize(output)
 
     def _summarize(self, output: StringIO) -> str:
-        return "; ".join(output.getvalue().splitlines()[-self.lines :])
+        return "; ".join(output.getvalue().splitlines()[self.summary])
 
 
 def sync_search_index() -> str:
@@ -82,7 +82,9 @@ JOBS = (
     Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
     Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
-    Job("look_after_listings", "Maintain listings", Daily(time(5, 0)), Command("look_after_listings", lines=20)),
+    Job(
+        "look_after_listings", "Maintain listings", Daily(time(5, 0)), Command("look_after_listings", summary=slice(3))
+    ),
     Job("remind", "Remind action owners", Daily(time(6, 0)), Command("remind"), NIGHTLY),
 )
 

@@ -126,7 +126,7 @@ def test_account_pages_use_consistent_wording(admin):
 
 
 def test_an_invitation_that_cannot_be_sent_is_reported(admin, monkeypatch):
-    def refuse(*args):
+    def refuse(*args, **kwargs):
         raise ConnectionRefusedError
 
     monkeypatch.setattr("cms.accounts.emails.send_mail", refuse)
