@@ -29,6 +29,7 @@ nav:
       - guides/clerks-and-chairs.md
       - guides/information-governance.md
   - Operations:
+      - operations/deploy.md
       - operations/setup.md
       - operations/sign-in.md
       - operations/running.md
