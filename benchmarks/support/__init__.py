@@ -1,0 +1,1 @@
+"""Sites for benchmarks and tests to run against."""
