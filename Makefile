@@ -14,7 +14,7 @@ help: ## List the targets
 
 .venv/installed: requirements.txt
 	@test -n "$(PYTHON)" || { echo "Signpost needs Python 3.11 or newer. Install it, then run this again."; exit 1; }
-	$(PYTHON) -m venv .venv
+	test -x $(BIN)/pip || $(PYTHON) -m venv .venv
 	$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements.txt
 	@touch $@
 
