@@ -55,7 +55,7 @@ test-postgresql: .venv/installed-dev ## The tests that depend on the database, o
 test-cluster: export JAVA_TOOL_OPTIONS := -XX:TieredStopAtLevel=1
 test-cluster: .venv/installed-dev ## The tests that depend on the search backend, on TEST_SEARCH_URL or a temporary OpenSearch and Elasticsearch
 	LONG_PROPERTY_RUNS=1 $(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster 1) $(PYTEST) -m cluster tests/search tests/stress/test_cluster.py
-	$(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster --elasticsearch 1 $(BIN)/python -m pytest -m cluster \
+	$(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster --elasticsearch 1 $(BIN)/python -m pytest -m "cluster and not painless" \
 		tests/search/backends/test_contract.py tests/search/backends/test_cluster.py)
 
 test-package: .venv/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo

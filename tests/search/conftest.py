@@ -77,16 +77,6 @@ def index(engine_factory) -> Engine:
 
 
 @pytest.fixture
-def needs_painless(index) -> None:
-    """Skip a test on Maven's build of Elasticsearch, which has no scripting language."""
-    if isinstance(index, ClusterEngine):
-        nodes = index.client.nodes.info(metric="plugins")["nodes"].values()
-        modules = {module["name"] for node in nodes for module in node["modules"]}
-        if "x-pack-core" in modules and "lang-painless" not in modules:
-            pytest.skip("This Elasticsearch server has no Painless module")
-
-
-@pytest.fixture
 def embedded(tmp_path: Path) -> EmbeddedEngine:
     """An empty embedded index."""
     return EmbeddedEngine(tmp_path / "search.sqlite3")

@@ -11,7 +11,6 @@ from search.query import Near, Preference, SearchRequest
 HOME = Near(Point(52.40, -1.50), "CV1")
 NEXT_DOOR = (DocumentPlace(Point(52.401, -1.50), "CV1 2"),)
 FAR_AWAY = (DocumentPlace(Point(52.60, -1.50), "Nuneaton"),)
-needs_painless = pytest.mark.usefixtures("needs_painless")
 
 
 def club(document_id="club", **changes):
@@ -197,7 +196,7 @@ def test_related_decisions_need_a_naming_field_match(index):
     assert [hit.id for hit in index.search(SearchRequest("swimming")).decisions] == ["decision:1"]
 
 
-@needs_painless
+@pytest.mark.painless
 def test_service_available_anywhere_outranks_a_distant_one(index):
     index.put("test", [club("a-near", title="Sleep help"), club("b-phone", title="Sleep help", places=())])
     index.put("test", [club("far", title="Sleep help", places=FAR_AWAY)])
@@ -207,7 +206,7 @@ def test_service_available_anywhere_outranks_a_distant_one(index):
     assert phone_first.index("b-phone") < phone_first.index("far")
 
 
-@needs_painless
+@pytest.mark.painless
 def test_distance_decay_survives_semantic_reranking(index):
     index.put("test", [club("far", title="Swimming", places=FAR_AWAY), club("near", title="Swimming")])
 
@@ -220,7 +219,7 @@ def test_the_nearest_of_many_places_counts(index):
     assert index.search(SearchRequest(near=HOME, miles=1)).total == 1
 
 
-@needs_painless
+@pytest.mark.painless
 def test_soonest_sort_ignores_past_dates_and_puts_undated_last(index):
     over, sooner, later = (datetime(year, 1, 1, 10, tzinfo=UTC) for year in (2020, 2040, 2041))
     index.put(
@@ -244,7 +243,7 @@ def test_soonest_sort_ignores_past_dates_and_puts_undated_last(index):
 
 
 @pytest.mark.parametrize("sort", ["near", "soonest"])
-@needs_painless
+@pytest.mark.painless
 def test_distance_and_date_sorts_ignore_text_score(index, sort):
     sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
     index.put(
@@ -261,7 +260,7 @@ def test_distance_and_date_sorts_ignore_text_score(index, sort):
 @pytest.mark.parametrize(
     "asked", [{"filters": {"time": ("evening",)}}, {"preferences": (Preference("time", ("evening",)),)}]
 )
-@needs_painless
+@pytest.mark.painless
 def test_soonest_sort_respects_time_of_day(index, asked):
     """17:00 BST is 16:00 UTC. A listing with only an afternoon start counts as open in the evening."""
     morning, evening, afternoon, next_evening = (
@@ -277,7 +276,7 @@ def test_soonest_sort_respects_time_of_day(index, asked):
     assert [(hit.id, hit.next) for hit in hits] == [("b", evening), ("c", afternoon), ("a", next_evening)]
 
 
-@needs_painless
+@pytest.mark.painless
 def test_next_occurrence_starts_from_requested_date(index):
     before, morning, afternoon = (datetime(2040, 1, day, hour, tzinfo=UTC) for day, hour in ((5, 9), (7, 10), (7, 14)))
     index.put("test", [club("a", occurrences=(before, afternoon)), club("b", occurrences=(morning,))])
@@ -291,7 +290,7 @@ def test_next_occurrence_starts_from_requested_date(index):
 @pytest.mark.parametrize(
     "asked", [{"filters": {"day": ("saturday",)}}, {"preferences": (Preference("day", ("saturday",)),)}]
 )
-@needs_painless
+@pytest.mark.painless
 def test_next_occurrence_is_on_requested_weekday(index, asked):
     """Includes BST, when the local day starts an hour before the UTC day."""
     wednesday, saturday, next_saturday = (datetime(2040, 7, day, 23, 30, tzinfo=UTC) for day in (3, 6, 13))
@@ -360,7 +359,7 @@ def test_hit_shows_one_venue_and_its_details(index):
 
 
 @pytest.mark.parametrize(("sort", "names_the_far_one"), [("best", True), ("near", False)])
-@needs_painless
+@pytest.mark.painless
 def test_hit_shows_venue_for_requested_day_unless_sorted_by_distance(index, sort, names_the_far_one):
     monday, saturday = datetime(2040, 1, 2, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
     near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
@@ -373,7 +372,7 @@ def test_hit_shows_venue_for_requested_day_unless_sorted_by_distance(index, sort
     assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
 
 
-@needs_painless
+@pytest.mark.painless
 def test_hit_shows_venue_for_requested_date(index):
     this_week, next_week = datetime(2040, 1, 7, 10, tzinfo=UTC), datetime(2040, 1, 14, 10, tzinfo=UTC)
     places = DocumentPlace(HOME.point, "CV1", (next_week,)), replace(FAR_AWAY[0], occurrences=(this_week,))
@@ -449,7 +448,7 @@ def test_pages_neither_repeat_nor_miss_any(index):
     assert len(set(shown)) == 130
 
 
-@needs_painless
+@pytest.mark.painless
 def test_empty_index_returns_no_results(index):
     result = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
 
