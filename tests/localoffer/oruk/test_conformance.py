@@ -41,7 +41,7 @@ def test_every_list_and_detail_conforms(client):
     problems = [
         problem
         for kind, schema in KINDS.items()
-        for value in (*lists[kind], *(detail for detail in details[kind] if detail not in lists[kind]))
+        for value in (*lists[kind], *details[kind])
         for problem in (*schema_errors(schema, value), *_extra_problems(kind, value))
     ]
     ids = {kind: {item["id"] for item in items} for kind, items in lists.items()}
