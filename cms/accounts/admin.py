@@ -141,7 +141,7 @@ class SignInMethodsView(ManageAccountView):
     header_icon = "key"
 
     def get_accounts(self) -> QuerySet[User]:
-        return User.objects.exclude(pk=self.request.user.pk)
+        return User.objects.exclude(pk__in=[self.request.user.pk])
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return {

@@ -31,7 +31,7 @@ def serve(
         "forwarded_allow_ips": "",  # ProxyHeaders handles these
         "control_socket_disable": True,
         "logger_class": _Logger,
-        "on_exit": lambda arbiter: supervisor and supervisor.stop(),  # only the master runs this
+        "on_exit": lambda arbiter: supervisor.stop() if supervisor else None,  # only the master runs this
     }
     gc.freeze()  # otherwise garbage collection makes each process copy the memory that it shares with the master
     _Arbiter(_Application(application, options), supervisor).run()

@@ -5,7 +5,7 @@ import socket
 import threading
 from wsgiref.types import WSGIApplication
 
-import waitress
+import waitress  # type: ignore[import-untyped]
 
 from cms.operations.server.supervisor import Supervisor
 
