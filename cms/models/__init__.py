@@ -16,6 +16,7 @@ from cms.models.launch import SiteLaunch
 from cms.models.settings import SiteSettings
 from cms.models.standard import StandardPage
 from cms.models.strategies import StrategiesPage
+from cms.models.table_versions import TableVersion
 from cms.models.user import User
 
 __all__ = [
@@ -33,5 +34,6 @@ __all__ = [
     "StandardPage",
     "StrategiesPage",
     "StrategyPage",
+    "TableVersion",
     "User",
 ]

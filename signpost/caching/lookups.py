@@ -1,0 +1,62 @@
+"""Keep a function's results in memory until a table that it read changes."""
+
+import time
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
+
+from django.db import connection
+from django.utils.translation import get_language
+
+from signpost.caching import table_versions
+
+# The limit on how long a change made outside Signpost, such as in a database shell, goes unseen.
+MAX_AGE_SECONDS = 3600
+MAX_RESULTS = 512
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+@dataclass(frozen=True, slots=True)
+class _Result:
+    value: Any
+    versions: dict[str, str | None]
+    expires_at: float
+
+
+def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
+    """Cache a function of the database, the active language and its hashable arguments.
+
+    All users and threads share the result, which is not copied as Django's caches would copy it. So:
+
+    - evaluate querysets inside the function, and never modify the result
+    - pass the date as an argument, and never pass a visitor's text
+    - read only by queries or through other functions cached this way, since no other dependency is noticed
+    - return nothing that depends on who is reading, such as a governance row redacted for an officer
+    """
+    results: dict[Hashable, _Result] = {}
+
+    @wraps(function)
+    def cached(*args: P.args, **kwargs: P.kwargs) -> R:
+        # Read before the data, so that a change in between makes the result look stale rather than current.
+        versions = table_versions.get_versions()
+        key = (connection.settings_dict["NAME"], get_language(), args, tuple(kwargs.items()))
+        result = results.get(key)
+        if (
+            result is None
+            or result.expires_at < time.monotonic()
+            or any(versions.get(table) != version for table, version in result.versions.items())
+        ):
+            with table_versions.record_reads() as tables:
+                value = function(*args, **kwargs)
+            if len(results) >= MAX_RESULTS:
+                results.clear()
+            read = {table: versions.get(table) for table in tables}
+            result = results[key] = _Result(value, read, time.monotonic() + MAX_AGE_SECONDS)
+        table_versions.add_reads(result.versions)
+        shared: R = result.value
+        return shared
+
+    return cached
