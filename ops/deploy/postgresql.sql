@@ -3,8 +3,12 @@
 \set ON_ERROR_STOP on
 \getenv owner_password OWNER_PASSWORD
 
+-- The roles are kept when this is run again to make an empty database for a restore.
+SELECT to_regrole('signpost_owner') IS NULL AS needs_roles \gset
+\if :needs_roles
 CREATE ROLE signpost_owner LOGIN PASSWORD :'owner_password';
 CREATE ROLE signpost LOGIN;
+\endif
 CREATE DATABASE signpost OWNER signpost_owner TEMPLATE template0 ENCODING 'UTF8';
 
 \connect signpost
