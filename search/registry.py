@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from datetime import date
 
 from search.documents import SearchDocument
-from search.lib.request_cache import cache_per_request
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +43,7 @@ _sources: dict[str, DocumentSource] = {}
 
 
 def register_vocabulary(facet: str, terms: Callable[[], Iterable[Term]]) -> None:
-    """Register a function that returns the facet's terms in display order. It is called once per request."""
+    """Register a function that returns the facet's terms in display order. It is called often, so it must cache."""
     _vocabularies[facet] = terms
 
 
@@ -52,7 +51,6 @@ def register_source(source: DocumentSource) -> None:
     _sources[source.key] = source
 
 
-@cache_per_request
 def vocabulary(facet: str) -> tuple[Term, ...]:
     """Return the facet's terms in order, or none if it has no vocabulary."""
     return tuple(_vocabularies[facet]()) if facet in _vocabularies else ()
@@ -93,7 +91,6 @@ def register_school_breaks(breaks: Callable[[], Iterable[SchoolBreak]]) -> None:
     _calendar[:] = [breaks]
 
 
-@cache_per_request
 def school_breaks() -> tuple[SchoolBreak, ...]:
     """Return the school holidays in order, or none if no calendar is registered."""
     return tuple(school_break for breaks in _calendar for school_break in breaks())

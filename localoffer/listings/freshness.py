@@ -10,7 +10,7 @@ from enum import StrEnum
 from django.db.models import Q
 
 from localoffer.models import Kind, ReviewRule, Service
-from search.lib.request_cache import cache_per_request
+from signpost.caching.lookups import cache_until_changed
 
 
 class Freshness(StrEnum):
@@ -87,8 +87,7 @@ class Rules:
         return condition
 
 
-@cache_per_request
+@cache_until_changed
 def load_rules() -> Rules:
-    """Load the review rules in one query."""
     rows = ReviewRule.objects.values_list("kind", "days_to_due", "days_to_overdue")
     return Rules({kind: Rule(due, overdue) for kind, due, overdue in rows})

@@ -44,7 +44,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
 @require_safe
 @request_cache_scope()
 def whats_on_map(request: HttpRequest) -> JsonResponse:
-    parsed = parse_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
+    parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     span, filters = parsed.span, parsed.narrowed
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
     for session in get_sessions(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):

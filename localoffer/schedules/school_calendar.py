@@ -1,6 +1,5 @@
 """Load the school calendar from the database."""
 
-from collections.abc import Iterator
 from datetime import timedelta
 from itertools import pairwise
 
@@ -8,9 +7,16 @@ from localoffer.models import BankHoliday, SchoolTerm
 from localoffer.models.schedules import TO_CONFIRM
 from localoffer.schedules.occurrences import SchoolCalendar
 from search.registry import SchoolBreak
+from signpost.caching.lookups import cache_until_changed
 
 
+@cache_until_changed
 def school_calendar() -> SchoolCalendar:
+    return load_school_calendar()
+
+
+def load_school_calendar() -> SchoolCalendar:
+    """Bypass the cache, for indexing: a document may have been queued after this request first read the calendar."""
     terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on", "note").order_by("starts_on"))
     return SchoolCalendar(
         terms=tuple((starts, ends) for starts, ends, _ in terms),
@@ -19,9 +25,10 @@ def school_calendar() -> SchoolCalendar:
     )
 
 
-def school_breaks() -> Iterator[SchoolBreak]:
-    """Yield the school holidays, which are the gaps between consecutive half terms."""
-    terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on").order_by("starts_on"))
-    for (_, ended), (starts, _) in pairwise(terms):
-        if (starts - ended).days > 1:
-            yield SchoolBreak(ended + timedelta(1), starts - timedelta(1))
+def school_breaks() -> tuple[SchoolBreak, ...]:
+    """Return the school holidays, which are the gaps between consecutive half terms."""
+    return tuple(
+        SchoolBreak(ended + timedelta(1), starts - timedelta(1))
+        for (_, ended), (starts, _) in pairwise(school_calendar().terms)
+        if (starts - ended).days > 1
+    )

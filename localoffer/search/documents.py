@@ -27,15 +27,15 @@ from localoffer.models import (
 from localoffer.models.services import NO_DIAGNOSIS, ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
-from localoffer.schedules.school_calendar import school_breaks, school_calendar
+from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
 from search import registry
 from search.documents import HORIZON_DAYS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
 from search.lib import dates
-from search.lib.request_cache import cache_per_request
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
 from search.pipeline.browsing import FOCUS_FACETS, Subject, get_focus_codes
 from search.semantic import listing_kind
+from signpost.caching.lookups import cache_until_changed
 
 SERVICE, GUIDE = "service", "guide"
 NamedTerms = Mapping[str, tuple[registry.Term, ...]]
@@ -86,11 +86,11 @@ def _stored_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:
     return lambda: _cached_stored_terms()[facet]
 
 
-@cache_per_request
+@cache_until_changed
 def _cached_stored_terms() -> dict[str, list[registry.Term]]:
-    """Return the terms for query parsing, cached per request.
+    """Return the terms for query parsing and display.
 
-    Indexing bypasses this cache, because a document may have been queued after the terms changed.
+    Indexing bypasses this cache, because a document may have been queued after this request first read the terms.
     """
     return _load_stored_terms()
 
@@ -129,14 +129,14 @@ def _to_search_terms(terms: list[Term]) -> list[registry.Term]:
 
 def service_documents() -> Iterator[SearchDocument]:
     """Yield a document for every public listing."""
-    calendar, terms = school_calendar(), _named_terms()
+    calendar, terms = load_school_calendar(), _named_terms()
     for service in _searchable_services().order_by("pk").iterator(chunk_size=CHUNK_SIZE):
         yield build_service_document(service, calendar, terms)
 
 
 def service_documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
     """Yield documents for those of `ids` that are still public."""
-    calendar, terms = school_calendar(), _named_terms()
+    calendar, terms = load_school_calendar(), _named_terms()
     for service in _searchable_services().filter(pk__in=[key for key in map(_uuid, ids) if key]):
         yield build_service_document(service, calendar, terms)
 

@@ -19,7 +19,7 @@ from search.lib.request_cache import request_cache_scope
 @gzip_page
 @request_cache_scope()
 def whats_on(request: HttpRequest) -> HttpResponse:
-    breaks = tuple(school_breaks())
+    breaks = school_breaks()
     parsed = parse_selection(request.GET, today=dates.today(), breaks=breaks)
     page = build_whats_on_page(parsed, now=dates.now(), calendar=school_calendar(), breaks=breaks)
     return render(request, "localoffer/whats_on/index.html", {"results": page, "today": dates.today()})
@@ -28,7 +28,7 @@ def whats_on(request: HttpRequest) -> HttpResponse:
 @require_safe
 @request_cache_scope()
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
-    parsed = parse_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
+    parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     first, last = parsed.span.first, parsed.span.last
     sessions = get_sessions_with_cancelled(
         first, last, now=dates.now(), calendar=school_calendar(), narrowed=parsed.narrowed

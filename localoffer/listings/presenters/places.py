@@ -10,7 +10,7 @@ from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.models import AccessFact, Confirmation, ServiceAtLocation, Term
 from search.documents import Point
-from search.lib.request_cache import cache_per_request
+from signpost.caching.lookups import cache_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,7 @@ class Place:
     confirmed: Confirmed | None  # set only if the venue was confirmed more recently than the listing
 
 
-@cache_per_request
+@cache_until_changed
 def get_access_features() -> list[Term]:
     return list(Term.objects.of("access"))
 

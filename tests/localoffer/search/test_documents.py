@@ -14,7 +14,6 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search import documents
 from search import registry
 from search.documents import Point, SearchDocument
-from search.lib.request_cache import request_cache_scope
 from search.models import KnownPlace, Note
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -264,12 +263,15 @@ def test_the_source_is_registered() -> None:
     assert [each.id for each in source.documents()] == [str(service.pk)]
 
 
-def test_vocabularies_are_cached_for_queries_but_not_for_indexing() -> None:
+def test_vocabularies_are_cached_until_a_term_changes() -> None:
     service = import_listing(description="There is a willow den.")
-    with request_cache_scope():
-        with CaptureQueriesContext(connection) as queries:
-            assert all(registry.vocabulary(facet) for facet in ("need", "topic", "access"))
-        assert len(queries) == 1
-        vocabulary = Term.everything.of("access")[0].vocabulary
-        Term.everything.create(vocabulary=vocabulary, code="den", name="Willow den")
-        assert "den" in document(service).told["access"]
+    registry.vocabulary("need")
+    with CaptureQueriesContext(connection) as queries:
+        assert all(registry.vocabulary(facet) for facet in ("need", "topic", "access"))
+    assert not [query for query in queries if "localoffer_term" in query["sql"]]
+
+    vocabulary = Term.everything.of("access")[0].vocabulary
+    Term.everything.create(vocabulary=vocabulary, code="den", name="Willow den")
+
+    assert "den" in [term.code for term in registry.vocabulary("access")]
+    assert "den" in document(service).told["access"]
