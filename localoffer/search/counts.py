@@ -8,10 +8,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import dropwhile
 
-from search.backends import engine
 from search.lib import analysis
 from search.pipeline.filters import WORDS
-from search.pipeline.pages import iter_hits
+from search.pipeline.pages import iter_hits, iter_pages
 from search.pipeline.run import SearchResponse
 from search.query import Hit, Preference, SearchRequest
 
@@ -104,10 +103,10 @@ def _find_mentions(request: SearchRequest) -> tuple[int, set[str]]:
         return 0, set()
     unnamed = Preference(WORDS, words=request.words, concepts=request.concepts, refused=True)
     body_only = replace(request, demands=(*request.demands, unnamed), sort="az")
-    [total] = engine().totals([body_only])
-    hits = list(iter_hits(body_only, MAX_MENTION_PAGES)) if total else []
+    pages = list(iter_pages(body_only, MAX_MENTION_PAGES))
+    hits = [hit for page in pages for hit in page.hits if not hit.only_fills]
     mention_ids = {hit.id for hit in hits if not _shows_a_word(hit, request)}
-    return total - len(hits) + len(mention_ids), mention_ids
+    return pages[0].total - len(hits) + len(mention_ids), mention_ids
 
 
 def _shows_a_word(hit: Hit, request: SearchRequest) -> bool:

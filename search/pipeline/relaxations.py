@@ -63,6 +63,8 @@ def _better(
 ) -> tuple[Relaxation, ...]:
     """Return those of the first candidates that find more than `total`, counted in one batch."""
     tried = list(islice(candidates, MAX_RELAXATIONS))
+    if not tried:
+        return ()
     queries = [_without(parts, asked.parameters) for parts in tried]
     requests = (read_parameters(QueryDict(urlencode(query))).request for query in queries)
     totals = engine().totals([require_same_venue(require_same_session(request)) for request in requests])
