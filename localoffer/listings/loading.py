@@ -1,0 +1,177 @@
+"""Load listings and their related rows in one query, for public pages. The results are for display only."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from functools import cache
+from typing import Any
+
+from django.db.models import Model, QuerySet
+from modelcluster.queryset import FakeQuerySet
+
+from localoffer.lib.combined_query import CombinedQuery, subquery
+from localoffer.models import (
+    AccessFact,
+    Confirmation,
+    Contact,
+    CostOption,
+    Location,
+    Organization,
+    OrganizationIdentifier,
+    Phone,
+    Schedule,
+    Service,
+    ServiceAtLocation,
+    Term,
+)
+from signpost.caching.lookups import cache_until_changed
+
+Rows = Mapping[str, list[Any]]
+
+WANTED = subquery("wanted")
+# The same organisations' listings that have confidential data, which the wanted listings' text could reveal.
+CONFIDENTIAL = subquery("confidential")
+WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
+PAGE_RELATIONS = ("terms", "schedules", "phones", "answers", "languages", "service_areas")
+
+
+def load_with_parts(services: QuerySet[Service]) -> list[Service]:
+    """Return the equivalent of `services.with_parts()`, in primary key order."""
+    rows = _get_page_query().fetch(wanted=services.order_by().values("pk"))
+    listings = _link_summaries(rows)
+    terms = _get_terms()
+    for name in PAGE_RELATIONS:
+        _set_children(listings, name, rows[name], "service_id")
+    for name in ("schedules", "phones"):
+        _set_children(rows["places"], name, rows[f"place_{name}"], "service_at_location_id")
+    _set_children(rows["organizations"], "identifiers", rows["identifiers"], "organization_id")
+    _set_children(rows["locations"], "accessibility", rows["access"], "location_id")
+    sources = sorted(rows["sources"], key=lambda source: source.first_seen)
+    _set_prefetched(listings, "sources", _group(sources, "service_id"))
+    for parents, name, key in (("places", "place", "place_id"), ("access", "access", "access_fact_id")):
+        latest_first = sorted(rows[f"{name}_confirmations"], key=lambda row: (row.on, row.pk), reverse=True)
+        _set_prefetched(rows[parents], "confirmations", _group(latest_first, key))
+    # A term that is newer than this request is left to load on demand.
+    for link in rows["terms"]:
+        link.term = terms.get(link.term_id) or link.term
+    for fact in rows["access"]:
+        fact.point = terms.get(fact.point_id) or fact.point
+    return listings
+
+
+def load_with_prices(services: QuerySet[Service]) -> list[Service]:
+    """Return the equivalent of `services.with_secrets()` with their prices, in primary key order."""
+    return _link_summaries(_get_summary_query().fetch(wanted=services.order_by().values("pk")))
+
+
+@cache_until_changed
+def _get_terms() -> dict[int, Term]:
+    return Term.everything.select_related("vocabulary", "parent__parent").in_bulk()
+
+
+def _get_organization_ids() -> QuerySet[Service, Any]:
+    return Service.objects.filter(pk__in=WANTED).values("organization")
+
+
+def _get_subqueries() -> dict[str, QuerySet[Any, Any]]:
+    keys = Service.objects.order_by().values("pk")
+    confidential = Service.objects.with_own_confidential_data().filter(organization__in=_get_organization_ids())
+    return {
+        "confidential": confidential.order_by().values("pk"),
+        "wanted_or_confidential": keys.filter(pk__in=WANTED).union(keys.filter(pk__in=CONFIDENTIAL)),
+    }
+
+
+def _get_summary_parts() -> dict[str, QuerySet[Any]]:
+    places = ServiceAtLocation.objects.filter(service__in=WANTED_OR_CONFIDENTIAL)
+    left = Service.left_places.through.objects.filter(service__in=WANTED_OR_CONFIDENTIAL)
+    return {
+        "services": Service.objects.filter(pk__in=WANTED),
+        "confidential": Service.objects.filter(pk__in=CONFIDENTIAL).only(
+            "organization", "email", "status", "suspended_on"
+        ),
+        "organizations": Organization.objects.filter(pk__in=_get_organization_ids()),
+        "secret_locations": Location.objects.secret().filter(organization__in=_get_organization_ids()),
+        "places": places,
+        "locations": Location.objects.filter(pk__in=places.values("location")),
+        "left": left,
+        "left_locations": Location.objects.filter(pk__in=left.values("location")),
+        "contacts": Contact.objects.filter(service__in=WANTED_OR_CONFIDENTIAL),
+        "place_contacts": Contact.objects.filter(service_at_location__in=places),
+        "phones": Phone.objects.filter(service__in=WANTED_OR_CONFIDENTIAL),
+        "cost_options": CostOption.objects.filter(service__in=WANTED),
+        "place_cost_options": CostOption.objects.filter(service_at_location__in=places),
+    }
+
+
+@cache
+def _get_summary_query() -> CombinedQuery:
+    return CombinedQuery(_get_summary_parts(), _get_subqueries())
+
+
+@cache
+def _get_page_query() -> CombinedQuery:
+    places = ServiceAtLocation.objects.filter(service__in=WANTED)
+    facts = AccessFact.objects.filter(location__in=places.values("location"))
+    parts: dict[str, QuerySet[Any]] = {
+        name: _get_related_model(Service, name)._default_manager.filter(service__in=WANTED)
+        for name in (*PAGE_RELATIONS, "sources")
+    }
+    parts |= {
+        "sources": parts["sources"].only("service", "source", "first_seen"),
+        "identifiers": OrganizationIdentifier.objects.filter(organization__in=_get_organization_ids()),
+        "place_schedules": Schedule.objects.filter(service_at_location__in=places),
+        "place_phones": Phone.objects.filter(service_at_location__in=places),
+        "place_confirmations": Confirmation.objects.filter(place__in=places),
+        "access": facts,
+        "access_confirmations": Confirmation.objects.filter(access_fact__in=facts),
+    }
+    return CombinedQuery(parts | _get_summary_parts(), _get_subqueries())
+
+
+def _link_summaries(rows: Rows) -> list[Service]:
+    """Link the rows of `_get_summary_parts()` to each other, and return the wanted listings."""
+    services, places = [*rows["confidential"], *rows["services"]], rows["places"]
+    locations = {location.pk: location for location in (*rows["left_locations"], *rows["locations"])}
+    for place in places:
+        place.location = locations[place.location_id]
+    for name in ("places", "contacts", "phones", "cost_options"):
+        _set_children(services, name, rows[name], "service_id")
+    for name in ("contacts", "cost_options"):
+        _set_children(places, name, rows[f"place_{name}"], "service_at_location_id")
+    left = _group(rows["left"], "service_id")
+    _set_prefetched(services, "left_places", {pk: [locations[row.location_id] for row in left[pk]] for pk in left})
+
+    organizations = {organization.pk: organization for organization in rows["organizations"]}
+    secret_locations = _group(rows["secret_locations"], "organization_id")
+    confidential = _group(rows["confidential"], "organization_id")
+    for pk, organization in organizations.items():
+        organization.secret_locations = secret_locations.get(pk, [])
+        organization.services_with_secrets = confidential.get(pk, [])
+    for service in rows["services"]:
+        service.organization = organizations.get(service.organization_id)
+    return rows["services"]
+
+
+def _group(rows: Iterable[Any], key: str) -> dict[Any, list[Any]]:
+    groups = defaultdict(list)
+    for row in rows:
+        groups[getattr(row, key)].append(row)
+    return groups
+
+
+def _set_children(parents: Iterable[Model], relation: str, rows: Iterable[Any], key: str) -> None:
+    """Fill a `ParentalKey` relation in memory."""
+    children = _group(rows, key)
+    for parent in parents:
+        setattr(parent, relation, children.get(parent.pk, ()))
+
+
+def _set_prefetched(parents: Iterable[Model], relation: str, children: Mapping[Any, list[Any]]) -> None:
+    """Fill any other relation in memory, as `prefetch_related()` does."""
+    for parent in parents:
+        rows = FakeQuerySet(_get_related_model(type(parent), relation), children.get(parent.pk, []))
+        vars(parent).setdefault("_prefetched_objects_cache", {})[relation] = rows
+
+
+def _get_related_model(model: type[Model], relation: str) -> Any:
+    return model._meta.get_field(relation).related_model
