@@ -20,6 +20,7 @@ from localoffer.topics.selectors import get_featured_guides, get_topic_pages
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from signpost.blocks import ContentField
+from signpost.caching.page_tree import CachedPrivacyMixin
 
 SEARCH = "/local-offer/search/"
 
@@ -76,7 +77,7 @@ def get_navigation_links(things_this_week: int) -> tuple[NavigationLink, ...]:
 MAX_WEEKEND_SESSIONS = 6
 
 
-class HomePage(Page):
+class HomePage(CachedPrivacyMixin, Page):
     """The home page. Search and browse links are fixed; editors add their own content below them."""
 
     template = "cms/home.html"

@@ -2,17 +2,21 @@
 
 import math
 import re
+from copy import deepcopy
 from functools import cached_property
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 from django.db import DatabaseError, models
+from django.http import HttpRequest
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseSiteSetting, register_setting
 from wagtail.images import get_image_model_string
 from wagtail.images.shortcuts import get_rendition_or_not_found
+from wagtail.models import Site
 
+from signpost.caching.lookups import cache_until_changed
 from signpost.colours import WHITE, contrast_ratio
 
 DEFAULT_DEMO_NOTICE = "This is a demonstration site. Do not rely on the information on it."
@@ -81,6 +85,8 @@ class SiteSettings(BaseSiteSetting):
         "banner text", max_length=240, blank=True, help_text="Leave blank for the standard wording."
     )
 
+    select_related = ["logo"]
+
     panels = [
         MultiFieldPanel(
             [
@@ -111,6 +117,11 @@ class SiteSettings(BaseSiteSetting):
     def __str__(self) -> str:
         return self.site_name
 
+    @classmethod
+    def for_request(cls, request: HttpRequest) -> "SiteSettings":
+        """Return a copy of the cached settings, for display. Use `for_site` to change them."""
+        return deepcopy(_load_settings(Site.find_for_request(request)))
+
     @property
     def demo_banner_text(self) -> str:
         """The text of the demo banner, which exports repeat."""
@@ -127,3 +138,9 @@ class SiteSettings(BaseSiteSetting):
             return get_rendition_or_not_found(self.logo, "max-320x80") if self.logo else None
         except DatabaseError:
             return None
+
+
+@cache_until_changed
+def _load_settings(site: Site | None) -> SiteSettings:
+    loaded: SiteSettings = SiteSettings.for_site(site)
+    return loaded

@@ -15,6 +15,7 @@ from localoffer.privacy.masking import get_text_masker
 from search.crisis import detection as crisis_detection
 from signpost.blocks import ContentField, ContentStreamBlock
 from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
+from signpost.caching.page_tree import CachedPrivacyMixin
 from signpost.reserved_urls import OrdinaryPageMixin
 
 MAX_PATH_LENGTH = 500
@@ -64,7 +65,7 @@ class StandardStreamBlock(ContentStreamBlock):
     paragraph = ParagraphBlock([*PARAGRAPH_FEATURES, "document-link"])
 
 
-class StandardPage(OrdinaryPageMixin, Page):
+class StandardPage(CachedPrivacyMixin, OrdinaryPageMixin, Page):
     """A general content page, such as the privacy notice."""
 
     template = "cms/standard.html"

@@ -1,6 +1,7 @@
 """The header menu and the footer links."""
 
 from dataclasses import dataclass
+from typing import Any
 
 from django.core.exceptions import DisallowedHost
 from django.db import DatabaseError
@@ -10,6 +11,8 @@ from wagtail.models import Page, Site
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import default_links
 from governance.documents.pages import GovernedPage
+from signpost.caching.lookups import cache_until_changed
+from signpost.caching.page_tree import PageNode, PageTree, get_page_tree, get_restricted_page_ids
 from signpost.reserved_urls import is_reserved
 
 
@@ -42,7 +45,7 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     """
     try:
         site = Site.find_for_request(request)
-        pages = _menu_pages(site.root_page, request) if site else None
+        pages = dict(_get_menu_pages(site)) if site else None
     except (DatabaseError, DisallowedHost):
         pages = None
     if pages is None:
@@ -54,36 +57,56 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     return [*sections, *(link for link in pages.values() if link.href not in fixed), URGENT_HELP]
 
 
-def _menu_pages(home: Page, request: HttpRequest | None) -> dict[str, Link]:
-    ticked = Page.objects.descendant_of(home).live().in_menu().filter(view_restrictions=None).order_by("path")
+@cache_until_changed
+def _get_menu_pages(site: Site) -> dict[str, Link]:
+    tree, restricted = get_page_tree(), get_restricted_page_ids()
+    home = tree.by_pk[site.root_page_id]
     links, nested = [], []
-    for pk, depth, slug, title in ticked.values_list("pk", "depth", "slug", "title"):
-        href = f"/{slug}/"
-        if depth > home.depth + 1:
-            nested.append(pk)
-        elif href in (LOCAL_OFFER.href, STRATEGIES.href) or not is_reserved(href):
-            links.append(Link(title, href))
-    if nested:
-        # A standard page lists its own children, under "In this section".
-        pages = ticked.filter(pk__in=nested).public().not_type(GovernedPage).specific(defer=True)
-        sections = set(StandardPage.objects.filter(numchild__gt=0).values_list("path", flat=True))
-        links += [
-            Link(page.title, page.get_url(request)) for page in pages if page.path[: -Page.steplen] not in sections
-        ]
+    for node in tree.nodes:
+        if not (node.live and node.show_in_menus and node.path.startswith(home.path)):
+            continue
+        href, parent_path = f"/{node.slug}/", node.path[: -Page.steplen]
+        if node == home or node.pk in restricted:
+            continue
+        if parent_path == home.path:
+            if href in (LOCAL_OFFER.href, STRATEGIES.href) or not is_reserved(href):
+                links.append(Link(node.title, href))
+        elif _belongs_in_header(tree, node):
+            nested.append(Link(node.title, node.get_url(site)))
+    links += nested
     return {link.href: link for link in links}
+
+
+def _belongs_in_header(tree: PageTree, nested: PageNode) -> bool:
+    """A standard page lists its own children, under "In this section"."""
+    parent = tree.by_path[nested.path[: -Page.steplen]]
+    is_listed_by_parent = issubclass(parent.specific_class, StandardPage)
+    return not (is_listed_by_parent or issubclass(nested.specific_class, GovernedPage) or tree.is_restricted(nested))
 
 
 def footer_links(request: HttpRequest | None) -> list[Link]:
     """Return the links that editors chose, or the default ones without a request or a database."""
     try:
-        if request is not None and (footer := FooterSettings.objects.first()):
-            links = []
-            for child in footer.links:
-                if child.block_type == "url":
-                    links.append(Link(child.value["text"], child.value["url"]))
-                elif (page := child.value["page"]) and page.live:
-                    links.append(Link(child.value["text"] or page.title, page.get_url(request)))
-            return links
+        if request is not None:
+            return _get_footer_links(Site.find_for_request(request))
     except (DatabaseError, DisallowedHost):
         pass
     return [Link(child["value"]["text"], child["value"]["url"]) for child in default_links()]
+
+
+@cache_until_changed
+def _get_footer_links(site: Site | None) -> list[Link]:
+    links = []
+    for child in _get_footer_blocks():
+        value = child["value"]
+        if child["type"] == "url":
+            links.append(Link(value["text"], value["url"]))
+        elif (page := get_page_tree().by_pk.get(value["page"])) and page.live:
+            links.append(Link(value.get("text") or page.title, page.get_url(site)))
+    return links
+
+
+@cache_until_changed
+def _get_footer_blocks() -> list[dict[str, Any]]:
+    footer = FooterSettings.objects.first()
+    return list(footer.links.raw_data) if footer else default_links()

@@ -9,12 +9,15 @@ from typing import Any
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import LocalePrefixPattern, URLResolver
+from django.urls import LocalePrefixPattern, URLResolver, re_path
 from django.utils.translation import get_language
 from wagtail import urls as wagtail_urls
-from wagtail.models import Page
+from wagtail import views as wagtail_views
+from wagtail.models import Page, Site
+from wagtail.url_routing import RouteResult
 
 from cms.translations.selectors import TRANSLATABLE_TYPES, is_english
+from signpost.caching.page_tree import get_page_tree
 
 
 class LanguagePrefixPattern(LocalePrefixPattern):
@@ -33,7 +36,24 @@ class LanguagePrefixPattern(LocalePrefixPattern):
 
 
 def page_urls() -> URLResolver:
-    return URLResolver(LanguagePrefixPattern(), wagtail_urls.urlpatterns)
+    others = [pattern for pattern in wagtail_urls.urlpatterns if pattern.name != "wagtail_serve"]
+    pages = re_path(wagtail_urls.serve_pattern, serve_page, name="wagtail_serve")
+    return URLResolver(LanguagePrefixPattern(), [*others, pages])
+
+
+def serve_page(request: HttpRequest, path: str) -> HttpResponse:
+    """Wagtail's view, which takes two queries for each level of the path unless it is given the page."""
+    if page := _find_english_page(request, path):
+        request._wagtail_route_for_request = RouteResult(page)  # type: ignore[attr-defined]
+    response: HttpResponse = wagtail_views.serve(request, path)
+    return response
+
+
+def _find_english_page(request: HttpRequest, path: str) -> Page | None:
+    site, tree = Site.find_for_request(request), get_page_tree()
+    home = tree.by_pk.get(site.root_page_id) if site else None
+    node = tree.by_url_path.get(home.url_path + path) if home else None
+    return node.specific_class.objects.filter(pk=node.pk, live=True).first() if node else None
 
 
 def redirect_untranslated(page: Page, request: HttpRequest, *args: Any) -> HttpResponse | None:

@@ -13,6 +13,7 @@ from cms.models import StandardPage
 from governance.ledger import visibility
 from governance.models import Document
 from localoffer.models import GuidePage
+from signpost.caching.page_tree import get_language_codes, get_page_tree
 
 TRANSLATABLE_TYPES = (StandardPage, GuidePage)
 
@@ -36,7 +37,7 @@ class Version:
 
 
 def is_english(page: Page) -> bool:
-    return bool(page.locale.language_code == settings.LANGUAGE_CODE)
+    return get_language_codes()[page.locale_id] == settings.LANGUAGE_CODE
 
 
 def can_translate(page: Page) -> bool:
@@ -44,7 +45,7 @@ def can_translate(page: Page) -> bool:
 
 
 def language_of(page: Page) -> Language:
-    info = get_language_info("en" if is_english(page) else page.locale.language_code)
+    info = get_language_info("en" if is_english(page) else get_language_codes()[page.locale_id])
     return Language(info["code"], info["name"], info["name_local"], "rtl" if info["bidi"] else "ltr")
 
 
@@ -59,7 +60,13 @@ def language_versions(page: object, request: HttpRequest | None) -> list[Version
     """Return the page in each published language, English first, or nothing if there is no other language."""
     if not isinstance(page, TRANSLATABLE_TYPES):
         return []
-    others = _public(Page.objects.filter(translation_key=page.translation_key).exclude(pk=page.pk))
+    tree = get_page_tree()
+    translations = tree.get_translations(tree.by_pk[page.pk]) if page.pk in tree.by_pk else []
+    others = [
+        Page(id=node.pk, url_path=node.url_path, locale_id=node.locale_id)
+        for node in translations
+        if node.pk != page.pk and node.live and not node.alias_of_id and not tree.is_restricted(node)
+    ]
     versions = _versions([page, *others], request) if others else []
     return sorted(versions, key=lambda version: (version.language.code != "en", version.language.name))
 
@@ -79,7 +86,7 @@ def public_translations() -> PageQuerySet:
 
 def _public(pages: PageQuerySet) -> list[Page]:
     """Unlike `PageQuerySet.public`, this also applies the privacy settings of a parent that is an alias."""
-    published = pages.live().filter(alias_of=None).select_related("locale")
+    published = pages.live().filter(alias_of=None)
     return [page for page in published if not page.get_view_restrictions().exists()]
 
 

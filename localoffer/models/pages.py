@@ -17,6 +17,7 @@ from localoffer.models.fields import Lines, MarkdownContentField
 from localoffer.models.services import AGE
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
+from signpost.caching.page_tree import CachedPrivacyMixin
 from signpost.reserved_urls import OrdinaryPageMixin
 
 _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
@@ -86,7 +87,7 @@ class GuideQuerySet(PageQuerySet):
         return guides
 
 
-class GuidePage(Page):
+class GuidePage(CachedPrivacyMixin, Page):
     """A guide, such as "How to ask for an EHC needs assessment"."""
 
     template = "localoffer/guides/guide.html"

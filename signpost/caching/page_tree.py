@@ -1,0 +1,93 @@
+"""An outline of Wagtail's page tree, read in one query, for routing, menus and links."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from django.contrib.contenttypes.models import ContentType
+from django.db.models import CharField
+from django.db.models.functions import Cast
+from wagtail.models import Locale, Page, PageViewRestriction, Site
+
+from signpost.caching.lookups import cache_until_changed
+
+
+class PageNode(NamedTuple):
+    """The columns of a page, live or not, that place it in the site."""
+
+    pk: int
+    path: str
+    url_path: str
+    slug: str
+    title: str
+    live: bool
+    show_in_menus: bool
+    content_type_id: int
+    locale_id: int
+    alias_of_id: int | None
+    translation_id: str
+
+    @property
+    def specific_class(self) -> Any:
+        return ContentType.objects.get_for_id(self.content_type_id).model_class() or Page
+
+    def get_url(self, current_site: Site | None = None) -> str:
+        """Return the URL of a page whose type does not override Wagtail's URLs."""
+        return Page(id=self.pk, url_path=self.url_path).get_url(current_site=current_site) or ""
+
+
+class PageTree:
+    """Every page, in tree order."""
+
+    def __init__(self, nodes: list[PageNode]) -> None:
+        self.nodes = nodes
+        self.by_pk = {node.pk: node for node in nodes}
+        self.by_url_path = {node.url_path: node for node in nodes}
+        self.by_path = {node.path: node for node in nodes}
+
+    def get_translations(self, node: PageNode) -> list[PageNode]:
+        """Return the page in every locale, including its own."""
+        return [other for other in self.nodes if other.translation_id == node.translation_id]
+
+    def is_restricted(self, node: PageNode) -> bool:
+        """Return whether a privacy setting applies. As in Wagtail, an alias has those of its source."""
+        restricted = get_restricted_page_ids()
+        return any(self._get_source(each).pk in restricted for each in self._get_lineage(node))
+
+    def _get_lineage(self, node: PageNode) -> Iterator[PageNode]:
+        paths = (node.path[:length] for length in range(Page.steplen, len(node.path) + 1, Page.steplen))
+        return (self.by_path[path] for path in paths if path in self.by_path)
+
+    def _get_source(self, node: PageNode) -> PageNode:
+        return self._get_source(self.by_pk[node.alias_of_id]) if node.alias_of_id else node
+
+
+@cache_until_changed
+def get_page_tree() -> PageTree:
+    # The key is only compared, and parsing it as a UUID would take longer than the query.
+    pages = Page.objects.annotate(translation_id=Cast("translation_key", CharField())).order_by("path")
+    return PageTree([PageNode(*row) for row in pages.values_list(*PageNode._fields)])
+
+
+@cache_until_changed
+def get_restricted_page_ids() -> frozenset[int]:
+    """Return the pages that have a privacy setting of their own."""
+    return frozenset(PageViewRestriction.objects.values_list("page_id", flat=True))
+
+
+@cache_until_changed
+def get_language_codes() -> dict[int, str]:
+    """Return the language code of each locale, by ID."""
+    return dict(Locale.objects.values_list("pk", "language_code"))
+
+
+class CachedPrivacyMixin:
+    """Saves the two queries with which Wagtail finds that a page has no privacy settings."""
+
+    pk: Any
+
+    def get_view_restrictions(self) -> Any:
+        tree = get_page_tree()
+        node = tree.by_pk.get(self.pk)
+        if node and not tree.is_restricted(node):
+            return PageViewRestriction.objects.none()
+        return Page.get_view_restrictions(self)
