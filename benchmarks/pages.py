@@ -1,0 +1,125 @@
+"""Compare the processor time of Signpost's pages with that of a stock Wagtail site's home page.
+
+    python -m benchmarks.pages [--demo-dir DIR] [--stock-dir DIR] [--runs N] [ROW ...]
+
+One unit is the time of the stock home page, which is requested between the measurements. Both sites have production
+settings, use SQLite, reuse their database connections as `serve` does, and are called through WSGI by a client that
+accepts gzip. Each figure is a median. A page is measured in three states:
+
+- cached: nothing has changed since it was last requested
+- changed: the first request after an edit to the kind of record that it shows
+- cold: the first request after every table has changed
+"""
+
+import argparse
+import os
+import tempfile
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+from statistics import median
+from typing import Any
+
+from benchmarks.support.demo_site import demo_site
+from benchmarks.support.stock_site import stock_site
+from benchmarks.support.wsgi_requests import time_request
+
+WARM_UP_REQUESTS = 10
+# Requests that need no edit are cheap, so more of them are measured.
+REQUESTS_PER_RUN = 6
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """The requests to measure, what to do before each, and the most that they should cost."""
+
+    name: str
+    urls: list[str]
+    warm_up_urls: list[str]
+    prepare: Callable[[], None] = lambda: None
+    cookie: str = ""
+    max_units: float | None = None
+    max_queries: int | None = None
+
+
+def list_rows(runs: int) -> Iterable[Row]:
+    from benchmarks.support import page_scenarios as scenarios
+
+    many, pages = runs * REQUESTS_PER_RUN, scenarios.list_pages()
+    for url, name in {page.url: page.name.partition(",")[0] for page in pages}.items():
+        yield Row(f"{name}: cached", [url] * many, [url], max_units=0.5)
+    for page in pages:
+        yield Row(f"{page.name}: changed", [page.url] * runs, [page.url], page.change, max_units=3, max_queries=12)
+    for url, name in {page.url: page.name.partition(",")[0] for page in pages}.items():
+        yield Row(f"{name}: cold", [url] * runs, [url], scenarios.change_every_table)
+    for name, is_long, max_units in (("short", False, 2), ("long", True, 3)):
+        urls = scenarios.list_searches(is_long=is_long)
+        yield Row(f"search, {name}: new", urls[many:][:many], urls[:many], max_units=max_units)
+    for role in ("editor", "clerk"):
+        cookie = scenarios.sign_in(f"{role}@example.org")
+        yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie, max_queries=29)
+    # A query string bypasses the page cache.
+    url = "/api/oruk/v3/services?page=1"
+    yield Row("Open Referral UK list", [url] * runs, [url], max_queries=19)
+
+
+def measure(row: Row, time_stock_page: Callable[[], float]) -> str:
+    from django.db import connection
+
+    from cms.wsgi import application
+
+    statements = []
+
+    def count(execute: Callable[..., Any], sql: str, *args: Any) -> Any:
+        statements.append(sql)
+        return execute(sql, *args)
+
+    for url in row.warm_up_urls:
+        time_request(application, url, row.cookie)
+    times, stock_times, counts = [], [], []
+    for url in row.urls:
+        row.prepare()
+        # The first request wakes the stock site's process, which would make the unit look larger.
+        time_stock_page()
+        stock_times.append(time_stock_page())
+        statements.clear()
+        with connection.execute_wrapper(count):
+            times.append(time_request(application, url, row.cookie))
+        counts.append(len(statements))
+    units, queries = median(times) / median(stock_times), median(counts)
+    limits = [(row.max_units, units, "units"), (row.max_queries, queries, "queries")]
+    targets = ", ".join(
+        f"{limit} {name} ({'met' if value <= limit else 'MISSED'})" for limit, value, name in limits if limit
+    )
+    return f"{row.name:<32}{median(times):>8.1f}{median(stock_times):>10.1f}{units:>7.2f}{queries:>9.0f}  {targets}"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("rows", nargs="*", metavar="ROW", help="measure only the rows whose names contain this text")
+    parser.add_argument("--demo-dir", type=Path, help="the DATA_DIR of a demo site to copy")
+    parser.add_argument("--stock-dir", type=Path, help="a folder in which to keep the stock site between runs")
+    parser.add_argument("--runs", type=int, default=9, help="the number of edits measured for each page")
+    options = parser.parse_args()
+    with ExitStack() as stack:
+        os.environ |= stack.enter_context(demo_site(demo_dir=options.demo_dir))
+        os.environ |= {"DJANGO_SETTINGS_MODULE": "cms.settings", "SEARCH_RENEWS_ITSELF": "false"}
+        from django.db import connection
+
+        import cms.wsgi  # noqa: F401 (sets up Django)
+
+        folder = options.stock_dir or Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="stock-wagtail-")))
+        connection.close()
+        connection.settings_dict["CONN_MAX_AGE"] = None
+        time_stock_page = stack.enter_context(stock_site(folder))
+        for _ in range(WARM_UP_REQUESTS):
+            time_stock_page()
+        print(f"{'Request':<32}{'ms':>8}{'Stock ms':>10}{'Units':>7}{'Queries':>9}  Target")
+        for row in list_rows(options.runs):
+            if not options.rows or any(text in row.name for text in options.rows):
+                print(measure(row, time_stock_page), flush=True)
+
+
+if __name__ == "__main__":
+    main()
