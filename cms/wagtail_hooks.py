@@ -14,6 +14,7 @@ from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
 from cms.onboarding import checklist
 from cms.operations.status import views as status_views
+from cms.templating.page_links import CachedPageLinkHandler
 from cms.translations import admin as translation_admin
 from cms.translations import routing
 
@@ -30,6 +31,11 @@ translation_admin.limit_translate_buttons()
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.
     hooks.register("register_bulk_action", action, order=1)
+
+
+@hooks.register("register_rich_text_features", order=1)
+def replace_page_link_handler(features: Any) -> None:
+    features.register_link_type(CachedPageLinkHandler)
 
 
 @hooks.register("register_admin_urls")

@@ -10,6 +10,7 @@ from django.db.models import Count
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.privacy.masking import masked_comment
 from search.lib.dates import AcademicYear
+from signpost.caching.lookups import cache_until_changed
 
 PAGE_SIZE = 20
 
@@ -49,9 +50,12 @@ def get_comments_page(*, theme: str, page: str, today: date) -> CommentsPage:
     return CommentsPage(page_obj, count_comments(today=today), valid_theme)
 
 
+@cache_until_changed
 def get_latest_change() -> Comment | None:
     """Return the published comment with the most recent update, masked, or None."""
-    comment = Comment.objects.published().with_secrets().exclude(changed="").order_by("-changed_on", "-pk").first()
+    # Without its guide, so that publishing a page does not expire the result.
+    comments = Comment.objects.published().with_secrets().select_related(None)
+    comment = comments.exclude(changed="").order_by("-changed_on", "-pk").first()
     return masked_comment(comment) if comment else None
 
 

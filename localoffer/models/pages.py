@@ -1,6 +1,7 @@
 """Wagtail pages: the Local Offer landing page, the guide index and guides."""
 
 import re
+from functools import lru_cache
 from html import unescape
 from typing import Any
 
@@ -24,6 +25,8 @@ _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
 _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
 _LINE_BREAK = re.compile(r"<br/?>\n?|\n?<[uo]l\b[^>]*>\n?")
 _GLOSSARY = '<h2 id="words-used-here">'
+# A guide's names are public, unlike the other text that is checked for crisis phrases.
+_is_crisis_service = lru_cache(maxsize=512)(crisis_detection.is_crisis_service)
 
 
 class LocalOfferPage(OrdinaryPageMixin, Page):
@@ -201,12 +204,13 @@ class GuidePage(CachedPrivacyMixin, Page):
 
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         if self.pk:  # a preview of a new guide holds its terms in memory
-            models.prefetch_related_objects([self], "terms__term__vocabulary")
+            links = GuideTerm.objects.select_related("term__vocabulary")
+            models.prefetch_related_objects([self], models.Prefetch("terms", links))
         text, heading, glossary = self.html.partition(_GLOSSARY)
         context = {"guide": self, "text": text, "words": heading + glossary}
         override = self.is_about_danger
         context["is_about_danger"] = (
-            crisis_detection.is_crisis_service((self.title, *self.also_called)) if override is None else override
+            _is_crisis_service((self.title, *self.also_called)) if override is None else override
         )
         return super().get_context(request, *args, **kwargs) | context
 

@@ -15,6 +15,7 @@ from search.backends import engine
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.more_like_this import find_related
 from search.query import Hit, SearchRequest
+from signpost.caching.lookups import cache_until_changed
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
 # The most common needs.
@@ -83,6 +84,7 @@ def get_age_links() -> tuple[BrowseLink, ...]:
     return tuple(BrowseLink(text, QueryString((("age", age),)).href) for text, age in AGES)
 
 
+@cache_until_changed
 def get_common_need_links() -> tuple[BrowseLink, ...]:
     """Return links to the most common needs, then a link to all needs."""
     names = {term.code: term.name for term in registry.vocabulary("need")}
@@ -102,6 +104,7 @@ def _get_common_guides(version: Hashable) -> tuple[Hit, ...]:
     return tuple({hit.id: hit for hits in results for hit in hits}.values())
 
 
+@cache_until_changed
 def get_need_area_links() -> tuple[BrowseLink, ...]:
     """Return links to the broad areas of need, each with its needs as children."""
     return tuple(entry for entry in _build_links("need", {}) if entry.parts)

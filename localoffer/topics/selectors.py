@@ -3,10 +3,7 @@
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
-from django.db.models import Exists, OuterRef
 from django.http import QueryDict
-from wagtail.models import Locale, Page
-from wagtail.query import PageQuerySet
 
 from localoffer.listings.cards import summarise
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
@@ -17,6 +14,8 @@ from search import registry
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
+from signpost.caching.lookups import cache_until_changed
+from signpost.caching.page_tree import get_page_tree
 
 MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 10
 MAX_FEATURED_GUIDES = 6
@@ -42,23 +41,40 @@ class TopicContent:
     search_url: str
 
 
+@cache_until_changed
 def get_topic_pages() -> list[Entry]:
     """Return links to the public topic pages, in the editors' order."""
-    pages = _public(TopicPage.objects.exact_type(TopicPage)).defer("body")
-    return [Entry(page.title, _path(page), page.summary) for page in pages]
+    summaries = _get_summaries(TopicPage)
+    return [
+        Entry(page.title, page.get_path(), summaries.get(page.pk, "")) for page in get_page_tree().get_public(TopicPage)
+    ]
 
 
+@cache_until_changed
 def get_section_links() -> list[Entry]:
     """Return links to the page for young people, the topic index and the glossary, if they are public."""
-    pages = _public(Page.objects.type(YoungPeoplePage, TopicIndexPage, GlossaryPage))
-    return [Entry(page.title, _path(page), "") for page in pages]
+    pages = get_page_tree().get_public(YoungPeoplePage, TopicIndexPage, GlossaryPage)
+    return [Entry(page.title, page.get_path(), "") for page in pages]
 
 
+@cache_until_changed
 def get_featured_guides() -> list[Entry]:
     """Return the first key guide of each published topic, then other guides by title if there is room."""
-    leads_a_topic = KeyGuide.objects.filter(guide=OuterRef("pk"), sort_order=0, page__live=True)
-    guides = _public(GuidePage.objects.in_english().defer("body")).order_by(Exists(leads_a_topic).desc(), "title")
-    return [Entry(guide.title, guide.address, guide.summary) for guide in guides[:MAX_FEATURED_GUIDES]]
+    tree, summaries = get_page_tree(), _get_summaries(GuidePage)
+    live = {page.pk for page in tree.nodes if page.live}
+    leading = {guide_id for topic_id, guide_id in _get_first_key_guides() if topic_id in live}
+    guides = sorted(tree.get_public(GuidePage), key=lambda guide: (guide.pk not in leading, guide.title))
+    return [Entry(guide.title, guide.get_path(), summaries.get(guide.pk, "")) for guide in guides[:MAX_FEATURED_GUIDES]]
+
+
+@cache_until_changed
+def _get_summaries(page_type: type[TopicPage | GuidePage]) -> dict[int, str]:
+    return dict(page_type.objects.order_by().values_list("pk", "summary"))
+
+
+@cache_until_changed
+def _get_first_key_guides() -> list[tuple[int, int]]:
+    return list(KeyGuide.objects.filter(sort_order=0).values_list("page_id", "guide_id"))
 
 
 @request_cache_scope()
@@ -105,13 +121,3 @@ def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: 
         for hit in hits
         if hit.fits_all and hit.kind in kinds and not hit.closed and hit.url not in shown
     ]
-
-
-def _public(pages: PageQuerySet) -> PageQuerySet:
-    """Return the public pages in the site's own language, in tree order."""
-    return pages.live().public().filter(locale=Locale.get_default()).order_by("path")
-
-
-def _path(page: Page) -> str:
-    parts = page.get_url_parts()
-    return parts[2] if parts and parts[2] else ""

@@ -1,12 +1,15 @@
 """An outline of Wagtail's page tree, read in one query, for routing, menus and links."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any, NamedTuple
 
+from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import CharField
 from django.db.models.functions import Cast
 from wagtail.models import Locale, Page, PageViewRestriction, Site
+from wagtail.models.sites import SiteRootPath
 
 from signpost.caching.lookups import cache_until_changed
 
@@ -32,7 +35,19 @@ class PageNode(NamedTuple):
 
     def get_url(self, current_site: Site | None = None) -> str:
         """Return the URL of a page whose type does not override Wagtail's URLs."""
-        return Page(id=self.pk, url_path=self.url_path).get_url(current_site=current_site) or ""
+        return _build_urls(self.url_path, tuple(Site.get_site_root_paths()), current_site)[0]
+
+    def get_path(self) -> str:
+        """Return the URL without a host name, even if there are several sites."""
+        return _build_urls(self.url_path, tuple(Site.get_site_root_paths()), None)[1]
+
+
+@lru_cache(maxsize=2048)
+def _build_urls(url_path: str, root_paths: tuple[SiteRootPath, ...], current_site: Site | None) -> tuple[str, str]:
+    """Return a page's URL and its path. They depend only on the arguments, so they outlast changes to other pages."""
+    page = Page(id=0, url_path=url_path)
+    parts = page.get_url_parts()
+    return page.get_url(current_site=current_site) or "", parts[2] or "" if parts else ""
 
 
 class PageTree:
@@ -48,10 +63,23 @@ class PageTree:
         """Return the page in every locale, including its own."""
         return [other for other in self.nodes if other.translation_id == node.translation_id]
 
+    def get_public(self, *types: type[Page]) -> list[PageNode]:
+        """Return the live English pages of exactly these types that have no privacy setting."""
+        type_ids = {ContentType.objects.get_for_model(page_type).pk for page_type in types}
+        language_codes = get_language_codes()
+        return [
+            node
+            for node in self.nodes
+            if node.content_type_id in type_ids
+            and node.live
+            and language_codes[node.locale_id] == settings.LANGUAGE_CODE
+            and not self.is_restricted(node)
+        ]
+
     def is_restricted(self, node: PageNode) -> bool:
         """Return whether a privacy setting applies. As in Wagtail, an alias has those of its source."""
         restricted = get_restricted_page_ids()
-        return any(self._get_source(each).pk in restricted for each in self._get_lineage(node))
+        return bool(restricted) and any(self._get_source(each).pk in restricted for each in self._get_lineage(node))
 
     def _get_lineage(self, node: PageNode) -> Iterator[PageNode]:
         paths = (node.path[:length] for length in range(Page.steplen, len(node.path) + 1, Page.steplen))
