@@ -13,6 +13,7 @@ from search.models import KnownPlace, Postcode
 from search.parser.tokens import Span
 from search.parser.types import PlaceMention
 from search.query import Near
+from signpost.caching.lookups import cache_until_changed
 
 MAX_PLACE_LENGTH = 100
 _MAX_NAME_WORDS = 5
@@ -51,9 +52,23 @@ def find_place(text: str) -> Near | None:
         keys.insert(len(words) == 1, " ".join(parts.groups()).lower())
         if len(words) > 1:
             keys.pop()
-    places = KnownPlace.objects.in_bulk(keys)
-    place = next((places[key] for key in keys if key in places), None)
-    return Near(Point(place.latitude, place.longitude), place.name) if place else None
+    places = _known_places()
+    return next((places[key] for key in keys if key in places), None)
+
+
+@cache_until_changed
+def _known_places() -> Mapping[str, Near]:
+    """Return every district, landmark and partial postcode by its key."""
+    return {place.key: _locate(place) for place in KnownPlace.objects.all()}
+
+
+@cache_until_changed
+def _sectors() -> tuple[Near, ...]:
+    return tuple(map(_locate, KnownPlace.objects.filter(kind=KnownPlace.Kind.SECTOR)))
+
+
+def _locate(place: KnownPlace) -> Near:
+    return Near(Point(place.latitude, place.longitude), place.name)
 
 
 def outside_area_notice(text: str) -> str:
@@ -103,12 +118,11 @@ def postcode_district(near: Near) -> str:
     first = near.label.split()[0] if near.label else ""
     if _OUTCODE.fullmatch(first) and area().is_nearby(first):
         return first
-    sectors = KnownPlace.objects.filter(kind=KnownPlace.Kind.SECTOR)
-    nearest = min(sectors, key=lambda sector: _squared_distance(near.point, sector), default=None)
-    return nearest.name.split()[0] if nearest else ""
+    nearest = min(_sectors(), key=lambda sector: _squared_distance(near.point, sector.point), default=None)
+    return nearest.label.split()[0] if nearest else ""
 
 
-def _squared_distance(point: Point, place: KnownPlace) -> float:
+def _squared_distance(point: Point, place: Point) -> float:
     """Return a value for comparing distances. At UK latitudes a degree east is about 0.6 of a degree north."""
     return (point.latitude - place.latitude) ** 2 + (0.6 * (point.longitude - place.longitude)) ** 2
 
@@ -133,13 +147,12 @@ def places_in(typed: Sequence[str]) -> list[PlaceMention]:
         if (span.end - span.first <= 2 or _is_spelt_out(typed[span.first : span.end]))
         and (parts := POSTCODE.fullmatch(name.replace(" ", "").upper()))
     }
-    known = KnownPlace.objects.in_bulk(set(named.values()))
-    postcodes = Postcode.objects.in_bulk(set(units.values()))
+    known = _known_places()
+    postcodes = Postcode.objects.in_bulk(set(units.values())) if units else {}
     places = []
     for span, name in named.items():
         if place := known.get(name):
-            point, label = Point(place.latitude, place.longitude), place.name
-            places.append(PlaceMention(span, Near(point, label), name not in _ambiguous_names()))
+            places.append(PlaceMention(span, place, name not in _ambiguous_names()))
         elif postcode := postcodes.get(units.get(span, "")):
             places.append(
                 PlaceMention(span, Near(Point(postcode.latitude, postcode.longitude), str(postcode)), certain=True)

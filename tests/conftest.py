@@ -110,19 +110,15 @@ def coventry() -> Iterator[Callable[[], current.Area]]:
     read_area = current.read_area
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(current, "read_area", lambda: area)
-        current.clear_cache()
         yield read_area
 
 
 @pytest.fixture
-def no_area(coventry, db, monkeypatch) -> Iterator[None]:
+def no_area(coventry, db, monkeypatch) -> None:
     """A site with no area yet, which reads its area from the database as a real site does."""
     monkeypatch.setattr(current, "read_area", coventry)
     CouncilArea.objects.all().delete()
     SiteSettings.objects.all().delete()
-    current.clear_cache()
-    yield
-    current.clear_cache()
 
 
 @pytest.fixture(scope="session")

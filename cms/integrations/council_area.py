@@ -1,9 +1,5 @@
 """Tell the indicators and search which local authority the site belongs to."""
 
-from typing import Any
-
-from django.db.models.signals import post_save
-
 from cms.models import SiteSettings
 from governance.indicators.areas import Area, register_council
 from search.areas import current
@@ -12,15 +8,10 @@ from search.areas import current
 def register() -> None:
     register_council(_get_area)
     current.register_name(_get_area_name)
-    post_save.connect(_on_settings_saved, sender=SiteSettings)
 
 
 def _get_area_name() -> str:
     return SiteSettings.objects.filter(site__is_default_site=True).values_list("area_name", flat=True).first() or ""
-
-
-def _on_settings_saved(**kwargs: Any) -> None:
-    current.clear_cache()
 
 
 def _get_area() -> Area:

@@ -10,6 +10,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 
 from search.areas.directory import INWARD
+from search.lib.request_cache import cache_per_request
 from search.pipeline.parameters import SearchParameters
 
 # "CV6 7yr old" is a district and an age.
@@ -29,7 +30,7 @@ class QueryString:
 
     @property
     def href(self) -> str:
-        url = reverse("localoffer:search")
+        url = _search_path()
         return f"{url}?{urlencode(self.parameters)}" if self.parameters else url
 
     def without(self, name: str, value: str | None = None) -> "QueryString":
@@ -62,6 +63,11 @@ class QueryString:
     def hidden(self, *typed: str) -> tuple[tuple[str, str], ...]:
         """Return the parameters to send as hidden fields in a form whose visible fields are `typed`."""
         return tuple((name, value) for name, value in self.parameters if name not in typed)
+
+
+@cache_per_request
+def _search_path() -> str:
+    return reverse("localoffer:search")
 
 
 def without_postcodes(text: str) -> str:

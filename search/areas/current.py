@@ -1,14 +1,11 @@
 """Read the area that this site serves."""
 
-import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from search.areas.directory import postcode_letters
 from search.models import CouncilArea, KnownPlace
-
-# Every listing and query needs the area, so each process caches it for this long.
-CACHE_SECONDS = 60
+from signpost.caching.lookups import cache_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +30,6 @@ class Area:
 
 
 _get_name: Callable[[], str] = str
-_cached: tuple[float, Area] | None = None
 
 
 def register_name(get_name: Callable[[], str]) -> None:
@@ -43,18 +39,10 @@ def register_name(get_name: Callable[[], str]) -> None:
 
 
 def area() -> Area:
-    global _cached
-    cached = _cached
-    if cached is None or time.monotonic() > cached[0]:
-        cached = _cached = time.monotonic() + CACHE_SECONDS, read_area()
-    return cached[1]
+    return read_area()
 
 
-def clear_cache() -> None:
-    global _cached
-    _cached = None
-
-
+@cache_until_changed
 def read_area() -> Area:
     stored = CouncilArea.objects.first() or CouncilArea()
     keys = set(KnownPlace.objects.filter(kind__in=KnownPlace.NAMED_KINDS).values_list("key", flat=True))

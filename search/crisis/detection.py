@@ -19,6 +19,7 @@ from search.lib import analysis
 from search.lib.data_files import lines
 from search.lib.request_cache import cache_per_request
 from search.models import CrisisContact
+from signpost.caching.lookups import cache_until_changed
 
 TITLE = "Get urgent help"
 EMERGENCY_NUMBER = "999"
@@ -285,9 +286,7 @@ def match_phrases(text: str) -> Mapping[str, frozenset[str]]:
     tokens: list[str | None] = [None if at in harmless else token for at, token in enumerate(stems)]
     present = {token for token in tokens if token}
     matches: dict[str, frozenset[str]] = {}
-    for phrase in _phrases():
-        if any(slot.isdisjoint(present) for slot in phrase.slots):
-            continue
+    for phrase in _possible_phrases(_phrases(), present):
         for positions in phrase.found(tokens):
             matches[phrase.theme] = matches.get(phrase.theme, frozenset()) | {*stems[positions[0] : positions[-1] + 1]}
     for parts in _split_compounds(typed):
@@ -298,6 +297,15 @@ def match_phrases(text: str) -> Mapping[str, frozenset[str]]:
     return matches
 
 
+def _possible_phrases(phrases: Iterable[Phrase], present: set[str]) -> list[Phrase]:
+    """Return the phrases with a token from `present` in every slot. The first slot rules out most of them quickly."""
+    return [
+        phrase
+        for phrase in phrases
+        if not present.isdisjoint(phrase.slots[0]) and not any(map(present.isdisjoint, phrase.slots))
+    ]
+
+
 def _split_compounds(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
     """Yield adjacent words that join into a crisis word: "child line", "over dose"."""
     return (pair for pair in pairwise(typed) if "".join(pair) in certain_words())
@@ -306,7 +314,7 @@ def _split_compounds(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
 def _false_alarm_positions(stems: Sequence[str]) -> frozenset[int]:
     """Return the positions of words in harmless phrases such as "killing time"."""
     tokens: list[str | None] = [*stems]
-    for harmless in _false_alarms():
+    for harmless in _possible_phrases(_false_alarms(), set(stems)):
         for positions in harmless.found(tokens):
             for at in range(positions[0], positions[-1] + 1):
                 tokens[at] = None
@@ -339,6 +347,7 @@ def classifier_input(text: str) -> tuple[list[str], list[str]]:
     )
 
 
+@cache_until_changed
 def contacts() -> tuple[Contact, ...]:
     """Return the site's contacts in order, or the defaults if it has none."""
     stored = CrisisContact.objects.all()

@@ -26,6 +26,7 @@ from search.documents import SearchDocument
 from search.indexing.replicas import LocalReplica, Replica, get_replicas
 from search.models import Note, NoteQuerySet
 from search.registry import DocumentSource, source
+from signpost.caching.lookups import cache_until_changed
 
 BATCH_SIZE = 500
 SECONDS_TO_WAIT = 2.0
@@ -154,8 +155,12 @@ def _outbox_state() -> tuple[tuple[UUID, ...], int, int]:
     long transaction may show only in the count, which is updated once a minute. The generation matters because a
     rebuilt index may lack the latest writes to the old one.
     """
-    newest = Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:NEWEST_CHECKED]
-    return tuple(newest), _cached_count(), embedded_engine().generation()
+    return _newest_entries(), _cached_count(), embedded_engine().generation()
+
+
+@cache_until_changed
+def _newest_entries() -> tuple[UUID, ...]:
+    return tuple(Note.objects.untried().order_by("-noted_at").values_list("pk", flat=True)[:NEWEST_CHECKED])
 
 
 def _cached_count() -> int:

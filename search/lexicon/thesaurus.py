@@ -16,6 +16,7 @@ from search.lib.request_cache import cache_per_request
 from search.models import SynonymVersion
 from search.query import Concept, Variant, literal_concepts
 from search.ranking import weights
+from signpost.caching.lookups import cache_until_changed
 
 MAX_TERM_TOKENS = 12
 
@@ -173,6 +174,7 @@ def active_thesaurus() -> Thesaurus:
 
 
 @cache_per_request
+@cache_until_changed
 def _newest() -> tuple[int, datetime] | None:
     """Return the primary key and publication time of the current version."""
     return SynonymVersion.objects.values_list("pk", "published_at").first()

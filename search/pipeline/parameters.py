@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cache
+from functools import cache, lru_cache
 
 from django.http import QueryDict
 
@@ -14,6 +14,7 @@ from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.geography import find_place
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
+from search.lib.request_cache import cache_per_request
 from search.parser import HAPPENING, MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
 from search.pipeline import spelling
@@ -105,8 +106,11 @@ class SearchParameters:
         return next((problem.text for problem in self.problems if problem.parameter == "near"), "")
 
 
-def read_parameters(parameters: QueryDict) -> SearchParameters:
-    """Parse a query string. The last value of a single-valued parameter wins, and unknown parameters are ignored."""
+def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> SearchParameters:
+    """Parse a query string. The last value of a single-valued parameter wins, and unknown parameters are ignored.
+
+    `count_only` skips inferring the query's topics, which is slow and never changes the number of results.
+    """
     problems: list[Problem] = []
     query = _clean(parameters.get("q", ""), crisis_detection.MAX_MESSAGE_LENGTH)
     truncated = query[:MAX_QUERY_LENGTH]
@@ -130,7 +134,7 @@ def read_parameters(parameters: QueryDict) -> SearchParameters:
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
     correction = None if literal else correct_query(truncated)
     corrected_query = correction.text if correction else truncated
-    parsed = ParsedQuery(truncated) if literal else parse_query(corrected_query, _parser_context(without))
+    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without)
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     age = None if any(item.filter == "age" for item in demanded) else _age(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), age, parsed.preferences, near)
@@ -141,7 +145,7 @@ def read_parameters(parameters: QueryDict) -> SearchParameters:
     if parsed.asks_where and not near and not typed["near"]:
         problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
     request = replace(
-        SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query),
+        SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query, count_only=count_only),
         question=truncated,
         in_danger=_is_in_danger(parameters, query),
         preferences=tuple(item for item in parsed.preferences if not hard.replaces(item)),
@@ -206,7 +210,7 @@ def _is_in_danger(parameters: QueryDict, query: str) -> bool:
     )
 
 
-def _build_request(parsed: ParsedQuery, text_query: str) -> SearchRequest:
+def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) -> SearchRequest:
     """Build the text part of the request, with synonyms.
 
     A query that only names a crisis searches for support services. Otherwise they are just boosted.
@@ -224,7 +228,7 @@ def _build_request(parsed: ParsedQuery, text_query: str) -> SearchRequest:
         request,
         verbatim=verbatim(text_query) if semantic_text else None,
         concepts=thesaurus.concepts(keywords),
-        themes=(*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
+        themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
     )
 
 
@@ -280,24 +284,31 @@ def _clean(text: str, longest: int) -> str:
     return " ".join(printable.split())[:longest].rstrip()
 
 
+@cache_per_request
+def _parse(text: str, without: tuple[str, ...]) -> ParsedQuery:
+    return parse_query(text, _parser_context(without))
+
+
 def _parser_context(without: tuple[str, ...]) -> ParserContext:
+    synonyms = thesaurus.active_thesaurus()
+    terms = {facet: registry.vocabulary(facet) for facet in FACETS}
     return ParserContext(
         today=dates.today(),
         time_of_day=dates.now().time(),
-        terms={facet: registry.vocabulary(facet) for facet in FACETS} | {"need": _needs()},
+        terms=terms | {"need": _with_synonyms(terms["need"], synonyms)},
         breaks=registry.school_breaks(),
         places=geography.places_in,
         area=area().name,
-        concepts=thesaurus.concepts,
-        is_a_saying=thesaurus.active_thesaurus().knows,
+        concepts=synonyms.concepts,
+        is_a_saying=synonyms.knows,
         without=frozenset(without),
         outside_area_notice=geography.outside_area_notice,
     )
 
 
-def _needs() -> tuple[Term, ...]:
-    """Return the need terms, with their synonyms added as aliases."""
-    synonyms = thesaurus.active_thesaurus()
+@lru_cache(maxsize=2)
+def _with_synonyms(terms: tuple[Term, ...], synonyms: thesaurus.Thesaurus) -> tuple[Term, ...]:
+    """Return the terms with their synonyms added as aliases."""
 
     def others(name: str) -> list[str]:
         return [" ".join(other) for other in synonyms.also_called(name)]
@@ -306,7 +317,7 @@ def _needs() -> tuple[Term, ...]:
         replace(
             term, aliases=(*term.aliases, *(other for name in (term.name, *term.aliases) for other in others(name)))
         )
-        for term in registry.vocabulary("need")
+        for term in terms
     )
 
 

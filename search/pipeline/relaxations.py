@@ -66,7 +66,7 @@ def _better(
     if not tried:
         return ()
     queries = [_without(parts, asked.parameters) for parts in tried]
-    requests = (read_parameters(QueryDict(urlencode(query))).request for query in queries)
+    requests = (read_parameters(QueryDict(urlencode(query)), count_only=True).request for query in queries)
     totals = engine().totals([require_same_venue(require_same_session(request)) for request in requests])
     improved = (
         Relaxation(",".join(part.filter for part in parts), tuple(part.name for part in parts), number, query)

@@ -95,7 +95,7 @@ class _Corrector:
 
     @cached_property
     def targets(self) -> "_Targets":
-        return _targets(_lexicon(), names() | self.also_known)
+        return _targets(_lexicon(), names(), self.also_known)
 
     def corrections(self) -> Iterator[tuple[int, int, str]]:
         """Yield (first, last, replacement) for each run of misspelt words, from left to right."""
@@ -298,7 +298,8 @@ def _frequencies(stems: Collection[str]) -> dict[str, int]:
 
 
 @lru_cache(maxsize=2)
-def _targets(lexicon: Lexicon, names: frozenset[str]) -> _Targets:
+def _targets(lexicon: Lexicon, term_words: frozenset[str], also_known: frozenset[str]) -> _Targets:
+    names = term_words | also_known
     # Text-speak is accepted as input, but never offered as a correction.
     targets = ((lexicon.words - lexicon.only_named) | names) - text_speak().keys()
     ordered = sorted(word for word in targets if len(word) >= MIN_PART_LENGTH and word.isascii() and word.isalpha())
@@ -311,8 +312,12 @@ def _targets(lexicon: Lexicon, names: frozenset[str]) -> _Targets:
 
 def names() -> frozenset[str]:
     """Return the words of needs, topics and main thesaurus terms, and of synonyms that are real English words."""
-    terms = [term.name for facet in ("need", "topic") for term in registry.vocabulary(facet)]
-    synonyms = thesaurus.active_thesaurus()
+    terms = tuple(term.name for facet in ("need", "topic") for term in registry.vocabulary(facet))
+    return _names(terms, thesaurus.active_thesaurus())
+
+
+@lru_cache(maxsize=2)
+def _names(terms: tuple[str, ...], synonyms: thesaurus.Thesaurus) -> frozenset[str]:
     return (
         frozenset(analysis.plain(" ".join(terms)))
         | synonyms.words
