@@ -176,7 +176,7 @@ def _is_spelt_out(words: Sequence[str]) -> bool:
 def _place_key(words: Sequence[str]) -> str:
     """Return the KnownPlace key for the words, joining a local district typed with a space ("cv 4")."""
     is_district = (
-        len(words) == 2 and words[0].upper() in area().postcodes and len(words[1]) == 1 and words[1].isdecimal()
+        len(words) == 2 and len(words[1]) == 1 and words[1].isdecimal() and words[0].upper() in area().postcodes
     )
     return ("" if is_district else " ").join(words)
 

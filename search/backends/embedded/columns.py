@@ -33,7 +33,7 @@ FROM document WHERE changed > ? ORDER BY row
 """
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Columns:
     """An immutable snapshot of the index, as arrays indexed by row number.
 

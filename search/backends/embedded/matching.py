@@ -10,13 +10,15 @@ from numpy.typing import NDArray
 
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, unpacked
 from search.backends.embedded.postings import idf
+from search.lib.request_cache import cache_per_request
 from search.query import Concept, Variant
 from search.ranking import weights
 
 _SCORED = "SELECT rowid, -bm25(text, ?, ?, ?, ?) FROM text WHERE text MATCH ?"
 # The unary plus makes SQLite filter in one pass before bm25, instead of looking up each row.
 _AMONG = " AND +rowid IN (SELECT value FROM json_each(?))"
-_FEW = 200
+# A phrase in this many documents or fewer is scored for all of them at once.
+_FEW = 50
 # The weight of an optional word, relative to a required one.
 OPTIONAL_WEIGHT = 0.5
 # The naming fields, which say what a document is called and what it is about.
@@ -47,7 +49,10 @@ class ConceptMatcher:
         self.themes = themes
         self.number = len(concepts)
         self.documents = count(columns.alive)
-        self._having: dict[tuple[Variant, bool], Bits] = {}
+        self._having = _known_matches(columns)
+        # A page is ordered in up to three passes, each of which scores different rows.
+        self._weights: dict[Concept, list[tuple[Variant, float]]] = {}
+        self._phrase_scores: dict[Variant, NDArray[np.float64]] = {}
         self.saying_it = self._verbatim_matches(verbatim)
         if verbatim and self.saying_it.any():
             self.asides.append(Concept((verbatim,)))
@@ -110,14 +115,23 @@ class ConceptMatcher:
         if not others:
             return self._scored(typed, rows)
         best = np.zeros(len(rows))
-        concept_idf = self._concept_idf(concept)
-        for variant in concept.ways:
-            if self._having_way(variant).any():
-                # The typed variant keeps its own IDF. Synonyms take the concept's IDF, or the rarest would always
-                # win.
-                weight = 1 if variant is typed else variant.weight * concept_idf / self._variant_idf(variant)
-                best = np.maximum(best, weight * self._scored(variant, rows))
+        if (weighted := self._weights.get(concept)) is None:
+            weighted = self._weights[concept] = self._weigh_variants(concept)
+        for variant, weight in weighted:
+            best = np.maximum(best, weight * self._scored(variant, rows))
         return best
+
+    def _weigh_variants(self, concept: Concept) -> list[tuple[Variant, float]]:
+        """Return the variants that some document has, with their weights.
+
+        The typed variant keeps its own IDF. Synonyms take the concept's IDF, or the rarest would always win.
+        """
+        typed, concept_idf = concept.ways[0], self._concept_idf(concept)
+        return [
+            (variant, 1 if variant is typed else variant.weight * concept_idf / self._variant_idf(variant))
+            for variant in concept.ways
+            if np.count_nonzero(self._having_way(variant))
+        ]
 
     def _scored(self, variant: Variant, rows: NDArray[np.int64]) -> NDArray[np.float64]:
         """Return each row's score for one variant."""
@@ -126,11 +140,24 @@ class ConceptMatcher:
         if variant.apart:
             summed = sum(self._scored_token(token, rows) for token in variant.tokens)
             return np.where(unpacked(self._having_way(variant))[rows], summed, 0.0)
+        having = self._having_way(variant)
+        if not np.count_nonzero(unpacked(having)[rows]):
+            return np.zeros(len(rows))
+        if count(having) > max(_FEW, 2 * len(rows)):
+            return self._score_phrase(variant, among=rows)[rows]
+        if variant not in self._phrase_scores:
+            self._phrase_scores[variant] = self._score_phrase(variant)
+        return self._phrase_scores[variant][rows]
+
+    def _score_phrase(self, variant: Variant, among: NDArray[np.int64] | None = None) -> NDArray[np.float64]:
+        """Return every document's score for a phrase. With `among`, the other rows score 0."""
         sql, values = _SCORED, [*weights().texts, _phrase(variant)]
-        if len(rows) < _FEW or 2 * len(rows) < count(self._having_way(variant)):
-            sql, values = sql + _AMONG, [*values, json.dumps(rows.tolist())]
+        if among is not None:
+            sql, values = sql + _AMONG, [*values, json.dumps(among.tolist())]
         scored = np.array(self.db.execute(sql, values).fetchall(), np.float64).reshape(-1, 2)
-        return self._of_rows(scored[:, 0].astype(np.int64), scored[:, 1], rows)
+        scores = np.zeros(self.columns.size)
+        scores[scored[:, 0].astype(np.int64)] = scored[:, 1]
+        return scores
 
     def _scored_token(self, token: str, rows: NDArray[np.int64]) -> NDArray[np.float64]:
         posting_list = self.columns.postings.of(token)
@@ -155,16 +182,17 @@ class ConceptMatcher:
         )
 
     def _having_way(self, variant: Variant, naming: bool = False) -> Bits:
-        if (variant, naming) not in self._having:
-            self._having[variant, naming] = (
+        having = self._having.get((variant, naming))
+        if having is None:
+            having = self._having[variant, naming] = (
                 having_all(self.columns, variant.tokens, naming=naming)
                 if variant.apart or len(variant.tokens) == 1
                 else self._having_phrase(variant, naming)
             )
-        return self._having[variant, naming]
+        return having
 
     def _having_phrase(self, variant: Variant, naming: bool) -> Bits:
-        if not having_all(self.columns, variant.tokens, naming=naming).any():
+        if not np.count_nonzero(having_all(self.columns, variant.tokens, naming=naming)):
             return self.columns.nobody
         query = f"{_NAMING} : ({_phrase(variant)})" if naming else _phrase(variant)
         # Fetching one long string is much faster than fetching many rows.
@@ -185,10 +213,18 @@ class ConceptMatcher:
         return idf(count(self._having_way(variant)), self.documents)
 
 
+@cache_per_request
+def _known_matches(columns: Columns) -> dict[tuple[Variant, bool], Bits]:
+    """Return the documents found so far for each variant, to share between a search and its relaxations."""
+    return {}
+
+
 def having_all(columns: Columns, tokens: Iterable[str], *, naming: bool = False) -> Bits:
     """Return the documents with all the tokens. With `naming`, only the naming fields count."""
     having = columns.alive
     for posting_list in map(columns.postings.of, tokens):
+        if not len(posting_list.rows):
+            return columns.nobody
         having = having & row_bits(posting_list.rows[posting_list.named] if naming else posting_list.rows, columns.size)
     return having
 
