@@ -1,4 +1,6 @@
-"""The error raised by search actions."""
+"""The errors raised by search actions and backends."""
+
+from collections.abc import Mapping
 
 
 class SearchError(ValueError):
@@ -7,3 +9,22 @@ class SearchError(ValueError):
     def __init__(self, message: str, code: str = "invalid") -> None:
         super().__init__(message)
         self.code = code
+
+
+class ClusterUnavailableError(SearchError):
+    """A cluster request failed. The message gives the error type and status, and never the query.
+
+    `is_about_the_question` is true when the cluster is healthy but rejected this particular query.
+    """
+
+    def __init__(self, message: str, *, is_about_the_question: bool = False) -> None:
+        super().__init__(message, code="query_rejected" if is_about_the_question else "cluster_unavailable")
+        self.is_about_the_question = is_about_the_question
+
+
+class DocumentsRejectedError(SearchError):
+    """The cluster rejected some documents and indexed the other `indexed`. `reasons` is keyed by (source, id)."""
+
+    def __init__(self, reasons: Mapping[tuple[str, str], str], indexed: int) -> None:
+        super().__init__("The search cluster rejected some documents.", code="documents_rejected")
+        self.reasons, self.indexed = reasons, indexed

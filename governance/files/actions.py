@@ -5,7 +5,6 @@ import mimetypes
 import zipfile
 from pathlib import PurePath
 
-import docx
 from django.utils import timezone
 
 from governance.exceptions import raise_if_errors
@@ -120,6 +119,8 @@ def _check_unpacked_size(members: list[zipfile.ZipInfo], *, is_word: bool) -> No
 
 def _opens_in_word(data: bytes) -> bool:
     """Return whether `data` can be parsed as a Word document."""
+    import docx  # noqa: PLC0415 (slow to import)
+
     try:
         docx.Document(io.BytesIO(data))
     except Exception:  # noqa: BLE001

@@ -5,23 +5,27 @@ a PDF that has not been used for another decision."""
 
 import io
 from collections.abc import Iterator
-
-from pypdf import PdfReader
-from pypdf.errors import PyPdfError
-from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject
+from typing import TYPE_CHECKING
 
 from governance.files import storage
 from governance.models import Confirmation, Decision, KeptFile, Minutes, Paper
 from signpost.errors import ErrorDetail
 
-# Exceptions that pypdf raises on truncated or malformed files.
-_PARSE_ERRORS = (PyPdfError, ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
+if TYPE_CHECKING:
+    from pypdf import PdfReader
+    from pypdf.generic import DictionaryObject
+
+# Exceptions besides its own that pypdf raises on truncated or malformed files.
+_PARSE_ERRORS = (ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
 # Actions that run a program (ISO 32000-1, 12.6.4).
 _PROGRAMS = ("/JavaScript", "/Launch")
 
 
 def validate_pdf(name: str, data: bytes) -> list[str]:
     """Return errors if the PDF is damaged, needs a password or runs a program."""
+    from pypdf import PdfReader  # noqa: PLC0415 (slow to import)
+    from pypdf.errors import PyPdfError  # noqa: PLC0415
+
     try:
         reader = PdfReader(io.BytesIO(data), strict=False)
         if reader.is_encrypted:
@@ -37,7 +41,7 @@ def validate_pdf(name: str, data: bytes) -> list[str]:
         runs_a_program = any(
             "/JS" in dictionary or dictionary.get("/S") in _PROGRAMS for dictionary in _dictionaries(reader)
         )
-    except _PARSE_ERRORS:
+    except (PyPdfError, *_PARSE_ERRORS):
         return [_damaged_error(name)]
     if not runs_a_program:
         return []
@@ -50,8 +54,10 @@ def _damaged_error(name: str) -> str:
     )
 
 
-def _dictionaries(reader: PdfReader) -> Iterator[DictionaryObject]:
+def _dictionaries(reader: "PdfReader") -> Iterator["DictionaryObject"]:
     """Yield each dictionary reachable from the trailer once, without decoding streams."""
+    from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject  # noqa: PLC0415
+
     seen: set[int] = set()
     stack: list[object] = [reader.trailer]
     while stack:

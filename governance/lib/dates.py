@@ -7,9 +7,9 @@ and repeated when they go back (Summer Time Act 1972)."""
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
+from functools import cache
 
 from django.utils import timezone
-from holidays.countries.united_kingdom import UnitedKingdom
 
 from signpost.dates import format_date
 
@@ -33,7 +33,6 @@ def ambiguous_time_warning(moment: datetime) -> str:
 
 _DAY = timedelta(days=1)
 _SATURDAY = 5
-_BANK_HOLIDAYS = UnitedKingdom(subdiv="ENG")
 
 
 class Days(ABC):
@@ -90,7 +89,14 @@ EVERY_DAY = EveryDay()
 
 def is_bank_holiday(day: date) -> bool:
     """Return whether `day` is a bank holiday in England."""
-    return day in _BANK_HOLIDAYS
+    return day in _bank_holidays(day.year)
+
+
+@cache
+def _bank_holidays(year: int) -> frozenset[date]:
+    from holidays.countries.united_kingdom import UnitedKingdom  # noqa: PLC0415 (slow to import)
+
+    return frozenset(UnitedKingdom(subdiv="ENG", years=year))
 
 
 def format_moment(at: datetime) -> str:

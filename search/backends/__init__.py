@@ -2,14 +2,16 @@
 
 from functools import cache, lru_cache
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 
 from search.backends.base import Engine
-from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import connect
 from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.failover import FailoverEngine
+
+if TYPE_CHECKING:
+    from search.backends.elasticsearch.backend import ClusterEngine
 
 
 def engine() -> Engine:
@@ -36,10 +38,14 @@ def _embedded(path: Path) -> EmbeddedEngine:
 
 
 @cache
-def _cluster(urls: tuple[str, ...], index: str, api_key: str, ca_file: str) -> ClusterEngine:
+def _cluster(urls: tuple[str, ...], index: str, api_key: str, ca_file: str) -> "ClusterEngine":
+    # The client library is slow to import, and most sites have no cluster.
+    from search.backends.elasticsearch.backend import ClusterEngine  # noqa: PLC0415
+    from search.backends.elasticsearch.client import connect  # noqa: PLC0415
+
     return ClusterEngine(connect(urls, api_key=api_key, ca_file=ca_file), index)
 
 
 @lru_cache(maxsize=1)
-def _failover(cluster: ClusterEngine, embedded: EmbeddedEngine) -> FailoverEngine:
+def _failover(cluster: "ClusterEngine", embedded: EmbeddedEngine) -> FailoverEngine:
     return FailoverEngine(cluster, embedded)

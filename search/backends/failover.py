@@ -9,13 +9,15 @@ import threading
 import time
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from search.backends.base import Engine, IndexedDocument, Lexicon, Title
-from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.documents import SearchDocument
+from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.query import SearchRequest, SearchResult
+
+if TYPE_CHECKING:
+    from search.backends.elasticsearch.backend import ClusterEngine
 
 # How long to skip a failed cluster, so that every request does not wait for a timeout.
 RETRY_AFTER_SECONDS = 10.0
@@ -27,7 +29,7 @@ Result = TypeVar("Result")
 class FailoverEngine:
     """An `Engine` that uses `cluster` while it responds, and `embedded` otherwise."""
 
-    def __init__(self, cluster: ClusterEngine, embedded: Engine) -> None:
+    def __init__(self, cluster: "ClusterEngine", embedded: Engine) -> None:
         self.cluster, self.embedded = cluster, embedded
         self._lock = threading.Lock()
         self._retry_at = 0.0

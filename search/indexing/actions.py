@@ -5,10 +5,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
-from search.exceptions import SearchError
+from search.exceptions import ClusterUnavailableError, DocumentsRejectedError, SearchError
 from search.indexing.outbox import CLUSTER_WRITE_FAILED, describe_error, drain, index, validate_document
 from search.indexing.replicas import Replica, get_replicas
 from search.lib import dates

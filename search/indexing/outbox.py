@@ -20,9 +20,9 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from search.backends import embedded_engine
-from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
+from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.indexing.replicas import LocalReplica, Replica, get_replicas
 from search.models import Note, NoteQuerySet
 from search.registry import DocumentSource, source

@@ -8,8 +8,6 @@ from datetime import datetime, time
 from itertools import islice
 from typing import IO, Any
 
-from openpyxl import load_workbook
-
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
@@ -28,6 +26,8 @@ def read_excel_rows(
     Adds the names of the other visible sheets that have content to `skipped_sheets`, before the first row.
     Raises UnreadableInputError or LimitError.
     """
+    from openpyxl import load_workbook  # noqa: PLC0415 (slow to import)
+
     try:
         _check_unpacked_size(file)
         with warnings.catch_warnings():

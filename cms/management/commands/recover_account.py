@@ -3,15 +3,16 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from cms.accounts.audit import log_event
 from cms.accounts.emails import make_password_link
 from cms.accounts.sign_in.recovery import reset_second_factor, unlink_identity
 from cms.models import User
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Print a password link for an account, reset its second factor, or remove its single sign-on link."
 
     def add_arguments(self, parser: CommandParser) -> None:

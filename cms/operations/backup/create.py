@@ -10,13 +10,12 @@ from django.db import connection
 from django.utils import timezone
 
 from cms.models import JobRun
-from cms.operations.backup import archive, databases, site_files
+from cms.operations.backup import JOB_NAME, archive, databases, site_files
 from cms.operations.backup.exceptions import BackupError
 from cms.operations.jobs.runs import record_run
 from signpost.durable_files import sync_directory
 from signpost.version import get_version
 
-JOB_NAME = "backup"
 ATTEMPTS = 3
 
 

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.core.management import CommandError, call_command
 
 from cms.models import SiteSettings
-from cms.operations.backup.create import JOB_NAME
+from cms.operations.backup import JOB_NAME
 from cms.operations.backup.nightly import back_up_and_prune
 from cms.operations.jobs import heartbeats, queue
 from cms.operations.jobs.timing import Daily, Every, Monthly

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib.auth import get_user_model
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 from django.utils import timezone
 
 from governance import permissions
@@ -11,9 +11,10 @@ from governance.bodies.actions import appointments, registers
 from governance.exceptions import ActionError
 from governance.ledger.actors import Command as ByCommand
 from governance.models import COUNCIL_WIDE, Appointment, Post
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Appoint a user to a post from today, creating the person and body if needed, or end the appointment."
 
     def add_arguments(self, parser: CommandParser) -> None:

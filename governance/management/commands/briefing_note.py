@@ -2,16 +2,17 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from governance.exports import letterhead
 from governance.management.arguments import iso_date
 from governance.models import BoardReport
 from governance.reports import briefing_note, formats, selectors
+from signpost.cli.base import QuickStartCommand
 from signpost.dates import format_date
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Write the latest scrutiny briefing note as a PDF, Word or HTML file."
 
     def add_arguments(self, parser: CommandParser) -> None:

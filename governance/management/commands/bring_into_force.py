@@ -2,14 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from governance.approvals.actions import adopt
 from governance.documents.actions import reviews as review_actions
 from governance.ledger.actors import Command as Actor
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Bring adopted editions into force on their effective date, and start reviews that are due."
 
     def handle(self, *args: Any, **options: Any) -> None:

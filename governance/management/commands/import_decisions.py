@@ -4,16 +4,17 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 from tqdm import tqdm
 
 from governance.imports.actions.decisions_csv import ImportResult, import_decisions
 from governance.imports.decisions_table import HEADINGS, read_file
 from governance.ledger.actors import Command as ByCommand
+from signpost.cli.base import QuickStartCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = f"Import past decisions from a CSV file or Excel workbook with the columns {', '.join(HEADINGS)}."
 
     def add_arguments(self, parser: CommandParser) -> None:

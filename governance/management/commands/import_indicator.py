@@ -4,17 +4,18 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 from tqdm import tqdm
 
 from governance.exceptions import ActionError
 from governance.indicators import actions, dfe
 from governance.ledger import actors
 from governance.models import Indicator
+from signpost.cli.base import QuickStartCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Import one column of a Department for Education table. Create a public indicator if the slug is new."
 
     def add_arguments(self, parser: CommandParser) -> None:

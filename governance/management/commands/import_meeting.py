@@ -4,13 +4,14 @@ from pathlib import Path
 from typing import Any
 
 import requests
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import Command as ByCommand
+from signpost.cli.base import QuickStartCommand
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
@@ -18,7 +19,7 @@ from signpost.inputs.limits import LimitError
 TIMEOUT = 30  # seconds
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Import a meeting from Modern.gov, given a saved GetMeeting response or its URL."
 
     def add_arguments(self, parser: CommandParser) -> None:

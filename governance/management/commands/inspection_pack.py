@@ -3,7 +3,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 from tqdm import tqdm
@@ -11,10 +11,11 @@ from tqdm import tqdm
 from governance.exports import letterhead
 from governance.management.arguments import iso_date
 from governance.reports import inspection_pack
+from signpost.cli.base import QuickStartCommand
 from signpost.dates import format_date
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Write a ZIP file of the documents in force, plan, decisions, minutes, co-production record and ledger."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -2,14 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from governance.decisions.actions import reminders
 from governance.ledger.actors import Command as Actor
 from governance.plan.actions import reminders as plan_reminders
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = (
         "Email the owners of overdue actions, conditions that fall due and plan updates that are due, at most weekly."
     )

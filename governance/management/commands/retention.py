@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from governance.data_protection import retention
 from governance.ledger.serializers import subject_of
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "List the records that are due for disposal. Nothing is deleted: officers dispose of records in the admin."
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
 from django.utils import timezone
 
 from localoffer.feedback.safeguarding import send_safeguarding_reminders
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = (
         "Email the moderators about referred comments, flagged comments and safeguarding alerts that "
         "nobody has marked as read in time. Run hourly."

@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from localoffer.listings.link_checker import check_links
 from search.lib import dates
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Check listings and guides for broken links, and record them for editors. Run nightly."
 
     def handle(self, *args: Any, **options: Any) -> None:

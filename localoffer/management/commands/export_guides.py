@@ -3,13 +3,14 @@
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 
 from localoffer.guides.exporter import export_guides
 from localoffer.imports.actions.run import ImportCounts
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Export published guides to a folder of Markdown files with front matter, which import_guides can read."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -3,13 +3,14 @@
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 
 from localoffer.guides.importer import MissingIndexPageError, import_guides
 from localoffer.imports.actions.run import ImportCounts
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Import and publish guides from a folder of Markdown files with front matter."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -4,7 +4,7 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 from tqdm import tqdm
 
 from localoffer.imports.actions.run import ImportCounts, import_services
@@ -12,10 +12,11 @@ from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.sources import is_feed, rows
 from localoffer.imports.term_mapping import InvalidMappingError, Terms, load_mapping
 from localoffer.models import Source
+from signpost.cli.base import QuickStartCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = (
         "Import services from a file (Open Referral UK or Outpost JSON, NDJSON, CSV or Excel) or a feed URL. Details that "
         "were confirmed or edited locally are not overwritten. The import can be undone under Imports in the admin."

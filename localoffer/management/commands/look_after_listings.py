@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.hide import hide_expired_listings
 from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
@@ -17,9 +15,10 @@ from search.crisis import checks as crisis_checks
 from search.indexing import actions as indexing_actions
 from search.lib import dates
 from search.models import CrisisContact
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = (
         "Ask providers to confirm their listings and hide overdue and expired ones. Erase commenters' contact details "
         "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "

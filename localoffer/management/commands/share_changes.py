@@ -2,16 +2,17 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 from django.utils import timezone
 
 from localoffer.webhooks.delivery import deliver
 from localoffer.webhooks.events import process_queued_changes, purge_old_events
 from localoffer.webhooks.tasks import enqueue_deliveries
 from search.lib import dates
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Record changes to listings and deliver webhook messages. Run every few minutes."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -4,14 +4,15 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 
 from localoffer.reviews.actions.bounces import process_bounce
+from signpost.cli.base import QuickStartCommand
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Read bounce reports from files or standard input, and add the affected providers to the call list."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -20,12 +20,7 @@ from elasticsearch_dsl import A, MultiSearch, Q, Search
 from elasticsearch_dsl.query import Bool, MatchAll, Query, Term
 
 from search.backends.base import IndexedDocument, Lexicon, Title
-from search.backends.elasticsearch.client import (
-    WRITE_TIMEOUT_SECONDS,
-    ClusterUnavailableError,
-    DocumentsRejectedError,
-    translate_errors,
-)
+from search.backends.elasticsearch.client import WRITE_TIMEOUT_SECONDS, translate_errors
 from search.backends.elasticsearch.mapping import (
     MAX_RESULT_WINDOW,
     SCHEMA,
@@ -49,6 +44,7 @@ from search.backends.embedded import storage
 from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
+from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,

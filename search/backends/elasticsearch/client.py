@@ -10,7 +10,7 @@ from elastic_transport import HttpHeaders, Transport, TransportApiResponse, Tran
 from elastic_transport.client_utils import url_to_node_config
 from elasticsearch import ApiError, Elasticsearch
 
-from search.exceptions import SearchError
+from search.exceptions import ClusterUnavailableError
 
 READ_TIMEOUT_SECONDS = 2
 WRITE_TIMEOUT_SECONDS = 60
@@ -22,25 +22,6 @@ _MEDIA_TYPES = {
 }
 # A field that each endpoint's response always has, and a proxy's own page does not.
 _REQUIRED_FIELDS = {"_search": "hits", "_msearch": "responses", "_bulk": "items", "_aliases": "acknowledged"}
-
-
-class ClusterUnavailableError(SearchError):
-    """A cluster request failed. The message gives the error type and status, and never the query.
-
-    `is_about_the_question` is true when the cluster is healthy but rejected this particular query.
-    """
-
-    def __init__(self, message: str, *, is_about_the_question: bool = False) -> None:
-        super().__init__(message, code="query_rejected" if is_about_the_question else "cluster_unavailable")
-        self.is_about_the_question = is_about_the_question
-
-
-class DocumentsRejectedError(SearchError):
-    """The cluster rejected some documents and indexed the other `indexed`. `reasons` is keyed by (source, id)."""
-
-    def __init__(self, reasons: Mapping[tuple[str, str], str], indexed: int) -> None:
-        super().__init__("The search cluster rejected some documents.", code="documents_rejected")
-        self.reasons, self.indexed = reasons, indexed
 
 
 @contextmanager

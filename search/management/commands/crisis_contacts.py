@@ -4,14 +4,15 @@ import sys
 from typing import Any
 
 from django.contrib.auth import get_user_model
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "List the crisis contacts and any problems with them. Exits with 1 if there are problems."
 
     def add_arguments(self, parser: CommandParser) -> None:

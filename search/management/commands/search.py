@@ -4,16 +4,16 @@ import sys
 from argparse import ArgumentParser
 from pathlib import Path
 
-from django.core.management.base import BaseCommand
 from tqdm import tqdm
 
 from search import evaluation
 from search.areas.actions import load_postcodes
 from search.indexing import actions as indexing_actions
 from search.indexing.outbox import CLUSTER_WRITE_FAILED
+from signpost.cli.base import QuickStartCommand
 
 
-class Command(BaseCommand):
+class Command(QuickStartCommand):
     help = "Manage the search index. Exit codes: 0 success, 1 partial failure or differences found, 2 nothing done."
 
     def add_arguments(self, parser: ArgumentParser) -> None:

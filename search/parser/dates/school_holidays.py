@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from dateutil.easter import easter
-from holidays.countries.united_kingdom import UnitedKingdom
 
 from search.registry import SchoolBreak
 
@@ -47,6 +46,8 @@ def named_day(name: str, today: date) -> date:
 
 def bank_holidays(today: date) -> list[date]:
     """Return England's next eight bank holidays from `today`, in order, including substitute and one-off days."""
+    from holidays.countries.united_kingdom import UnitedKingdom  # noqa: PLC0415 (slow to import)
+
     holidays = UnitedKingdom(subdiv="ENG", years=(today.year, today.year + 1))
     # The library lists both a holiday that falls on a weekend and its substitute day.
     return sorted(day for day in holidays if day >= today and day.weekday() < SATURDAY)[:BANK_HOLIDAYS_A_YEAR]

@@ -6,10 +6,11 @@ import math
 import pytest
 
 from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import ClusterUnavailableError, DocumentsRejectedError, connect
+from search.backends.elasticsearch.client import connect
 from search.backends.elasticsearch.mapping import MAX_SORT_LENGTH
 from search.backends.elasticsearch.queries import RequestQueries
 from search.documents import DocumentPlace, Point, SearchDocument
+from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.query import Concept, SearchRequest, Variant
 from search.ranking import weights
 

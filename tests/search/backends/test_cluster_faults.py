@@ -3,7 +3,7 @@
 import pytest
 
 from search.backends import engine
-from search.backends.elasticsearch.client import ClusterUnavailableError
+from search.exceptions import ClusterUnavailableError
 from search.indexing import actions as indexing_actions
 from search.indexing import daily_refresh, outbox
 from search.models import Note

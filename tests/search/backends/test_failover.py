@@ -5,8 +5,8 @@ from django.core.management import call_command
 from django.http import QueryDict
 
 from search.backends import engine
-from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.failover import FailoverEngine
+from search.exceptions import ClusterUnavailableError
 from search.indexing import actions as indexing_actions
 from search.indexing import outbox
 from search.models import Note

@@ -32,7 +32,7 @@ from governance.decisions import confirmation_summary
 from governance.decisions.actions import confirm as confirm_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.exports import letterhead, signed_minutes_diff
+from governance.exports import letterhead
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
 from governance.lib import dates
@@ -236,6 +236,8 @@ def signed(request: HttpRequest, pk: int) -> HttpResponse:
         and file_actions.is_intact(minutes.signed)
     ):
         raise Http404
+    from governance.exports import signed_minutes_diff  # noqa: PLC0415 (python-docx is slow to import)
+
     is_word = signed_minutes_diff.can_be_compared(minutes)
     return render_admin(
         request,
