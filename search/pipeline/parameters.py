@@ -134,7 +134,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
     correction = None if literal else correct_query(truncated)
     corrected_query = correction.text if correction else truncated
-    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without)
+    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     age = None if any(item.filter == "age" for item in demanded) else _age(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), age, parsed.preferences, near)
@@ -285,23 +285,24 @@ def _clean(text: str, longest: int) -> str:
 
 
 @cache_per_request
-def _parse(text: str, without: tuple[str, ...]) -> ParsedQuery:
-    return parse_query(text, _parser_context(without))
+def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus) -> ParsedQuery:
+    return parse_query(text, replace(_parser_context(synonyms), without=frozenset(without)))
 
 
-def _parser_context(without: tuple[str, ...]) -> ParserContext:
-    synonyms = thesaurus.active_thesaurus()
+@cache_per_request
+def _parser_context(synonyms: thesaurus.Thesaurus) -> ParserContext:
+    """Return a context that remembers its lookups, because removing a parsed filter means parsing the query again."""
+    places_in = cache(geography.places_in)
     terms = {facet: registry.vocabulary(facet) for facet in FACETS}
     return ParserContext(
         today=dates.today(),
         time_of_day=dates.now().time(),
         terms=terms | {"need": _with_synonyms(terms["need"], synonyms)},
         breaks=registry.school_breaks(),
-        places=geography.places_in,
+        places=lambda words: places_in(tuple(words)),
         area=area().name,
-        concepts=synonyms.concepts,
-        is_a_saying=synonyms.knows,
-        without=frozenset(without),
+        concepts=cache(synonyms.concepts),
+        is_a_saying=cache(synonyms.knows),
         outside_area_notice=geography.outside_area_notice,
     )
 

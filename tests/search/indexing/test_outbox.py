@@ -238,6 +238,7 @@ def test_search_checks_only_the_newest_entries(committed, source):
     source.put("sleep", "Sleep well")
     Note.objects.bulk_create(Note(source="memory", document_id="sleep") for _ in range(3 * outbox.NEWEST_CHECKED))
     outbox.drain_if_needed()
+    Note.objects.update(source="memory")  # The outbox is read only after a write to it.
 
     with CaptureQueriesContext(connection) as asked:
         outbox.drain_if_needed()
