@@ -39,6 +39,26 @@ def test_guide_lists_related_services(client):
     assert [text(link) for link in helpers.select("li a")] == ["Sleep clinic"]
 
 
+def test_a_preview_shows_the_draft_and_not_the_published_guide(client):
+    assert page(client, "/local-offer/guides/sleep/").select(".guide__helpers")
+    draft = GuidePage.objects.get(slug="sleep")
+    draft.title, draft.body, draft.terms = "Bedtime", "<p>Dim the lights.</p>", []
+
+    html = draft.make_preview_request().render().text
+
+    assert "Bedtime" in html
+    assert "Dim the lights." in html
+    assert "Services that help" not in html
+
+
+def test_guide_reads_only_the_versions_itself_and_its_terms(client, django_assert_max_num_queries):
+    for _ in range(2):  # the first request may create the site settings
+        client.get("/local-offer/guides/sleep/")
+
+    with django_assert_max_num_queries(3):
+        client.get("/local-offer/guides/sleep/")
+
+
 def test_glossary_follows_related_services(client):
     headings = [text(heading) for heading in page(client, "/local-offer/guides/sleep/").select("main h2")]
 
