@@ -59,8 +59,7 @@ def list_rows(runs: int) -> Iterable[Row]:
     for role in ("editor", "clerk"):
         cookie = scenarios.sign_in(f"{role}@example.org")
         yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie, max_queries=29)
-    # A query string bypasses the page cache.
-    url = "/api/oruk/v3/services?page=1"
+    url = "/api/oruk/v3/services"
     yield Row("Open Referral UK list", [url] * runs, [url], max_queries=19)
 
 
@@ -104,7 +103,7 @@ def main() -> None:
     options = parser.parse_args()
     with ExitStack() as stack:
         os.environ |= stack.enter_context(demo_site(demo_dir=options.demo_dir))
-        os.environ |= {"DJANGO_SETTINGS_MODULE": "cms.settings", "SEARCH_RENEWS_ITSELF": "false"}
+        os.environ |= {"DJANGO_SETTINGS_MODULE": "cms.settings", "PAGE_CACHE": "true", "SEARCH_RENEWS_ITSELF": "false"}
         from django.db import connection
 
         import cms.wsgi  # noqa: F401 (sets up Django)

@@ -20,6 +20,7 @@ RUNS = 3
 def _open_site(folder: str) -> None:
     os.environ |= {
         "DATA_DIR": folder,
+        "PAGE_CACHE": "false",
         "DJANGO_SETTINGS_MODULE": "cms.settings",
         "DATABASE_URL": f"sqlite:///{folder}/db",
     }

@@ -103,6 +103,9 @@ MIDDLEWARE = [
     "cms.operations.logs.middleware.RequestLogMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
+    "cms.middleware.page_cache.PageCacheMiddleware",
+    "cms.middleware.compression.CompressionMiddleware",
+    "django.middleware.http.ConditionalGetMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "signpost.inputs.uploads.RequestSizeMiddleware",
@@ -164,7 +167,19 @@ else:
 CACHES = {
     "default": {"BACKEND": "cms.operations.server.cache.DefaultCache"},
     "shared": {"BACKEND": "cms.operations.server.cache.SharedCache", "LOCATION": "signpost_cache"},  # rate limits
+    "pages": {
+        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
+        "LOCATION": "pages",
+        "TIMEOUT": 60,
+        "OPTIONS": {"MAX_ENTRIES": 300},
+    },
+    "renditions": {
+        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
+        "LOCATION": "renditions",
+        "KEY_FUNCTION": "cms.operations.server.cache.make_rendition_key",
+    },
 }
+PAGE_CACHE = env.bool("PAGE_CACHE", default=not DEBUG)
 SEARCH_URL = env.list("SEARCH_URL", default=[])
 if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
     raise ImproperlyConfigured("Each URL in SEARCH_URL must start with http:// or https://.")
@@ -224,7 +239,7 @@ MEDIA_URL = "media/"
 MEDIA_ROOT = DATA_DIR / "media"
 STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
-    "staticfiles": {"BACKEND": "whitenoise.storage.CompressedManifestStaticFilesStorage"},
+    "staticfiles": {"BACKEND": "cms.operations.server.static_storage.StaticStorage"},
 }
 WHITENOISE_USE_FINDERS = DEBUG
 

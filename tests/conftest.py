@@ -83,6 +83,13 @@ def quick_passwords() -> Iterator[None]:
 
 
 @pytest.fixture(scope="session", autouse=True)
+def no_page_cache() -> Iterator[None]:
+    """Run the view for every request, so that tests can read its context, patch it and count its queries."""
+    with override_settings(PAGE_CACHE=False):
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
 def plain_static_files() -> Iterator[None]:
     """Serve static files straight from the apps, unhashed, so that no test needs `collectstatic`."""
     storage = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}

@@ -8,8 +8,7 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, JsonResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.views.decorators.gzip import gzip_page
-from django.views.decorators.http import conditional_page, require_POST, require_safe
+from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.lib.csrf import get_safe_referer, require_same_origin
 from localoffer.schedules.school_calendar import school_calendar
@@ -32,7 +31,6 @@ MAX_REDIRECT_LENGTH = 2_000
 
 
 @require_safe
-@gzip_page
 @request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
     parameters = drop_stale_parameters(request.GET)
@@ -77,7 +75,6 @@ def suggestions_json(request: HttpRequest) -> JsonResponse:
 
 
 @require_safe
-@conditional_page
 def search_openapi(request: HttpRequest) -> JsonResponse:
     """Return the OpenAPI description."""
     return JsonResponse(

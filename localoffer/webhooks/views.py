@@ -2,14 +2,13 @@
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
-from django.views.decorators.http import conditional_page, require_safe
+from django.views.decorators.http import require_safe
 
 from localoffer.webhooks.events import process_changes_for_request
 from localoffer.webhooks.feeds import get_changes_page, render_feed
 
 
 @require_safe
-@conditional_page
 def changes_atom(request: HttpRequest) -> HttpResponse:
     """Serve a page of changes. An invalid `before` gives the newest page."""
     process_changes_for_request()

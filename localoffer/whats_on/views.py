@@ -3,7 +3,6 @@
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
@@ -16,7 +15,6 @@ from search.lib.request_cache import request_cache_scope
 
 
 @require_safe
-@gzip_page
 @request_cache_scope()
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = school_breaks()

@@ -15,9 +15,9 @@ from urllib.parse import urlsplit
 
 import pytest
 from django.contrib.auth import get_user_model
-from django.core.cache import cache
+from django.core.cache import caches
 from django.db import connections
-from django.test import Client
+from django.test import Client, override_settings
 from django.urls import reverse
 from playwright.sync_api import (
     Browser,
@@ -68,7 +68,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture
 def live_demonstration(demonstration: None) -> Iterator[str]:
     """The URL of the demo site, served as `make run` serves it."""
-    cache.clear()  # Wagtail caches image renditions, whose files an earlier test's copy of the site took with it.
+    for alias in ("default", "renditions"):  # an earlier test's copy of the site took its image files with it
+        caches[alias].clear()
     with live_server() as url:
         yield url
 
@@ -91,7 +92,8 @@ def live_server() -> Iterator[str]:
     server = create_server(application, map=sockets, host="127.0.0.1", port=0, threads=4)
     thread = threading.Thread(target=server.run, daemon=True)
     thread.start()
-    yield f"http://127.0.0.1:{server.effective_port}"
+    with override_settings(PAGE_CACHE=True):
+        yield f"http://127.0.0.1:{server.effective_port}"
     server.task_dispatcher.shutdown()
     # The server's loop ends when it has no sockets left. They must be closed in its own thread.
     server.trigger.pull_trigger(lambda: wasyncore.close_all(sockets, ignore_all=True))

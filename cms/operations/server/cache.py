@@ -14,8 +14,11 @@ from django.db import connection, transaction
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
+from signpost.caching import table_versions
+
 # The keys of allauth's rate limits, used authenticator codes and used ID tokens.
 SHARED_PREFIXES = ("allauth", "jwt:")
+RENDITIONS_TABLE = "wagtailimages_rendition"
 NEVER = datetime(9999, 1, 1, tzinfo=UTC)
 
 
@@ -127,3 +130,12 @@ class DefaultCache(LocMemCache):
 
     def delete(self, key: Any, *args: Any, **kwargs: Any) -> Any:
         return self._backend_for(key).delete(key, *args, **kwargs)
+
+
+def make_rendition_key(key: str, key_prefix: str, version: int) -> str:
+    """Return a key that changes with the renditions table.
+
+    Wagtail removes a deleted rendition from only one process's cache. The others would keep linking to its file.
+    """
+    table_versions.add_reads([RENDITIONS_TABLE])
+    return f"{key_prefix}:{version}:{table_versions.get_versions().get(RENDITIONS_TABLE)}:{key}"

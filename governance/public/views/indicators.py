@@ -3,7 +3,7 @@
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.cache import cache_control
-from django.views.decorators.http import conditional_page, require_safe
+from django.views.decorators.http import require_safe
 
 from governance.indicators import charts, selectors
 from governance.indicators.values import LOCAL_RELEASE, to_number
@@ -28,7 +28,6 @@ def detail(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_safe
 @cache_control(no_cache=True)
-@conditional_page
 def chart(request: HttpRequest, slug: str) -> HttpResponse:
     series = selectors.get_series(_get_indicator(slug))
     if not series.has_chart:

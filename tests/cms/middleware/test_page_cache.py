@@ -1,0 +1,246 @@
+"""The page cache serves only anonymous visitors, and never a stale page."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.cache import caches
+from django.db import connection, transaction
+from django.http import HttpResponse
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+from django.urls import get_resolver
+from django.utils import timezone
+from wagtail.models import PageViewRestriction
+
+from cms.middleware.page_cache import BUSY_TABLES, CACHED_VIEWS
+from cms.models import StandardPage, User
+from governance.models import Decision, Person, Withholding
+from governance.redaction.actions import withhold
+from localoffer.imports.actions.run import import_services
+from localoffer.listings.actions.suspend import suspend
+from localoffer.listings.related import get_similar_listings
+from localoffer.models import Service
+from search.indexing import outbox
+from search.models import CountedForm
+from tests.localoffer.support.feeds import a_service
+from tests.stress.processes import run_concurrently
+
+PAGE = "/privacy/"
+WHATS_ON = "/local-offer/whats-on/"
+
+
+@pytest.fixture(autouse=True)
+def page_cache(settings, monkeypatch):
+    """Turn the cache on, and hold the clock within one minute."""
+    settings.PAGE_CACHE = True
+    caches["pages"].clear()
+    monkeypatch.setattr("cms.middleware.page_cache.timezone", Clock())
+
+
+class Clock:
+    def __init__(self):
+        self.moment = timezone.now()
+
+    def now(self):
+        return self.moment
+
+
+@pytest.fixture
+def page(db):
+    return StandardPage.objects.get(slug="privacy")
+
+
+def is_hit(response):
+    """Return whether the response was served without resolving its URL to a view."""
+    return response.wsgi_request.resolver_match is None
+
+
+def store(client, url):
+    """Request a page until it is cached. The first request may write, such as by creating a rendition."""
+    responses = [client.get(url) for _ in range(3)]
+    assert is_hit(responses[-1])
+    return responses[-1]
+
+
+def test_listed_views_and_tables_exist(db):
+    apps = get_resolver().namespace_dict
+    for view in CACHED_VIEWS:
+        namespace, _, name = view.rpartition(":")
+        assert name in (apps[namespace][1] if namespace else get_resolver()).reverse_dict
+    assert set(connection.introspection.table_names()) >= BUSY_TABLES
+
+
+@pytest.mark.parametrize("encoding", ["", "gzip"])
+def test_hit_repeats_response_in_one_query(client, db, encoding):
+    client.get(PAGE, headers={"accept-encoding": "" if encoding else "gzip"})
+    first = client.get(PAGE, headers={"accept-encoding": encoding})
+    with CaptureQueriesContext(connection) as queries:
+        second = client.get(PAGE, headers={"accept-encoding": encoding})
+
+    assert len(queries) == 1
+    assert second.content == first.content
+    assert second.get("Content-Encoding", "") == encoding
+    assert second["X-Request-ID"] != first["X-Request-ID"]
+    assert dict(second.headers) | {"X-Request-ID": ""} == dict(first.headers) | {"X-Request-ID": ""}
+    assert "Content-Security-Policy" in second
+
+
+def test_revalidation_gets_304_and_fills_cache(client, db):
+    headers = {"accept-encoding": "gzip"}
+    headers["if-none-match"] = client.get(PAGE, headers=headers)["ETag"]
+    caches["pages"].clear()
+
+    miss, hit = client.get(PAGE, headers=headers), client.get(PAGE, headers=headers)
+
+    assert [(each.status_code, is_hit(each)) for each in (miss, hit)] == [(304, False), (304, True)]
+    assert client.get(PAGE, headers={"accept-encoding": "gzip"}).content
+
+
+@pytest.mark.parametrize(
+    "personal",
+    [
+        {"headers": {"cookie": "sessionid=abc"}},
+        {"headers": {"cookie": "my_list=abc"}},
+        {"headers": {"cookie": "messages=abc"}},
+        {"headers": {"authorization": "Basic abc"}},
+        {"query_params": {"near": "CV1 1AA"}},
+    ],
+)
+def test_personal_request_is_neither_stored_nor_served(db, personal):
+    Client().get(PAGE, **personal)
+    assert not is_hit(Client().get(PAGE))
+    assert not is_hit(Client().get(PAGE, **personal))
+
+
+@pytest.mark.parametrize("other", [{"secure": True}, {"headers": {"host": "localhost"}}])
+def test_each_origin_has_its_own_copy(client, db, other):
+    store(client, PAGE)
+    assert not is_hit(client.get(PAGE, **other))
+
+
+@pytest.mark.parametrize("url", ["/local-offer/search/", "/local-offer/comments/new/", "/account/login/", "/nothing/"])
+def test_forms_and_errors_are_not_stored(db, url):
+    Client().get(url)
+    assert not is_hit(Client().get(url))
+
+
+@pytest.mark.parametrize("header", ["Set-Cookie", "private", "no-store"])
+def test_personal_response_is_not_stored(db, monkeypatch, header):
+    def serve(*args):
+        response = HttpResponse("Hello")
+        if header == "Set-Cookie":
+            response.set_cookie("name", "value")
+        else:
+            response["Cache-Control"] = header
+        return response
+
+    monkeypatch.setattr(StandardPage, "serve", serve)
+    assert Client().get(PAGE).text == "Hello"
+    assert not is_hit(Client().get(PAGE))
+
+
+def test_restricted_page_is_not_stored(client, page):
+    store(client, PAGE)
+    PageViewRestriction.objects.create(page=page, restriction_type="password", password="secret")
+
+    responses = [Client().get(PAGE) for _ in range(2)]
+
+    assert not any(map(is_hit, responses))
+    assert 'type="password"' in responses[1].text
+
+
+def test_publishing_and_unpublishing_are_visible(client, page):
+    store(client, PAGE)
+    page.title = "Your information"
+    page.save_revision().publish()
+    assert "Your information" in client.get(PAGE).text
+
+    store(client, PAGE)
+    page.refresh_from_db()
+    page.unpublish()
+    assert client.get(PAGE).status_code == 404
+
+
+def test_import_is_visible(client, db):
+    import_services([a_service(description="Music")], source="feed")
+    url = Service.objects.get().get_absolute_url()
+    store(client, url)
+
+    import_services([a_service(description="Trampolining")], source="feed")
+
+    assert "Trampolining" in client.get(url).text
+
+
+def test_busy_table_discards_only_pages_that_read_it(client, db, monkeypatch):
+    monkeypatch.setattr(StandardPage, "serve", lambda *args: HttpResponse(f"{User.objects.count()} users"))
+    before = store(client, PAGE).text
+    store(client, WHATS_ON)
+
+    User.objects.create_user("new@example.org")
+    CountedForm.objects.create(mark="a", hour=timezone.now())
+
+    assert client.get(PAGE).text != before
+    assert is_hit(client.get(WHATS_ON))
+
+
+def test_signing_in_keeps_pages(client, db):
+    user = User.objects.create_user("new@example.org")
+    store(client, PAGE)
+    Client().force_login(user)
+    assert is_hit(client.get(PAGE))
+
+
+def test_page_expires_when_minute_changes(client, db, monkeypatch):
+    clock = Clock()
+    clock.moment = clock.moment.replace(second=59)
+    monkeypatch.setattr("cms.middleware.page_cache.timezone", clock)
+    store(client, WHATS_ON)
+
+    clock.moment += timedelta(seconds=1)
+
+    assert not is_hit(client.get(WHATS_ON))
+
+
+def test_date_rolls_over(client, db, settings):
+    settings.TODAY = timezone.localdate()
+    dates = {"valid_to": str(settings.TODAY), "valid_from": str(settings.TODAY), "dtstart": str(settings.TODAY)}
+    session = {"freq": "WEEKLY", "byday": f"{settings.TODAY:%a}"[:2].upper(), "opens_at": "10:00"} | dates
+    import_services([a_service("Last session", schedules=[session], send={"kind": "activity"})], source="feed")
+    assert "Last session" in store(client, WHATS_ON).text
+
+    settings.TODAY += timedelta(days=1)
+
+    assert "Last session" not in client.get(WHATS_ON).text
+
+
+def test_page_rendered_before_indexing_is_replaced(client, demonstration):
+    listing = next(each for each in Service.objects.published() if get_similar_listings(each))
+    url, similar = listing.get_absolute_url(), Service.objects.get(pk=get_similar_listings(listing)[0].id)
+    with outbox.defer_indexing():
+        with transaction.atomic():
+            similar.name += " renamed"
+            similar.save()
+        store(client, url)
+
+    response = client.get(url)
+
+    assert not is_hit(response)
+    assert " renamed" in response.text
+
+
+def test_changes_in_another_process_are_visible(client, demonstration):
+    listing = Service.objects.published().first()
+    decision = Decision.objects.get(title__startswith="Overnight short breaks")
+    listing_url, decision_url = listing.get_absolute_url(), f"/decisions/{decision.pk}/"
+    editor = User.objects.get(email="editor@example.org")
+    officer = Person.objects.get(user__email="monitoring@example.org")
+
+    store(client, listing_url)
+    (result,) = run_concurrently(lambda: transaction.atomic(suspend)(service=listing, reason="A concern", by=editor))
+    assert result.returned == "Suspension"
+    assert client.get(listing_url).status_code == 410
+
+    assert "Thirty families" in store(client, decision_url).text
+    (result,) = run_concurrently(lambda: withhold(subject=decision, ground=Withholding.Ground.PERSONAL, by=officer))
+    assert result.returned == "Withholding"
+    assert "Thirty families" not in client.get(decision_url).text
