@@ -5,12 +5,15 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
+from wagtail.contrib.sitemaps import views
 from wagtail.contrib.sitemaps.sitemap_generator import Sitemap as WagtailSitemap
 from wagtail.models import Page
 
 from cms.translations.selectors import public_translations
 from governance.models import Decision
 from localoffer.models import Service
+
+URLS_PER_PAGE = 500
 
 
 class TranslationSitemap(WagtailSitemap):
@@ -23,13 +26,17 @@ class TranslationSitemap(WagtailSitemap):
 class DecisionSitemap(Sitemap):
     """Decisions that are fully public."""
 
+    limit = URLS_PER_PAGE
+
     def items(self) -> QuerySet[Decision]:
         return Decision.objects.open().current()
 
 
 class ListingSitemap(Sitemap):
+    limit = URLS_PER_PAGE
+
     def items(self) -> QuerySet[Service]:
-        return Service.objects.published().order_by("pk")
+        return Service.objects.published().order_by("pk").only("slug")
 
 
 class IndexSitemap(Sitemap):
@@ -60,6 +67,19 @@ SITEMAPS = {
     "decisions": DecisionSitemap,
     "listings": ListingSitemap,
 }
+
+
+@require_safe
+def sitemap(request: HttpRequest) -> HttpResponse:
+    """List every URL while the listings and decisions each fit on one page. A larger site gets a sitemap index."""
+    if any(section().paginator.num_pages > 1 for section in (ListingSitemap, DecisionSitemap)):
+        return views.index(request, SITEMAPS, sitemap_url_name="sitemap-section")
+    return views.sitemap(request, SITEMAPS)
+
+
+@require_safe
+def sitemap_section(request: HttpRequest, section: str) -> HttpResponse:
+    return views.sitemap(request, SITEMAPS, section=section)
 
 
 @require_safe

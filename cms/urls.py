@@ -5,7 +5,6 @@ from django.urls import include, path, re_path
 from django.views.generic import RedirectView
 from django.views.static import serve
 from wagtail.admin import urls as wagtailadmin_urls
-from wagtail.contrib.sitemaps.views import sitemap
 from wagtail.documents import urls as wagtaildocs_urls
 
 from cms import sitemaps, views
@@ -36,7 +35,8 @@ urlpatterns = [
     path("health/ready", views.ready),
     path("brand.css", views.brand_css, name="brand_css"),
     path("robots.txt", sitemaps.robots),
-    path("sitemap.xml", sitemap, {"sitemaps": sitemaps.SITEMAPS}, name="sitemap"),
+    path("sitemap.xml", sitemaps.sitemap, name="sitemap"),
+    path("sitemap-<slug:section>.xml", sitemaps.sitemap_section, name="sitemap-section"),
     path("local-offer/", include("localoffer.urls")),
     path("api/oruk/", include("localoffer.oruk.urls")),
     path("", include("governance.urls")),

@@ -23,6 +23,7 @@ hooks.register("construct_settings_menu", menu.arrange_settings_menu)
 
 hooks.register("construct_reports_menu", workflow_reports.hide_report_menu_items)
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
+hooks.register("construct_homepage_summary_items", dashboard.remove_site_summary, order=1000)
 hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
 hooks.register("register_log_actions", audit.register_log_actions)
 hooks.register("register_admin_urls", translation_admin.admin_urls, order=-1)

@@ -73,7 +73,9 @@ urlpatterns = [
     ),
     path("short-breaks-statement/", report_views.short_breaks_statement, name="short-breaks-statement"),
     path("short-breaks-statement/statement.pdf", report_views.short_breaks_pdf, name="short-breaks-pdf"),
+    path("short-breaks-statement/<slug:code>/", report_views.short_breaks_group, name="short-breaks-group"),
     path("coverage/", coverage_views.coverage, name="coverage"),
+    path("coverage/<int:pk>/", coverage_views.coverage_listings, name="coverage-listings"),
     path("services/<slug:slug>/", listing_views.service, name="service"),
     # The listing page has print styles that expand its collapsed sections.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),

@@ -39,6 +39,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/oruk/test_api.py",
     "tests/localoffer/reviews/",
     "tests/localoffer/taxonomy/",
+    "tests/localoffer/test_large_directory.py",
     "tests/localoffer/webhooks/",
     "tests/search/unmet_needs/",
     # These, with tests/stress/test_large_directory.py, run the queries of every other page.

@@ -30,3 +30,8 @@ def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -
         return
     if problems := list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=dates.today())):
         panels.append(CrisisContactsWarning(problems))
+
+
+def remove_site_summary(request: HttpRequest, items: list[Component]) -> None:
+    """Remove Wagtail's counts of pages, images and documents. Counting the documents that an officer may see is slow."""
+    items.clear()

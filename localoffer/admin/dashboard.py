@@ -1,8 +1,8 @@
 """The Local Offer panel on the admin dashboard."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, ParamSpec
 
 from django.contrib.auth.models import PermissionsMixin
 from django.http import HttpRequest
@@ -16,9 +16,11 @@ from localoffer.models import Comment, ImportPlan, PaperRequest, SafeguardingAle
 from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
+from signpost.caching.lookups import cache_until_changed
 
 # A task line: its count, noun, description and URL.
 Line = tuple[int, str, str, str]
+P = ParamSpec("P")
 SETTINGS = "localoffer", "offersettings"
 
 
@@ -39,42 +41,63 @@ class WorkPanel(Component):
 def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
     """Yield the outstanding tasks that `user` has permission to do."""
     has_perm = user.has_perm
-    yield from _safeguarding_lines(user)
+    if has_perm("localoffer.read_disclosure"):
+        yield from _safeguarding_lines()
     if has_perm("search.change_crisiscontact"):
-        yield from _crisis_contacts(today)
+        yield from _crisis_contact_lines(today)
     if has_perm("localoffer.change_comment"):
-        for code, description, count in todo.count_comment_tasks(today=today):
-            yield count, "comment", description, f"{reverse('comment:index')}?to_do={code}"
+        yield from _comment_lines(today)
     if has_perm("localoffer.change_patch"):
-        for noun, description, target, count in todo.count_provider_tasks():
-            name, _, query = target.partition("?")
-            yield count, noun, description, f"{reverse(name)}?{query}"
+        yield from _provider_lines()
     if has_perm("localoffer.change_service"):
         yield from _editor_lines(today)
+        yield from _coverage_lines()
+        yield from _listing_lines(todo.LISTINGS, today)
+        yield from _guide_lines(today)
     elif has_perm("localoffer.suspend_service"):
-        yield from _listings([work for work in todo.LISTINGS if work.for_moderators], today)
-    if has_perm("localoffer.change_webhook") and (count := todo.count_stopped_webhooks()):
-        yield count, "webhook", "switched off after failed deliveries", reverse("webhooks:index")
+        yield from _listing_lines([work for work in todo.LISTINGS if work.for_moderators], today)
+    if has_perm("localoffer.change_webhook"):
+        yield from _webhook_lines()
 
 
-def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
-    has_perm = user.has_perm
-    if has_perm("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
+def _cache_lines(function: Callable[P, Iterator[Line]]) -> Callable[P, tuple[Line, ...]]:
+    """Cache a generator's lines until the tables that it counts change."""
+    return cache_until_changed(lambda *args, **kwargs: tuple(function(*args, **kwargs)))
+
+
+@_cache_lines
+def _safeguarding_lines() -> Iterator[Line]:
+    if count := Comment.objects.unread_disclosures().count():
         yield count, "comment", "referred to safeguarding: read now", f"{reverse('comment:index')}?to_do=unread"
-    if has_perm("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
+    if count := SafeguardingAlert.objects.count():
         yield count, "safeguarding alert", "to read now", reverse("safeguarding-alerts")
-    if has_perm("localoffer.read_disclosure") and (count := Comment.objects.unread_flagged().count()):
+    if count := Comment.objects.unread_flagged().count():
         flagged_url = f"{reverse('comment:index')}?to_do=flagged"
         yield count, "comment", "flagged as a possible safeguarding concern: read now", flagged_url
 
 
-def _crisis_contacts(today: date) -> Iterator[Line]:
+@_cache_lines
+def _crisis_contact_lines(today: date) -> Iterator[Line]:
     """Count the crisis contacts whose check is overdue or due within a month."""
     horizon = today + crisis_checks.WARNING_PERIOD
     if count := sum(1 for _ in crisis_checks.validate_contacts(CrisisContact.objects.all(), on=horizon)):
         yield count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
 
 
+@_cache_lines
+def _comment_lines(today: date) -> Iterator[Line]:
+    for code, description, count in todo.count_comment_tasks(today=today):
+        yield count, "comment", description, f"{reverse('comment:index')}?to_do={code}"
+
+
+@_cache_lines
+def _provider_lines() -> Iterator[Line]:
+    for noun, description, target, count in todo.count_provider_tasks():
+        name, _, query = target.partition("?")
+        yield count, noun, description, f"{reverse(name)}?{query}"
+
+
+@_cache_lines
 def _editor_lines(today: date) -> Iterator[Line]:
     for duty in todo.find_unassigned_roles():
         yield 1, "role", f"with nobody assigned: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
@@ -88,22 +111,30 @@ def _editor_lines(today: date) -> Iterator[Line]:
         yield count, noun, description, reverse(url_name)
     for noun, description, url_name in todo.find_overdue_reports(today=today):
         yield 1, noun, description, reverse(url_name)
-    for status, count in get_checklist().counts.items():
+
+
+def _coverage_lines() -> Iterator[Line]:
+    for status, count in get_checklist(with_listings=False).counts.items():
         if count and status != CoverageStatus.COVERED:
-            yield (
-                count,
-                "requirement",
-                f"marked {status} on the coverage checklist",
-                reverse("coverage_rows:write_next"),
-            )
-    yield from _listings(todo.LISTINGS, today)
-    for work, count in todo.count_tasks(todo.GUIDES, today=today):
+            url = reverse("coverage_rows:write_next")
+            yield count, "requirement", f"marked {status} on the coverage checklist", url
+
+
+def _listing_lines(task_types: Sequence[todo.TaskType], today: date) -> Iterator[Line]:
+    for work, count in todo.count_listing_tasks(task_types, today=today):
+        yield count, "listing", work.says, f"{reverse('service:index')}?to_do={work.code}"
+
+
+@_cache_lines
+def _guide_lines(today: date) -> Iterator[Line]:
+    for work, count in todo.count_guide_tasks(today=today):
         yield count, "guide", work.says, f"{reverse('guides:index')}?to_do={work.code}"
 
 
-def _listings(task_types: Iterable[todo.TaskType], today: date) -> Iterator[Line]:
-    for work, count in todo.count_tasks(task_types, today=today):
-        yield count, "listing", work.says, f"{reverse('service:index')}?to_do={work.code}"
+@_cache_lines
+def _webhook_lines() -> Iterator[Line]:
+    if count := todo.count_stopped_webhooks():
+        yield count, "webhook", "switched off after failed deliveries", reverse("webhooks:index")
 
 
 def add_work_panel(request: HttpRequest, panels: list[Component]) -> None:

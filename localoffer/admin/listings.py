@@ -79,8 +79,7 @@ class TaskFilter(ToDoFilter):
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
             return qs
-        matching = todo.get_task_queryset(self.works, value, today=dates.today())
-        return qs.filter(pk__in=matching.order_by().values("pk"))
+        return qs.filter(todo.get_task_condition(self.works, value, today=dates.today()))
 
 
 def preview_url(service: Service) -> str:

@@ -1,18 +1,20 @@
 """Queries behind the editors' to-do list."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models import Count, Max, Min, Q, QuerySet
+from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet
 
 from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
+from localoffer.listings import text_checks
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import guides_with_broken_links, listings_with_broken_links
 from localoffer.models import (
     AnnualReport,
     Claim,
     Comment,
+    Contact,
     GuidePage,
     OfferReview,
     OfferSettings,
@@ -20,15 +22,16 @@ from localoffer.models import (
     ReviewRequest,
     SchoolTerm,
     Service,
+    ServiceTerm,
     ShortBreaksStatement,
+    SourceRecord,
     Webhook,
 )
+from localoffer.models.services import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
 from localoffer.permissions import has_active_permission
-from localoffer.privacy.masking import find_listings_with_leaks
 from search.lib.dates import AcademicYear
 from signpost.dates import format_date, format_day_month
 
-Find = Callable[[date], QuerySet]
 TERM_DATES_NOTICE = timedelta(days=120)
 
 
@@ -39,8 +42,22 @@ class TaskType:
     code: str
     name: str
     says: str
-    find: Find
+    condition: Callable[[date], Q]
     for_moderators: bool = False
+
+
+def _with_contact_without_consent() -> Q:
+    people = Contact.objects.filter(is_personal=True, agreed_on=None).order_by()
+    return Q(pk__in=people.values("service").union(people.values("service_at_location__service")))
+
+
+def _with_topic() -> Q:
+    return Q(pk__in=ServiceTerm.objects.filter(term__vocabulary__code="topic").values("service"))
+
+
+def _gone_from_every_source() -> Q:
+    remaining = SourceRecord.objects.filter(service=OuterRef("pk"), gone_on=None)
+    return Q(pk__in=SourceRecord.objects.gone().values("service")) & ~Exists(remaining)
 
 
 LISTINGS = (
@@ -48,84 +65,77 @@ LISTINGS = (
         "unconfirmed",
         "Overdue for a check",
         "overdue for a check",
-        lambda today: Service.objects.published().not_over(today).filter(load_rules().overdue(today)),
+        lambda today: IS_PUBLISHED & load_rules().overdue(today) & ~is_over(today),
     ),
     TaskType(
         "flagged",
         "Flagged for checking",
         "flagged for checking",
-        lambda today: Service.objects.published_or_hidden().flagged(),
+        lambda today: IS_PUBLISHED_OR_HIDDEN & Q(flagged_on__isnull=False),
         for_moderators=True,
     ),
     TaskType(
         "links",
         "Broken links",
         "with broken links",
-        lambda today: Service.objects.published().filter(listings_with_broken_links()),
+        lambda today: IS_PUBLISHED & listings_with_broken_links(),
         for_moderators=True,
     ),
     TaskType(
         "secrets",
         "Confidential details in the text",
         "with a confidential address or private number in the text (hidden from the public)",
-        lambda today: Service.objects.filter(pk__in=find_listings_with_leaks()),
+        lambda today: Q(pk__in=text_checks.find_listings_with_leaks(Service.objects.all())),
         for_moderators=True,
     ),
     TaskType(
         "danger",
         "May be a crisis service",
         "that may be about danger or abuse: confirm whether this is a crisis service",
-        lambda today: Service.objects.published().possibly_about_danger(),
+        lambda today: Q(pk__in=Service.objects.published().possibly_about_danger().order_by().values("pk")),
     ),
     TaskType(
         "people",
         "Contacts without consent",
         "with a named contact who has not given consent (contact hidden from the public)",
-        lambda today: (
-            Service.objects.published()
-            .filter(
-                Q(contacts__is_personal=True, contacts__agreed_on=None)
-                | Q(places__contacts__is_personal=True, places__contacts__agreed_on=None)
-            )
-            .distinct()
-        ),
+        lambda today: IS_PUBLISHED & _with_contact_without_consent(),
     ),
     TaskType(
         "hidden",
         "Hidden because overdue",
         "hidden because the details are overdue for a check",
-        lambda today: Service.objects.hidden(),
+        lambda today: IS_PUBLISHED_OR_HIDDEN & Q(hidden_on__isnull=False),
     ),
     TaskType(
         "suspended",
         "Suspended",
         "suspended and hidden from the public",
-        lambda today: Service.objects.suspended(),
+        lambda today: Q(suspended_on__isnull=False),
         for_moderators=True,
     ),
     TaskType(
         "never",
         "Never confirmed",
         "never confirmed",
-        lambda today: Service.objects.published().not_over(today).never_confirmed(),
+        lambda today: IS_PUBLISHED & Q(checked_on__isnull=True) & ~is_over(today),
     ),
     TaskType(
         "unmapped",
         "Unmapped categories",
         "with imported categories that are not mapped",
-        lambda today: Service.objects.published().with_unmapped_terms(),
+        lambda today: IS_PUBLISHED & ~Q(unmapped_terms=[]),
     ),
     TaskType(
         "nowhere",
         "No topic",
         "with no topic (found only by searching)",
-        lambda today: Service.objects.published().not_over(today).exclude(terms__term__vocabulary__code="topic"),
+        lambda today: IS_PUBLISHED & ~_with_topic() & ~is_over(today),
     ),
     TaskType(
         "gone",
         "Removed from the source",
         "removed from the source: check if still running",
-        lambda today: Service.objects.published().gone(),
+        lambda today: IS_PUBLISHED & _gone_from_every_source(),
     ),
 )
 GUIDES = (
@@ -133,27 +143,37 @@ GUIDES = (
         "links",
         "Broken links",
         "with broken links",
-        lambda today: GuidePage.objects.live().filter(pk__in=guides_with_broken_links()),
+        lambda today: Q(live=True, pk__in=guides_with_broken_links()),
     ),
     TaskType(
         "review",
         "Overdue for review",
         "overdue for review",
-        lambda today: GuidePage.objects.live().filter(review_by__lt=today),
+        lambda today: Q(live=True, review_by__lt=today),
     ),
 )
 
 
-def count_tasks(works: Iterable[TaskType], *, today: date) -> Iterator[tuple[TaskType, int]]:
-    """Yield each task type that has outstanding items, with their count."""
-    for task_type in works:
-        if count := task_type.find(today).count():
-            yield task_type, count
+def count_listing_tasks(task_types: Sequence[TaskType], *, today: date) -> list[tuple[TaskType, int]]:
+    """Return each task type that has outstanding listings, with their count."""
+    counts = text_checks.count_failures()
+    counts |= _count(Service.objects.all(), (each for each in task_types if each.code not in counts), today)
+    return [(task_type, counts[task_type.code]) for task_type in task_types if counts[task_type.code]]
 
 
-def get_task_queryset(works: tuple[TaskType, ...], code: str, *, today: date) -> QuerySet:
-    """Return the records that need the task with this code."""
-    return next(task_type for task_type in works if task_type.code == code).find(today)
+def count_guide_tasks(*, today: date) -> list[tuple[TaskType, int]]:
+    counts = _count(GuidePage.objects.all(), GUIDES, today)
+    return [(task_type, counts[task_type.code]) for task_type in GUIDES if counts[task_type.code]]
+
+
+def _count(records: QuerySet, task_types: Iterable[TaskType], today: date) -> dict[str, int]:
+    """Count every type of task in one pass over the table."""
+    return records.aggregate(**{each.code: Count("pk", filter=each.condition(today)) for each in task_types})
+
+
+def get_task_condition(works: tuple[TaskType, ...], code: str, *, today: date) -> Q:
+    """Match the records that need the task with this code."""
+    return next(task_type for task_type in works if task_type.code == code).condition(today)
 
 
 def count_comment_tasks(*, today: date) -> Iterator[tuple[str, str, int]]:

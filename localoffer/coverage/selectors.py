@@ -1,33 +1,38 @@
 """Work out which rows of the coverage checklist are covered by listings, guides and generated pages."""
 
-from collections import defaultdict
-from collections.abc import Iterator
+import json
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from enum import StrEnum
-from itertools import groupby
+from itertools import chain, groupby
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Count, Q, RowRange, TextField, Window
+from django.db.models.functions import Cast, RowNumber
 from django.urls import reverse
 
+from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
-from localoffer.privacy.masking import get_text_masker
+from localoffer.models.services import ServiceQuerySet
 from search.lib import dates
 from search.lib.dates import AcademicYear
+from signpost.caching.lookups import cache_until_changed
 
 # The checklist rows that each generated page covers.
 REPORT_ROWS = ("LO48", "LO52")
 STATEMENT_ROWS = ("LO53",)
 REPORT_INTERVAL = timedelta(days=365)  # the law requires a report every year
+LISTINGS_SHOWN = 10  # for each row
 
 
-def get_generated_pages() -> Iterator[tuple[str, str, str]]:
+def get_generated_pages(today: date) -> Iterator[tuple[str, str, str]]:
     """Yield (row code, name, URL) for the generated pages that count towards the checklist.
 
     Last academic year's report counts once published; the one before counts for a year from its publication. The
     short breaks statement counts while it is complete and not overdue for review.
     """
-    today = dates.today()
     last = AcademicYear.of(today).before
     is_current = Q(begins=last.begins) | Q(begins=last.before.begins, frozen_on__gt=today - REPORT_INTERVAL)
     report = AnnualReport.objects.latest_versions().filter(is_current).first()
@@ -45,25 +50,18 @@ class CoverageStatus(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class CoveringItem:
-    """A public listing or guide that counts towards a row."""
-
-    name: str
-    href: str
-
-
-@dataclass(frozen=True, slots=True)
 class RowCoverage:
-    """A checklist row with the listings and guides that count towards it."""
+    """A checklist row with the guides and the number of listings that count towards it, and the first few listings."""
 
     row: CoverageRow
-    listings: tuple[CoveringItem, ...]
-    guides: tuple[CoveringItem, ...]
+    listing_count: int
+    listings: tuple[Link, ...]
+    guides: tuple[Link, ...]
 
     @property
     def standing(self) -> CoverageStatus:
         return get_coverage_status(
-            listings=len(self.listings),
+            listings=self.listing_count,
             guides=len(self.guides),
             listings_needed=self.row.listings_needed,
             guides_needed=self.row.guides_needed,
@@ -73,7 +71,7 @@ class RowCoverage:
     def lacks(self) -> str:
         """The shortfall, such as “2 more listings and 1 more guide”. Empty if the row is covered."""
         short = (
-            (self.row.listings_needed - len(self.listings), "listing"),
+            (self.row.listings_needed - self.listing_count, "listing"),
             (self.row.guides_needed - len(self.guides), "guide"),
         )
         return " and ".join(f"{count} more {noun}{'' if count == 1 else 's'}" for count, noun in short if count > 0)
@@ -121,33 +119,74 @@ def get_coverage_status(*, listings: int, guides: int, listings_needed: int, gui
     return CoverageStatus.THIN if listings or guides else CoverageStatus.MISSING
 
 
-def get_checklist() -> Checklist:
-    """Return the current coverage, in a fixed number of queries."""
-    listings, guides = _listings_by_row(), _guides_by_row()
+def get_checklist(*, with_listings: bool = True) -> Checklist:
+    """Return the current coverage, in a fixed number of queries. It is quicker if it only counts the listings."""
+    today = dates.today()
+    guides = _get_guides_by_row(today)
+    # Many listings have the same list of codes, so the database groups them by that list.
+    tagged = _get_tagged_listings(today)
+    if with_listings:
+        first = _get_first_of_each_group(tagged)
+        counts = _count_by_row((listing.statutory, listing.group_size) for listing in first if listing.position == 1)
+        listings = _get_links_by_row(first)
+    else:
+        counts, listings = _count_by_row(tagged.values_list("statutory").annotate(Count("pk"))), {}
     return Checklist(
         tuple(
-            RowCoverage(row, tuple(listings.get(row.code, ())), tuple(guides.get(row.code, ())))
-            for row in CoverageRow.objects.all()
+            RowCoverage(row, counts[row.code], listings.get(row.code, ()), tuple(guides.get(row.code, ())))
+            for row in _get_rows()
         )
     )
 
 
-def _listings_by_row() -> dict[str, list[CoveringItem]]:
-    items: dict[str, list[CoveringItem]] = defaultdict(list)
-    public = Service.objects.published().not_over(dates.today()).exclude(statutory=[]).order_by("name", "pk")
-    masked = {service.pk: get_text_masker(service)(service.name) for service in public.needing_masking().with_secrets()}
-    for key, name, slug, codes in public.values_list("pk", "name", "slug", "statutory"):
-        for code in dict.fromkeys(codes):
-            items[code].append(CoveringItem(masked.get(key, name), reverse("localoffer:service", args=[slug])))
-    return items
+def get_row_listings(row: CoverageRow) -> ServiceQuerySet:
+    """Return all the listings that count towards a row."""
+    listings = _get_tagged_listings(dates.today()).alias(codes=Cast("statutory", TextField()))
+    return listings.filter(codes__contains=json.dumps(row.code)).order_by("name", "pk")
 
 
-def _guides_by_row() -> dict[str, list[CoveringItem]]:
+@cache_until_changed
+def _get_rows() -> tuple[CoverageRow, ...]:
+    return tuple(CoverageRow.objects.all())
+
+
+def _get_tagged_listings(today: date) -> ServiceQuerySet:
+    return Service.objects.published().not_over(today).exclude(statutory=[]).order_by()
+
+
+def _count_by_row(groups: Iterable[tuple[list[str], int]]) -> Counter[str]:
+    counts: Counter[str] = Counter()
+    for codes, size in groups:
+        counts.update(dict.fromkeys(codes, size))
+    return counts
+
+
+def _get_first_of_each_group(listings: ServiceQuerySet) -> list[Any]:
+    group: dict[str, Any] = {"partition_by": "statutory", "order_by": ("name", "pk")}
+    numbered = listings.annotate(
+        position=Window(RowNumber(), **group), group_size=Window(Count("pk"), frame=RowRange(), **group)
+    )
+    first = numbered.filter(position__lte=LISTINGS_SHOWN).order_by("name", "pk")
+    return list(first.values_list("pk", "name", "slug", "statutory", "position", "group_size", named=True))
+
+
+def _get_links_by_row(candidates: Iterable[Any]) -> dict[str, tuple[Link, ...]]:
+    first: dict[str, list[Any]] = defaultdict(list)
+    for listing in candidates:
+        for code in set(listing.statutory):
+            if len(first[code]) < LISTINGS_SHOWN:
+                first[code].append(listing)
+    links = build_links(chain.from_iterable(first.values()))
+    return {code: tuple(links[listing.pk] for listing in listings) for code, listings in first.items()}
+
+
+@cache_until_changed
+def _get_guides_by_row(today: date) -> Mapping[str, Sequence[Link]]:
     """Return guides by row code. Generated pages count as guides."""
-    items: dict[str, list[CoveringItem]] = defaultdict(list)
+    items: dict[str, list[Link]] = defaultdict(list)
     for guide in GuidePage.objects.in_english().live().public().exclude(statutory=[]).order_by("title", "pk"):
         for code in dict.fromkeys(guide.statutory):
-            items[code].append(CoveringItem(guide.title, guide.address))
-    for code, name, url in get_generated_pages():
-        items[code].append(CoveringItem(name, url))
-    return items
+            items[code].append(Link(guide.title, guide.address))
+    for code, name, url in get_generated_pages(today):
+        items[code].append(Link(name, url))
+    return dict(items)

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from html import unescape
+from typing import Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -150,7 +151,14 @@ def listings_with_broken_links() -> Q:
     broken = WebLink.objects.broken().values("address")
     matches = Q()
     for lookup, condition in _URL_FIELDS.items():
-        matches |= Q(pk__in=Service.objects.filter(condition, **{f"{lookup}__in": broken}).order_by().values("pk"))
+        # Start from the few rows that have a broken link, rather than from every listing.
+        *path, field = lookup.split("__")
+        model: Any = Service
+        for name in path:
+            model = model._meta.get_field(name).related_model
+        rows = model.objects.exclude(**{field: ""}).filter(**{f"{field}__in": broken}).values("pk")
+        listings = Service.objects.filter(condition, **{"__".join([*path, "pk__in"]): rows})
+        matches |= Q(pk__in=listings.order_by().values("pk"))
     return matches
 
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from copy import copy
 from functools import cache
 from typing import Any
 
@@ -134,10 +135,14 @@ def _link_summaries(rows: Rows) -> list[Service]:
     locations = {location.pk: location for location in (*rows["left_locations"], *rows["locations"])}
     for place in places:
         place.location = locations[place.location_id]
-    for name in ("places", "contacts", "phones", "cost_options"):
+    # Masking removes private contacts from a wanted listing's venues, but the other listings must still mask them.
+    unmasked_places = [copy(place) for place in places]
+    _set_children(rows["confidential"], "places", unmasked_places, "service_id")
+    _set_children(rows["services"], "places", places, "service_id")
+    for name in ("contacts", "phones", "cost_options"):
         _set_children(services, name, rows[name], "service_id")
     for name in ("contacts", "cost_options"):
-        _set_children(places, name, rows[f"place_{name}"], "service_at_location_id")
+        _set_children([*unmasked_places, *places], name, rows[f"place_{name}"], "service_at_location_id")
     left = _group(rows["left"], "service_id")
     _set_prefetched(services, "left_places", {pk: [locations[row.location_id] for row in left[pk]] for pk in left})
 

@@ -5,6 +5,7 @@ from collections.abc import Collection
 from datetime import date
 from typing import Any
 
+from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -36,6 +37,8 @@ class Status(models.TextChoices):
 
 # A temporarily closed listing is shown with a notice.
 PUBLIC_STATUSES = (Status.ACTIVE, Status.TEMPORARILY_CLOSED)
+IS_PUBLISHED_OR_HIDDEN = models.Q(status__in=PUBLIC_STATUSES, suspended_on__isnull=True)
+IS_PUBLISHED = IS_PUBLISHED_OR_HIDDEN & models.Q(hidden_on__isnull=True)
 
 
 class Kind(models.TextChoices):
@@ -135,14 +138,26 @@ def _last_day(schedules: str) -> Coalesce:
     return Coalesce(f"{schedules}__valid_to", models.Case(models.When(**once, then=first_day)))
 
 
+def is_over(today: date) -> models.Q:
+    """Match events whose dates have all passed."""
+    dated = models.Q(schedules__isnull=False) | models.Q(places__schedules__isnull=False)
+    upcoming = models.Q(ends__gte=today) | models.Q(ends_there__gte=today)
+    upcoming |= models.Q(schedules__isnull=False, ends=None)
+    upcoming |= models.Q(places__schedules__isnull=False, ends_there=None)
+    # Correlated, so that the database reads the schedules of events only.
+    event = Service.objects.filter(pk=models.OuterRef("pk"))
+    with_ends = event.alias(ends=_last_day("schedules"), ends_there=_last_day("places__schedules"))
+    return models.Q(kind=Kind.EVENT) & models.Exists(event.filter(dated)) & ~models.Exists(with_ends.filter(upcoming))
+
+
 class ServiceQuerySet(PreDeleteQuerySet["Service"]):
     def published(self) -> "ServiceQuerySet":
         """Return listings that are visible to the public."""
-        return self.published_or_hidden().filter(hidden_on__isnull=True)
+        return self.filter(IS_PUBLISHED)
 
     def published_or_hidden(self) -> "ServiceQuerySet":
         """Return active listings, including those hidden until they are confirmed."""
-        return self.filter(status__in=PUBLIC_STATUSES, suspended_on__isnull=True)
+        return self.filter(IS_PUBLISHED_OR_HIDDEN)
 
     def suspended(self) -> "ServiceQuerySet":
         return self.filter(suspended_on__isnull=False)
@@ -156,29 +171,16 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
         """Return listings that are hidden only because they are overdue for a check."""
         return self.published_or_hidden().filter(hidden_on__isnull=False)
 
-    def flagged(self) -> "ServiceQuerySet":
-        """Return listings reported as possibly wrong."""
-        return self.filter(flagged_on__isnull=False)
-
     def with_pending_change(self) -> "ServiceQuerySet":
         """Return listings with a change request awaiting review. They cannot be confirmed until it is decided."""
         waiting = Service.objects.filter(patches__sent_at__isnull=False, patches__closed_at=None).order_by()
         return self.filter(pk__in=waiting.values("pk"))
 
     def over(self, today: date) -> "ServiceQuerySet":
-        """Return events whose dates have all passed."""
-        events = Service.objects.of_kind(Kind.EVENT).order_by()
-        events = events.alias(ends=_last_day("schedules"), ends_there=_last_day("places__schedules"))
-        dated = models.Q(schedules__isnull=False) | models.Q(places__schedules__isnull=False)
-        upcoming = models.Q(ends__gte=today) | models.Q(ends_there__gte=today)
-        upcoming |= models.Q(schedules__isnull=False, ends=None)
-        upcoming |= models.Q(places__schedules__isnull=False, ends_there=None)
-        return self.filter(pk__in=events.filter(dated).values("pk")).exclude(
-            pk__in=events.filter(upcoming).values("pk")
-        )
+        return self.filter(is_over(today))
 
     def not_over(self, today: date) -> "ServiceQuerySet":
-        return self.exclude(pk__in=Service.objects.over(today).values("pk"))
+        return self.filter(~is_over(today))
 
     def of_kind(self, kind: str) -> "ServiceQuerySet":
         return self.filter(kind=kind)
@@ -216,13 +218,6 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
         """Return listings that have been removed from `source`."""
         return self.filter(sources__source=source, sources__gone_on__isnull=False).distinct()
 
-    def gone(self) -> "ServiceQuerySet":
-        """Return imported listings that are no longer in any source. The outer join excludes those with no source."""
-        return self.exclude(sources__gone_on__isnull=True)
-
-    def never_confirmed(self) -> "ServiceQuerySet":
-        return self.filter(checked_on__isnull=True)
-
     def with_unmapped_terms(self) -> "ServiceQuerySet":
         """Return listings with imported categories that have no mapping."""
         return self.exclude(unmapped_terms=[])
@@ -231,7 +226,13 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
         """Return listings whose text could reveal a confidential address or contact, their own or their
         organisation's.
         """
-        own = Service.objects.with_own_confidential_data().order_by()
+        # The same listings as `with_own_confidential_data()`, found from the few confidential rows.
+        people = apps.get_model("localoffer", "Contact").objects.filter(is_personal=True, agreed_on=None).order_by()
+        venues = Location.objects.secret().order_by()
+        keys = people.values("service").union(
+            people.values("service_at_location__service"), venues.values("services__service"), venues.values("left_by")
+        )
+        own = Service.objects.filter(pk__in=keys).order_by()
         of_organization = models.Q(organization__in=own.exclude(organization=None).values("organization"))
         of_organization |= models.Q(organization__in=Location.objects.secret().order_by().values("organization"))
         return self.filter(models.Q(pk__in=own.values("pk")) | of_organization)

@@ -8,8 +8,9 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 
+from localoffer.listings.loading import load_with_parts
 from localoffer.models import Organization, Service, ServiceAtLocation
 from localoffer.models.services import get_organization_masking_prefetches
 from localoffer.oruk.last_modified import changed_since, format_utc, last_changes
@@ -54,7 +55,7 @@ def services(params: Parameters) -> ResultSet:
     def between(first: int, end: int) -> Sequence[Values]:
         if params.minimal:
             return _minimal(keys[first:end])
-        listings = _in_order(Service.objects.with_parts(), keys[first:end])
+        listings = _load_in_order(keys[first:end])
         serializer = ServiceSerializer(listings)
         serialize = serializer.summary if params.full is False else serializer.service
         return [
@@ -246,6 +247,6 @@ def _with_services(serialized: list[Values], keys: Sequence[UUID], *, full: bool
     return [data | {"services": by_organization.get(data["id"], [])} for data in serialized]
 
 
-def _in_order(queryset: QuerySet[Service], keys: Sequence[UUID]) -> list[Service]:
-    by_id = {listing.pk: listing for listing in queryset.filter(pk__in=keys)}
+def _load_in_order(keys: Sequence[UUID]) -> list[Service]:
+    by_id = {listing.pk: listing for listing in load_with_parts(Service.objects.filter(pk__in=keys))}
     return [by_id[key] for key in keys if key in by_id]

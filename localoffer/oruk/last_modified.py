@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Max, Q
+from django.db.models import BigIntegerField, F, Max, Q, UUIDField, Value
+from django.db.models.functions import Cast
 
 from localoffer.models import (
     AccessFact,
@@ -44,7 +45,10 @@ ALL: tuple[Any, ...] = (Service, *OF_SERVICE, Organization, OrganizationIdentifi
 
 def latest_change() -> datetime | None:
     """Return the time of the latest change anywhere in the directory."""
-    moments = (_history(model).aggregate(last=Max("history_date"))["last"] for model in ALL)
+    first, *others = (
+        _history(model).order_by().values_list(Value(0)).annotate(last=Max("history_date")) for model in ALL
+    )
+    moments = (moment for _, moment in first.union(*others, all=True))
     return max((moment for moment in moments if moment), default=None)
 
 
@@ -81,10 +85,12 @@ def last_changes(services: Collection[Service], *, but: str = "") -> dict[UUID, 
         (OrganizationIdentifier, "organization_id", of_organization),
         (Term, "id", services_by_term),
     ]
-    for model, field, owners in lookups:
-        for key, moment in _last(model, field, owners, but):
-            for service in owners[key]:
-                changes[service] = max(changes.get(service, moment), moment)
+    first, *others = (
+        _select_last(number, model, field, owners, but) for number, (model, field, owners) in enumerate(lookups)
+    )
+    for number, uuid_key, integer_key, moment in first.union(*others, all=True):
+        for service in lookups[number][2][uuid_key or integer_key]:
+            changes[service] = max(changes.get(service, moment), moment)
     return changes
 
 
@@ -128,11 +134,14 @@ def format_utc(moment: datetime) -> str:
     return moment.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
-def _last(model: Any, field: str, keys: Iterable[Any], ignored_reason: str) -> Iterable[tuple[Any, datetime]]:
+def _select_last(number: int, model: Any, field: str, keys: Iterable[Any], ignored_reason: str) -> Any:
+    """Select (`number`, UUID key, integer key, last change). Each type of key has its own column, for a union."""
     rows = _history(model).filter(**{f"{field}__in": list(keys)}).order_by()
     if ignored_reason:
         rows = rows.exclude(history_change_reason=ignored_reason)
-    return rows.values_list(field).annotate(last=Max("history_date"))
+    is_integer = model is Term or field == "service_at_location_id"
+    columns = (Cast(None, UUIDField()), F(field)) if is_integer else (F(field), Cast(None, BigIntegerField()))
+    return rows.values_list(Value(number), *columns).annotate(last=Max("history_date"))
 
 
 def _history(model: Any) -> Any:

@@ -183,12 +183,6 @@ def find_leaks(service: Service) -> list[str]:
     )
 
 
-def find_listings_with_leaks() -> list[Any]:
-    """Return the keys of running listings whose text contains a masked value."""
-    listings = Service.objects.published_or_hidden().needing_masking().with_parts()
-    return [service.pk for service in listings if find_leaks(service)]
-
-
 def public_contact_details(service: Service) -> list[str]:
     """Return the phones and emails of `service` and its public contacts, such as a switchboard, which are not
     personal.

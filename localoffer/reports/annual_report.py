@@ -28,7 +28,7 @@ SUPPRESSED_LABEL = f"fewer than {MIN_PUBLISHED_COUNT}, or withheld"
 
 def build_annual_report(year: AcademicYear, *, today: date) -> Report:
     """Return the report for `year`. Comments and unmet needs cover that year; the rest is as of `today`."""
-    comments, coverage = _CommentsSection(year), get_checklist()
+    comments, coverage = _CommentsSection(year), get_checklist(with_listings=False)
     return Report(
         title=f"Local Offer annual report {year}",
         subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",

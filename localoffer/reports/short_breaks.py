@@ -3,15 +3,22 @@
 See the Breaks for Carers of Disabled Children Regulations 2011 (SI 2011/707).
 """
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date, time
+from itertools import chain
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, QuerySet
 
 from localoffer.lib.outline import Bullets, Heading, Paragraph, Part, Report
+from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
-from localoffer.privacy.masking import masked
 from search.lib import dates
 
+BREAKS_SHOWN = 20  # for each type and tier
 EVENING_BEGINS = time(17)
 WEEKEND = ("SA", "SU")
 # Each tier's heading, and the statement field that holds its eligibility criteria.
@@ -24,10 +31,11 @@ TIERS = {
 
 @dataclass(frozen=True, slots=True)
 class Break:
-    """A listing that counts as a short break."""
+    """A listing that counts as a short break. Its name is not masked: show it through `build_links()`."""
 
+    pk: UUID
     name: str
-    href: str
+    slug: str
     tier: str
     kinds: frozenset[str]
 
@@ -36,6 +44,7 @@ class Break:
 class BreakGroup:
     """The short breaks of one type or tier. `words` holds a tier's eligibility criteria."""
 
+    code: str
     name: str
     breaks: tuple[Break, ...]
     words: str = ""
@@ -51,7 +60,7 @@ class ShortBreaks:
     @property
     def by_kind(self) -> tuple[BreakGroup, ...]:
         return tuple(
-            BreakGroup(str(label), tuple(item for item in self.breaks if code in item.kinds))
+            BreakGroup(code, str(label), tuple(item for item in self.breaks if code in item.kinds))
             for code, label in ShortBreakKind.choices
         )
 
@@ -59,10 +68,19 @@ class ShortBreaks:
     def by_tier(self) -> tuple[BreakGroup, ...]:
         return tuple(
             BreakGroup(
-                name, tuple(item for item in self.breaks if item.tier == tier), getattr(self.statement, field_name)
+                tier,
+                name,
+                tuple(item for item in self.breaks if item.tier == tier),
+                getattr(self.statement, field_name),
             )
             for tier, (name, field_name) in TIERS.items()
         )
+
+    def build_first_links(self) -> dict[str, list[Link]]:
+        """Return links to the first few breaks of each type and tier, by group code."""
+        first = {group.code: group.breaks[:BREAKS_SHOWN] for group in (*self.by_kind, *self.by_tier)}
+        links = build_links(chain.from_iterable(first.values()))
+        return {code: [links[item.pk] for item in breaks] for code, breaks in first.items()}
 
     @property
     def gaps(self) -> tuple[str, ...]:
@@ -99,28 +117,31 @@ class ShortBreaks:
             yield "Add the review date."
         elif statement.is_overdue(today):
             yield "The statement is overdue for review."
-        yield from (
-            f"Choose the type of short break on this listing: {item.name}." for item in self.breaks if not item.kinds
-        )
+        for link in build_links(item for item in self.breaks if not item.kinds).values():
+            yield f"Choose the type of short break on this listing: {link.name}."
 
 
 def get_short_breaks() -> ShortBreaks:
-    services = (
-        Service.objects.published().not_over(dates.today()).filter(short_break=True).with_parts().order_by("name", "pk")
-    )
-    return ShortBreaks(
-        ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement(),
-        tuple(map(_build_break, services)),
-    )
+    services = Service.objects.published().not_over(dates.today()).filter(short_break=True)
+    rows = services.order_by("name", "pk").values_list("pk", "name", "slug", "tier", "kind", "short_break_kinds")
+    inferred = _infer_kinds_by_listing(services.filter(short_break_kinds=[]))
+    breaks = []
+    for key, name, slug, tier, kind, selected in rows:
+        kinds = selected or inferred[key] | ({ShortBreakKind.ACTIVITY} if kind == Kind.ACTIVITY else set())
+        breaks.append(Break(key, name, slug, tier, frozenset(kinds)))
+    statement = ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement()
+    return ShortBreaks(statement, tuple(breaks))
 
 
-def get_break_kinds(service: Service) -> frozenset[str]:
-    """Return the selected types of break, or infer them from the listing's schedules and kind."""
-    if service.short_break_kinds:
-        return frozenset(service.short_break_kinds)
-    parts = (service.schedules.all(), *(place.schedules.all() for place in service.places.all()))
-    kinds = {code for schedules in parts for schedule in schedules for code in infer_break_kinds(schedule)}
-    return frozenset(kinds | ({ShortBreakKind.ACTIVITY} if service.kind == Kind.ACTIVITY else set()))
+def _infer_kinds_by_listing(services: QuerySet[Service]) -> defaultdict[UUID, set[str]]:
+    """Return the types of break that each listing's schedules imply, including those at its venues."""
+    keys = services.order_by().values("pk")
+    kinds: defaultdict[UUID, set[str]] = defaultdict(set)
+    for owner in ("service", "service_at_location__service"):
+        schedules: Any = Schedule.objects.filter(**{f"{owner}__in": keys}).annotate(listing=F(owner)).order_by()
+        for row in schedules.values_list("listing", "opens_at", "closes_at", "byday", "season", named=True):
+            kinds[row.listing].update(infer_break_kinds(row))
+    return kinds
 
 
 def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
@@ -152,23 +173,24 @@ def build_statement_paper(short_breaks: ShortBreaks) -> Report:
 
 
 def _parts(breaks: ShortBreaks) -> Iterator[Part]:
+    links = build_links(breaks.breaks)
     yield from map(Paragraph, split_lines(breaks.statement.about))
     yield Heading("Short breaks available")
     for group in breaks.by_kind:
-        yield from _group_parts(group)
+        yield from _group_parts(group, links)
     yield Heading("Who is eligible")
     for group in breaks.by_tier:
-        yield from _group_parts(group)
+        yield from _group_parts(group, links)
     for title, paragraphs in breaks.sections:
         yield Heading(title)
         yield from map(Paragraph, paragraphs)
 
 
-def _group_parts(group: BreakGroup) -> Iterator[Part]:
+def _group_parts(group: BreakGroup, links: Mapping[UUID, Link]) -> Iterator[Part]:
     yield Heading(group.name, 3)
     yield from map(Paragraph, split_lines(group.words))
     if group.breaks:
-        yield Bullets(tuple(item.name for item in group.breaks))
+        yield Bullets(tuple(links[item.pk].name for item in group.breaks))
     else:
         yield Paragraph("None are listed yet.")
 
@@ -176,7 +198,3 @@ def _group_parts(group: BreakGroup) -> Iterator[Part]:
 def split_lines(text: str) -> tuple[str, ...]:
     """Return the non-empty lines, stripped."""
     return tuple(line.strip() for line in text.splitlines() if line.strip())
-
-
-def _build_break(service: Service) -> Break:
-    return Break(masked(service).name, service.get_absolute_url(), service.tier, get_break_kinds(service))

@@ -2,8 +2,10 @@
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
 from django.views.decorators.http import require_safe
 
+from localoffer.listings.link_lists import Link, render_link_list
 from localoffer.models import AnnualReport
 from localoffer.models.reports import VERSION
 from localoffer.reports.exports import csv_response, pdf_response
@@ -57,7 +59,19 @@ def short_breaks_statement(request: HttpRequest) -> HttpResponse:
     held = get_short_breaks()
     page = held.statement.page
     context = {"held": held, "lines": split_lines, "standing": get_boards().standing(page) if page else None}
-    return render(request, "localoffer/reports/short_breaks.html", context | {"can_print": get_boards().can_print()})
+    context |= {"links": held.build_first_links(), "can_print": get_boards().can_print()}
+    return render(request, "localoffer/reports/short_breaks.html", context)
+
+
+@require_safe
+def short_breaks_group(request: HttpRequest, code: str) -> HttpResponse:
+    """List all the short breaks of one type or tier."""
+    held = get_short_breaks()
+    group = next((group for group in (*held.by_kind, *held.by_tier) if group.code == code), None)
+    if group is None:
+        raise Http404
+    parent = Link("Short breaks statement", reverse("localoffer:short-breaks-statement"))
+    return render_link_list(request, group.breaks, title=f"Short breaks: {group.name}", parent=parent)
 
 
 @require_safe

@@ -7,8 +7,10 @@ import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime, timedelta
+from itertools import takewhile
 from uuid import UUID
 
+from localoffer.listings import text_checks
 from localoffer.models import (
     ChangedListing,
     ChangeKind,
@@ -23,26 +25,28 @@ from localoffer.oruk.serializers import ServiceSerializer
 from signpost.transactions import batch_transaction, delete_in_batches
 
 BATCH_SIZE = 50
-MAX_BATCHES_PER_REQUEST = 10
+MAX_LISTINGS_PER_REQUEST, MAX_ENTRIES_PER_REQUEST = 10, 500
 MESSAGE_RETENTION_DAYS, CHANGE_RETENTION_DAYS = 90, 400
 
 
-def process_queued_changes(*, batches: int | None = None) -> int:
-    """Process up to `batches` batches of the queue, and return the number of change events created."""
+def process_queued_changes() -> int:
+    """Process the whole queue, and return the number of change events created."""
     total = 0
-    while batches is None or batches > 0:
-        processed, changes = _process_batch()
+    while True:
+        processed, changes = _process_batch(BATCH_SIZE)
         total += changes
         if processed < BATCH_SIZE:
-            break
-        batches = None if batches is None else batches - 1
-    return total
+            return total
 
 
 def process_changes_for_request() -> None:
-    """Process a few batches, if any are queued, before serving the change feed."""
-    if ChangedListing.objects.exists():
-        process_queued_changes(batches=MAX_BATCHES_PER_REQUEST)
+    """Process the queued changes of a few listings, so that the feed moves on a site that has no worker."""
+    queued = ChangedListing.objects.order_by("pk").values_list("service_id", flat=True)[:MAX_ENTRIES_PER_REQUEST]
+    keys = list(queued)
+    # One edit queues its listing several times.
+    few = list(dict.fromkeys(keys))[:MAX_LISTINGS_PER_REQUEST]
+    if size := len(list(takewhile(lambda key: key in few, keys))):
+        _process_batch(size)
 
 
 def purge_old_events(*, today: date) -> int:
@@ -54,8 +58,8 @@ def purge_old_events(*, today: date) -> int:
 
 
 @batch_transaction()
-def _process_batch() -> tuple[int, int]:
-    queued = list(ChangedListing.objects.select_for_update().order_by("pk")[:BATCH_SIZE])
+def _process_batch(size: int) -> tuple[int, int]:
+    queued = list(ChangedListing.objects.select_for_update().order_by("pk")[:size])
     if not queued:
         return 0, 0
     keys = {row.service_id for row in queued}
@@ -67,6 +71,7 @@ def _process_batch() -> tuple[int, int]:
     changes = list(_changes(changed_at, previous, digests, known))
     ListingChange.objects.bulk_create(changes)
     _queue_messages(changes)
+    text_checks.check_again(keys)
     ChangedListing.objects.filter(pk__in=[row.pk for row in queued]).delete()
     return len(queued), len(changes)
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.feedgenerator import get_tag_uri
 
@@ -28,7 +28,7 @@ def get_changes_page(*, before: int | None) -> Page:
     """Return the newest changes with an ID below `before`. Listings that are not public have only their "gone"
     events.
     """
-    visible = Q(kind=ChangeKind.GONE) | Q(service_id__in=Service.objects.published().order_by().values("pk"))
+    visible = Q(kind=ChangeKind.GONE) | Exists(Service.objects.published().filter(pk=OuterRef("service_id")))
     queryset = ListingChange.objects.filter(visible).order_by("-pk")
     if before is not None:
         queryset = queryset.filter(pk__lt=before)

@@ -37,9 +37,10 @@ class StatementView(BaseStatementView, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         held = get_short_breaks()
-        page = held.statement.page
+        page, links = held.statement.page, held.build_first_links()
         return super().get_context_data(
             held=held,
+            kinds=[(group, links[group.code]) for group in held.by_kind],
             to_do=list(held.to_do(today=dates.today())),
             may_change=self.permission_policy.user_has_permission(self.request.user, "change"),
             words_url=reverse("wagtailsettings:edit", args=SETTING),

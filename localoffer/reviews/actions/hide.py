@@ -123,7 +123,7 @@ def _get_owner_exemption(service: Service) -> str:
 def _find_coverage_losses(hides: Collection[Service]) -> Iterator[CoverageLoss]:
     """Yield the coverage requirements whose status would get worse without `hides`."""
     fewer = Counter(code for service in hides for code in dict.fromkeys(service.statutory))
-    for line in get_checklist().lines if fewer else ():
+    for line in get_checklist(with_listings=False).lines if fewer else ():
         after = _get_status_without(line, fewer[line.row.code])
         if after != line.standing:
             yield CoverageLoss(line.row.code, line.row.plain_words, line.standing.value, after)
@@ -131,7 +131,7 @@ def _find_coverage_losses(hides: Collection[Service]) -> Iterator[CoverageLoss]:
 
 def _get_status_without(line: RowCoverage, fewer: int) -> str:
     return get_coverage_status(
-        listings=len(line.listings) - fewer,
+        listings=line.listing_count - fewer,
         guides=len(line.guides),
         listings_needed=line.row.listings_needed,
         guides_needed=line.row.guides_needed,

@@ -96,7 +96,7 @@ def test_edit_coverage_requirement(editor: Page) -> None:
     follow(editor.get_by_role("link", name=re.compile("on the coverage checklist")).first)
     looked_at(editor, "coverage")
     follow(editor.get_by_role("link", name=line.row.code, exact=True).first)
-    editor.get_by_role("spinbutton", name="Listings needed").fill(str(len(line.listings)))
+    editor.get_by_role("spinbutton", name="Listings needed").fill(str(line.listing_count))
     editor.get_by_role("spinbutton", name="Guides needed").fill(str(len(line.guides)))
     looked_at(editor, "coverage-row")
     follow(editor.get_by_role("button", name="Save"))

@@ -11,6 +11,7 @@ from django.urls import reverse
 from wagtail.test.utils.form_data import nested_form_data, streamfield
 
 from cms.models import User
+from localoffer.admin.todo import LISTINGS, get_task_condition
 from localoffer.imports.actions.run import import_services
 from localoffer.models import (
     GuideIndexPage,
@@ -326,7 +327,9 @@ def test_listing_in_another_source_is_not_gone(editor: Client, sunbeams: Service
     import_services([a_service()], source="second feed")
     SourceRecord.objects.filter(source="second feed").update(service=sunbeams)
 
-    assert not Service.objects.gone().filter(pk=sunbeams.pk).exists()
+    assert not Service.objects.filter(
+        get_task_condition(LISTINGS, "gone", today=dates.today()), pk=sunbeams.pk
+    ).exists()
 
 
 def test_unpublished_listings_create_no_tasks(editor: Client, sunbeams: Service) -> None:
