@@ -32,6 +32,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/feedback/",
     "tests/localoffer/guides/test_importer.py",
     "tests/localoffer/imports/",
+    "tests/localoffer/listings/test_loading.py",
     "tests/localoffer/providers/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
     "tests/governance/redaction/test_actions.py",

@@ -13,7 +13,7 @@ from wagtail.models import Page
 from wagtail.url_routing import RouteResult
 
 from localoffer.feedback.selectors import get_latest_change
-from localoffer.listings.sessions import first_per_listing, get_week, get_weekend_sessions, group_by_day
+from localoffer.listings.sessions import count_listings_this_week, get_weekend_sessions, group_by_day
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import get_age_links, get_common_need_links, get_need_area_links
 from localoffer.topics.selectors import get_featured_guides, get_topic_pages
@@ -117,11 +117,9 @@ class HomePage(CachedPrivacyMixin, Page):
         """Add the main links, topics, guides, this weekend's sessions and the latest "You said, we did"."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         now, calendar = dates.now(), school_calendar()
-        days = get_week(now, calendar)
-        this_week = (session for day in days for session in day.sessions)
-        this_weekend = get_weekend_sessions(days, now.date())[:MAX_WEEKEND_SESSIONS]
+        this_weekend = get_weekend_sessions(now, calendar, limit=MAX_WEEKEND_SESSIONS)
         return context | {
-            "ways_on": get_navigation_links(things_this_week=len(tuple(first_per_listing(this_week)))),
+            "ways_on": get_navigation_links(things_this_week=count_listings_this_week(now, calendar)),
             "ages": get_age_links(),
             "needs": get_common_need_links(),
             "areas": get_need_area_links(),

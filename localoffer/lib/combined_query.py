@@ -5,14 +5,15 @@ For a few rows from each of many tables, building and compiling the querysets co
 
 # ruff: noqa: S608 (the SQL is compiled by Django, and every value is a parameter)
 
-from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections import defaultdict, namedtuple
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from operator import itemgetter
 from typing import Any
 
 from django.core.exceptions import EmptyResultSet
 from django.db import connection
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 from django.db.models.expressions import RawSQL
 
 
@@ -25,20 +26,25 @@ class _Part:
     """One compiled queryset, whose first column is the primary key."""
 
     def __init__(self, queryset: QuerySet[Any]) -> None:
-        self.model = queryset.model
         self.compiler = queryset.order_by().query.get_compiler(connection=connection)
         self.sql, self.params = self.compiler.as_sql()
         columns = [column for column, _, _ in self.compiler.select]
         self.names = [column.target.attname for column in columns]
         self.converters = self.compiler.get_converters(columns)
+        self.build: Callable[[list[Any]], Any] = partial(queryset.model.from_db, connection.alias, self.names)
+        if queryset.query.values_select:
+            self.build = namedtuple("Row", self.names)._make  # type: ignore[attr-defined]  # made at run time
 
-    def build_instances(self, rows: Iterable[tuple[Any, ...]]) -> list[Model]:
+    def build_results(self, rows: Iterable[tuple[Any, ...]]) -> list[Any]:
         converted = self.compiler.apply_converters(sorted(rows, key=itemgetter(0)), self.converters)
-        return [self.model.from_db(connection.alias, self.names, row) for row in converted]
+        return list(map(self.build, converted))
 
 
 class CombinedQuery:
-    """Named querysets without `select_related()` or annotations, and the subqueries that they share."""
+    """Named querysets without joined columns or annotations, and the subqueries that they share.
+
+    A `values_list()` queryset gives named tuples.
+    """
 
     def __init__(self, parts: Mapping[str, QuerySet[Any]], subqueries: Mapping[str, QuerySet[Any, Any]]) -> None:
         self.parts = {name: _Part(queryset) for name, queryset in parts.items()}
@@ -51,7 +57,7 @@ class CombinedQuery:
         )
 
     def fetch(self, **subqueries: QuerySet[Any, Any]) -> dict[str, list[Any]]:
-        """Return each part's instances in primary key order. The arguments are the subqueries that vary."""
+        """Return each part's results in primary key order. The arguments are the subqueries that vary."""
         try:
             named = {name: queryset.query.sql_with_params() for name, queryset in subqueries.items()} | self.subqueries
         except EmptyResultSet:
@@ -64,9 +70,9 @@ class CombinedQuery:
             cursor.execute(f"WITH {definitions} {self.select}", params)
             for row in cursor.fetchall():
                 rows[row[0]].append(row)
-        instances, start = {}, 1
+        results, start = {}, 1
         for number, (name, part) in enumerate(self.parts.items()):
             end = start + len(part.names)
-            instances[name] = part.build_instances(row[start:end] for row in rows[number] if row[start] is not None)
+            results[name] = part.build_results(row[start:end] for row in rows[number] if row[start] is not None)
             start = end
-        return instances
+        return results

@@ -7,7 +7,7 @@ from django.template.defaultfilters import pluralize
 
 from localoffer.lib.formatting import format_age_range, format_price, format_time
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
-from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
+from localoffer.models import Carer, Contact, Diagnosis, Phone, Plan, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import get_cancellations
@@ -185,8 +185,3 @@ def _format_phone(part: Phone | Contact) -> str:
         return ""
     extension = f" (extension {part.extension})" if part.extension else ""
     return f"{'Text' if part.is_text else 'Call'} {part.number}{extension}"
-
-
-def is_in_or_near_area(location: Location) -> bool:
-    """Return whether a venue is in the area or next to it. On a site with no area, every venue counts."""
-    return not area().codes or area().is_nearby(location.outcode)

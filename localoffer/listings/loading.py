@@ -32,7 +32,11 @@ WANTED = subquery("wanted")
 # The same organisations' listings that have confidential data, which the wanted listings' text could reveal.
 CONFIDENTIAL = subquery("confidential")
 WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
-PAGE_RELATIONS = ("terms", "schedules", "phones", "answers", "languages", "service_areas")
+SUMMARY_FIELDS = (
+    "slug", "name", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
+    "waiting_open", "flagged_on",
+)  # fmt: skip
+PAGE_RELATIONS = ("terms", "schedules", "answers", "languages", "service_areas")
 
 
 def load_with_parts(services: QuerySet[Service]) -> list[Service]:
@@ -60,7 +64,7 @@ def load_with_parts(services: QuerySet[Service]) -> list[Service]:
 
 
 def load_with_prices(services: QuerySet[Service]) -> list[Service]:
-    """Return the equivalent of `services.with_secrets()` with their prices, in primary key order."""
+    """Return the equivalent of `services.with_secrets()` with prices and `SUMMARY_FIELDS`, in primary key order."""
     return _link_summaries(_get_summary_query().fetch(wanted=services.order_by().values("pk")))
 
 
@@ -86,11 +90,11 @@ def _get_summary_parts() -> dict[str, QuerySet[Any]]:
     places = ServiceAtLocation.objects.filter(service__in=WANTED_OR_CONFIDENTIAL)
     left = Service.left_places.through.objects.filter(service__in=WANTED_OR_CONFIDENTIAL)
     return {
-        "services": Service.objects.filter(pk__in=WANTED),
+        "services": Service.objects.filter(pk__in=WANTED).only(*SUMMARY_FIELDS),
         "confidential": Service.objects.filter(pk__in=CONFIDENTIAL).only(
             "organization", "email", "status", "suspended_on"
         ),
-        "organizations": Organization.objects.filter(pk__in=_get_organization_ids()),
+        "organizations": Organization.objects.filter(pk__in=_get_organization_ids()).only("name"),
         "secret_locations": Location.objects.secret().filter(organization__in=_get_organization_ids()),
         "places": places,
         "locations": Location.objects.filter(pk__in=places.values("location")),
@@ -118,6 +122,8 @@ def _get_page_query() -> CombinedQuery:
         for name in (*PAGE_RELATIONS, "sources")
     }
     parts |= {
+        "services": Service.objects.filter(pk__in=WANTED),
+        "organizations": Organization.objects.filter(pk__in=_get_organization_ids()),
         "sources": parts["sources"].only("service", "source", "first_seen"),
         "identifiers": OrganizationIdentifier.objects.filter(organization__in=_get_organization_ids()),
         "place_schedules": Schedule.objects.filter(service_at_location__in=places),
@@ -126,7 +132,7 @@ def _get_page_query() -> CombinedQuery:
         "access": facts,
         "access_confirmations": Confirmation.objects.filter(access_fact__in=facts),
     }
-    return CombinedQuery(parts | _get_summary_parts(), _get_subqueries())
+    return CombinedQuery(_get_summary_parts() | parts, _get_subqueries())
 
 
 def _link_summaries(rows: Rows) -> list[Service]:

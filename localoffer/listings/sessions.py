@@ -1,21 +1,24 @@
 """Upcoming sessions of open local activities and events, calculated from their current schedules."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
+from itertools import islice
 from types import MappingProxyType
 from uuid import UUID
 
-from django.db.models import Prefetch, Q
-
 from localoffer.lib.formatting import format_age_range
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost, is_in_or_near_area
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost
 from localoffer.listings.facets import GRANTED, get_cost_codes
-from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, Status
+from localoffer.listings.loading import load_with_prices
+from localoffer.models import Flag, Kind, Location, Reach, Service, Status
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
-from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned_occurrences
+from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
+from localoffer.schedules.slots import Slot, load_slots
+from search.areas.current import Area, area
 from search.query import Near
+from signpost.caching.lookups import cache_until_changed
 from signpost.geo import miles_between
 
 ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
@@ -42,8 +45,6 @@ class ListingSession:
     is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""
     is_cancelled: bool = False
-    service_id: UUID | None = field(default=None, compare=False)
-    location_ids: tuple[UUID, ...] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,17 +72,18 @@ class SessionFilters:
 NO_FILTERS = SessionFilters()
 
 
-def get_week(now: datetime, calendar: SchoolCalendar) -> tuple[Day, ...]:
-    """Return the days with sessions, from today to six days ahead."""
-    first = now.date()
-    sessions = get_sessions(first, first + timedelta(days=DAYS_IN_WEEK - 1), now=now, calendar=calendar)
-    return group_by_day(sessions)
+def count_listings_this_week(now: datetime, calendar: SchoolCalendar) -> int:
+    """Return the number of listings with a session from now to six days ahead."""
+    slots = _get_week_slots(now.date(), calendar, area())
+    return len({slot.service_id for slot in slots if not slot.is_cancelled and not _has_ended(slot, now)})
 
 
-def get_weekend_sessions(days: Iterable[Day], today: date) -> tuple[ListingSession, ...]:
-    """Return each listing's next session this weekend, from the `days` that `get_week()` returned."""
-    first, last = get_weekend_dates(today)
-    return tuple(first_per_listing(session for day in days if first <= day.on <= last for session in day.sessions))
+def get_weekend_sessions(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
+    """Return the next session this weekend of each of the first `limit` listings."""
+    next_slots: dict[UUID, Slot] = {}
+    for slot in find_slots(*get_weekend_dates(now.date()), now=now, calendar=calendar):
+        next_slots.setdefault(slot.service_id, slot)
+    return present_slots(list(islice(next_slots.values(), limit)), calendar)
 
 
 def get_weekend_dates(today: date) -> tuple[date, date]:
@@ -90,27 +92,55 @@ def get_weekend_dates(today: date) -> tuple[date, date]:
     return first, first + timedelta(days=6 - first.weekday())
 
 
-def get_sessions(
-    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters = NO_FILTERS
-) -> list[ListingSession]:
-    """Return the sessions from `first` to `last` inclusive that are not cancelled and have not ended."""
-    sessions = get_sessions_with_cancelled(first, last, now=now, calendar=calendar, narrowed=narrowed)
-    return [session for session in sessions if not session.is_cancelled]
+def find_slots(
+    first: date,
+    last: date,
+    *,
+    now: datetime,
+    calendar: SchoolCalendar,
+    narrowed: SessionFilters = NO_FILTERS,
+    with_cancelled: bool = False,
+) -> list[Slot]:
+    """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`."""
+    today = now.date()
+    if today <= first and (last - today).days < DAYS_IN_WEEK:
+        slots = [slot for slot in _get_week_slots(today, calendar, area()) if first <= slot.starts.date() <= last]
+    else:
+        slots = _load_local_slots(first, last, calendar, area())
+    if narrowed.age is not None or narrowed.filters:
+        matching = _find_matching_listings(narrowed, first)
+        slots = [slot for slot in slots if slot.service_id in matching]
+    if narrowed.near:
+        slots = list(_add_distances(slots, narrowed.near, narrowed.miles))
+    return _get_upcoming((slot for slot in slots if with_cancelled or not slot.is_cancelled), now)
 
 
-def get_sessions_with_cancelled(
-    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters = NO_FILTERS
-) -> list[ListingSession]:
-    """Like `get_sessions()`, but include cancelled sessions, which calendar clients need."""
-    services = _apply_filters(_get_open_listings().filter(kind__in=ACTIVITY_KINDS), narrowed)
-    cost_codes = narrowed.filters.get("cost", ())
-    sessions = {
-        session
-        for service in _with_schedules(services, first, last)
-        if not cost_codes or get_cost_codes(service, first) & set(cost_codes)
-        for session in _iter_nearby_sessions(service, first, last, now, calendar, narrowed)
-    }
-    return sorted(sessions, key=lambda item: (item.starts, item.title, item.place, not item.is_cancelled))
+def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
+    """Add the listings' details, masked for the public."""
+    services = load_with_prices(Service.objects.published().filter(pk__in={slot.service_id for slot in slots}))
+    listings = {service.pk: (service, get_text_masker(service), service.get_absolute_url()) for service in services}
+    sessions = []
+    for slot in slots:
+        if slot.service_id not in listings:  # it was withdrawn during this request
+            continue
+        service, mask, href = listings[slot.service_id]
+        sessions.append(
+            ListingSession(
+                slot.starts,
+                slot.ends,
+                mask(service.name),
+                href,
+                place=mask(slot.venue),
+                ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
+                cost=mask(format_cost(service, slot.starts.date())),
+                is_full=service.waiting_open is False,
+                miles=slot.miles,
+                is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
+                doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
+                is_cancelled=slot.is_cancelled,
+            )
+        )
+    return sessions
 
 
 def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[ListingSession]:
@@ -119,15 +149,8 @@ def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCal
     The list is empty if the listing is closed or reported as closed.
     """
     first = now.date()
-    last = first + timedelta(days=HORIZON)
-    services = _with_schedules(_get_open_listings().filter(pk=service.pk), first, last)
-    sessions = {
-        session
-        for item in services
-        for schedule, locations in _iter_schedules(item)
-        for session in _expand_schedule(item, schedule, locations, first, last, now, calendar, None)
-    }
-    return sorted(sessions, key=lambda item: (item.starts, item.place, not item.is_cancelled))
+    slots = load_slots(_get_open_listings().filter(pk=service.pk), first, first + timedelta(days=HORIZON), calendar)
+    return present_slots(_get_upcoming(slots, now), calendar)
 
 
 def group_by_day(sessions: Iterable[ListingSession]) -> tuple[Day, ...]:
@@ -138,109 +161,67 @@ def group_by_day(sessions: Iterable[ListingSession]) -> tuple[Day, ...]:
     return tuple(Day(day, tuple(day_sessions)) for day, day_sessions in days.items())
 
 
-def first_per_listing(sessions: Iterable[ListingSession]) -> Iterator[ListingSession]:
-    """Yield the first session of each listing."""
-    seen: set[str] = set()
-    for session in sessions:
-        if session.href not in seen:
-            seen.add(session.href)
-            yield session
-
-
 def _get_open_listings() -> ServiceQuerySet:
     """Return open public listings, except those whose provider has reported them closed."""
     ended = Flag.objects.reported_closed().values("service")
     return Service.objects.published().filter(status=Status.ACTIVE).exclude(pk__in=ended)
 
 
-def _apply_filters(services: ServiceQuerySet, narrowed: SessionFilters) -> ServiceQuerySet:
+def _get_open_activities() -> ServiceQuerySet:
+    return _get_open_listings().filter(kind__in=ACTIVITY_KINDS)
+
+
+@cache_until_changed
+def _get_week_slots(today: date, calendar: SchoolCalendar, local: Area) -> tuple[Slot, ...]:
+    return tuple(_load_local_slots(today, today + timedelta(days=DAYS_IN_WEEK - 1), calendar, local))
+
+
+def _load_local_slots(first: date, last: date, calendar: SchoolCalendar, local: Area) -> list[Slot]:
+    """Return the sessions of open activities, unless all their known venues are beyond the area's neighbours."""
+    slots = load_slots(_get_open_activities(), first, last, calendar)
+    return [slot for slot in slots if _is_local(slot.locations, local)] if local.codes else slots
+
+
+def _is_local(locations: Iterable[Location], local: Area) -> bool:
+    outcodes = [outcode for location in locations if (outcode := location.outcode)]
+    return not outcodes or any(map(local.is_nearby, outcodes))
+
+
+def _has_ended(slot: Slot, now: datetime) -> bool:
+    return (slot.ends or slot.starts) <= now
+
+
+def _get_upcoming(slots: Iterable[Slot], now: datetime) -> list[Slot]:
+    """Return the slots that have not ended, without any that would look the same as an earlier one."""
+    unique: dict[tuple[object, ...], Slot] = {}
+    for slot in slots:
+        if not _has_ended(slot, now):
+            key = (slot.starts, slot.ends, slot.service_id, slot.venue, slot.miles, slot.is_certain, slot.is_cancelled)
+            unique.setdefault(key, slot)
+    return list(unique.values())
+
+
+def _find_matching_listings(narrowed: SessionFilters, on: date) -> set[UUID]:
+    services = _get_open_activities().with_access(narrowed.filters.get("access", ()), GRANTED)
     if narrowed.age is not None:
         services = services.for_age(narrowed.age)
     if needs := narrowed.filters.get("need"):
         services = services.about("need", needs)
-    return services.with_access(narrowed.filters.get("access", ()), GRANTED)
+    if costs := set(narrowed.filters.get("cost", ())):
+        return {service.pk for service in load_with_prices(services) if get_cost_codes(service, on) & costs}
+    return set(services.values_list("pk", flat=True))
 
 
-def _with_schedules(services: ServiceQuerySet, first: date, last: date) -> ServiceQuerySet:
-    """Filter to listings with a schedule in the date range, and prefetch the data for their sessions."""
-    schedules = Schedule.objects.between(first, last)
-    return (
-        services.with_secrets()
-        .filter(Q(pk__in=schedules.values("service")) | Q(pk__in=schedules.values("service_at_location__service")))
-        .prefetch_related(
-            Prefetch("schedules", queryset=schedules),
-            "cost_options",
-            Prefetch("places__schedules", queryset=schedules),
-            "places__cost_options",
-        )
-    )
-
-
-def _iter_schedules(service: Service) -> Iterator[tuple[Schedule, list[Location]]]:
-    """Yield each schedule with the locations it applies to."""
-    places = list(service.places.all())
-    for schedule in service.schedules.all():
-        yield schedule, [place.location for place in places]
-    for place in places:
-        for schedule in place.schedules.all():
-            yield schedule, [place.location]
-
-
-def _iter_nearby_sessions(
-    service: Service, first: date, last: date, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters
-) -> Iterator[ListingSession]:
-    """Yield sessions in or next to the area and within the radius. As in search, the radius applies only to
-    venue-based listings.
-    """
-    is_anywhere = service.reach != Reach.PLACE
-    for schedule, locations in _iter_schedules(service):
-        known = [location for location in locations if location.outcode]
-        if known and not any(is_in_or_near_area(location) for location in known):
+def _add_distances(slots: Iterable[Slot], near: Near, radius: float | None) -> Iterator[Slot]:
+    """Yield the slots within the radius. As in search, distances apply only to venue-based listings."""
+    distances: dict[tuple[Location, ...], float | None] = {}
+    for slot in slots:
+        if slot.reach != Reach.PLACE:
+            yield slot
             continue
-        miles = None if is_anywhere else _get_nearest_distance(locations, narrowed.near)
-        limited = narrowed.near is not None and narrowed.miles is not None and not is_anywhere
-        if limited and (miles is None or miles > (narrowed.miles or 0)):
-            continue
-        yield from _expand_schedule(service, schedule, locations, first, last, now, calendar, miles)
-
-
-def _expand_schedule(
-    service: Service,
-    schedule: Schedule,
-    locations: list[Location],
-    first: date,
-    last: date,
-    now: datetime,
-    calendar: SchoolCalendar,
-    miles: float | None,
-) -> Iterator[ListingSession]:
-    mask = get_text_masker(service)
-    warning = FLAGGED_WARNING if service.flagged_on else ""
-    title, href = mask(service.name), service.get_absolute_url()
-    for session in planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days):
-        if (session.ends or session.starts) > now:
-            yield ListingSession(
-                session.starts,
-                session.ends,
-                title,
-                href,
-                place=mask(_format_venue(locations[0])) if len(locations) == 1 else "",
-                ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
-                cost=mask(format_cost(service, session.starts.date())),
-                is_full=service.waiting_open is False,
-                miles=miles,
-                is_public_holiday=calendar.is_public_holiday(session.starts.date()),
-                doubt=warning or ("" if calendar.is_certain(schedule.season, session.starts.date()) else SCHOOL_DATES),
-                is_cancelled=session.is_cancelled,
-                service_id=service.pk,
-                location_ids=tuple(location.pk for location in locations),
-            )
-
-
-def _get_nearest_distance(locations: list[Location], near: Near | None) -> float | None:
-    points = [location.get_distance_point() for location in locations]
-    return min((miles_between(near.point, point) for point in points if near and point), default=None) if near else None
-
-
-def _format_venue(location: Location) -> str:
-    return ", ".join(filter(None, (location.public_name, location.label)))
+        if slot.locations not in distances:
+            points = filter(None, (location.get_distance_point() for location in slot.locations))
+            distances[slot.locations] = min((miles_between(near.point, point) for point in points), default=None)
+        miles = distances[slot.locations]
+        if radius is None or (miles is not None and miles <= radius):
+            yield slot._replace(miles=miles)

@@ -1,11 +1,12 @@
 """Public views for a listing: its page, similar listings and its calendar."""
 
 from django.conf import settings
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
+from localoffer.listings.loading import load_with_parts
 from localoffer.listings.presenters.listing import get_related_search_links, present_listing
 from localoffer.listings.presenters.structured_data import build_structured_data
 from localoffer.listings.related import get_similar_listings
@@ -23,8 +24,7 @@ NOT_AVAILABLE = "This listing is not available"
 
 @require_safe
 def service(request: HttpRequest, slug: str) -> HttpResponse:
-    slug_record = get_object_or_404(ServiceSlug, slug=slug)
-    instance = get_object_or_404(Service.objects.with_parts().prefetch_related("answers"), pk=slug_record.service_id)
+    instance = _load_listing_or_404(slug)
     if instance.slug != slug:
         return redirect("localoffer:service", slug=instance.slug, permanent=True)
     if not instance.is_public:
@@ -37,8 +37,7 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_safe
 def similar_listings_json(request: HttpRequest, slug: str) -> JsonResponse:
-    slug_record = get_object_or_404(ServiceSlug, slug=slug)
-    instance = get_object_or_404(Service.objects.with_parts(), pk=slug_record.service_id)
+    instance = _load_listing_or_404(slug)
     hits = get_similar_listings(instance) if instance.is_public else ()
     return JsonResponse({"results": [hit_as_json(hit, SearchParameters(SearchRequest())) for hit in hits]})
 
@@ -55,6 +54,16 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     name = get_text_masker(instance)(instance.name) if instance.is_public else NOT_AVAILABLE
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
+
+
+def _load_listing_or_404(slug: str) -> Service:
+    """Return the listing that has or once had this slug, even if it is not public."""
+    listings = load_with_parts(
+        Service.objects.filter(pk__in=ServiceSlug.objects.filter(slug=slug).values("service_id"))
+    )
+    if not listings:
+        raise Http404("No listing has this URL.")
+    return listings[0]
 
 
 def _not_available(request: HttpRequest, instance: Service) -> HttpResponse:

@@ -11,7 +11,7 @@ from django.http import HttpRequest, JsonResponse
 from django.shortcuts import get_object_or_404
 from django.views.decorators.http import require_safe
 
-from localoffer.listings.sessions import get_sessions
+from localoffer.listings.sessions import find_slots
 from localoffer.maps.markers import Marker, build_markers
 from localoffer.models import Reach, Service
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
@@ -47,9 +47,8 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     span, filters = parsed.span, parsed.narrowed
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
-    for session in get_sessions(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):
-        if session.service_id:
-            venues[session.service_id].update(session.location_ids)
+    for slot in find_slots(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):
+        venues[slot.service_id].update(location.pk for location in slot.locations)
     services = _load_services(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)
     return _respond(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)

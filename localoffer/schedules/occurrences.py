@@ -1,8 +1,8 @@
 """Expand schedules into sessions in local time, allowing for daylight saving."""
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from itertools import islice
 from typing import Any, Protocol
@@ -107,7 +107,7 @@ def planned_occurrences(
     """Return the sessions of one schedule, including cancelled ones."""
     cancelled = set(schedule.except_dates or ())
     return [
-        replace(_session(schedule, day), is_cancelled=day.isoformat() in cancelled)
+        _session(schedule, day, is_cancelled=day.isoformat() in cancelled)
         for day in _planned_days(schedule, on, calendar, days)
     ]
 
@@ -132,15 +132,15 @@ def _later(day: date, days: int) -> date:
     return day + timedelta(days=min(days, (date.max - day).days))
 
 
-def _session(schedule: Timetable, day: date) -> Occurrence:
+def _session(schedule: Timetable, day: date, *, is_cancelled: bool = False) -> Occurrence:
     """Combine `day` with the schedule's wall-clock times, so that they are correct in summer time."""
     opens, closes = schedule.opens_at, schedule.closes_at
     assert opens is not None
     starts = datetime.combine(day, opens, LONDON)
     if closes is None or day == date.max:
-        return Occurrence(starts)
+        return Occurrence(starts, None, is_cancelled)
     past_midnight = closes <= opens
-    return Occurrence(starts, datetime.combine(day + timedelta(days=past_midnight), closes, LONDON))
+    return Occurrence(starts, datetime.combine(day + timedelta(days=past_midnight), closes, LONDON), is_cancelled)
 
 
 def rule_days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
@@ -166,8 +166,8 @@ def _single_days(schedule: Timetable, first: date, last: date) -> Iterator[date]
     wanted = weekdays(schedule.byday)
     if start is None or end is None:
         return
-    only_on = wanted if wanted and start != end else None
-    yield from _recurring(rrule.DAILY, max(first, start), min(last, end), byweekday=only_on)
+    only_on = wanted if wanted and start != end else range(len(DAYS))
+    yield from _each_day(max(first, start), min(last, end), only_on)
 
 
 def _weekly(schedule: Timetable, anchor: date | None, interval: int, first: date, last: date) -> Iterator[date]:
@@ -175,9 +175,15 @@ def _weekly(schedule: Timetable, anchor: date | None, interval: int, first: date
     if not wanted:
         return
     monday = anchor - timedelta(days=anchor.weekday()) if anchor else first
-    for day in _recurring(rrule.WEEKLY, max(first, schedule.dtstart or first), last, byweekday=wanted):
+    for day in _each_day(max(first, schedule.dtstart or first), last, wanted):
         if (day - monday).days // 7 % interval == 0:
             yield day
+
+
+def _each_day(first: date, last: date, wanted: Container[int]) -> Iterator[date]:
+    """Yield the days from `first` to `last` inclusive whose weekday is wanted."""
+    days = map(date.fromordinal, range(first.toordinal(), last.toordinal() + 1))
+    return (day for day in days if day.weekday() in wanted)
 
 
 def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: date, last: date) -> Iterator[date]:
@@ -191,10 +197,10 @@ def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: dat
         day
         for nth, weekday in nths
         if abs(nth) <= 5
-        for day in _recurring(rrule.MONTHLY, first, last, byweekday=rrule.weekday(weekday, nth or None))
+        for day in _monthly_days(first, last, byweekday=rrule.weekday(weekday, nth or None))
     }
     possible = [number for number in numbers if abs(number) <= 31]
-    by_number = set(_recurring(rrule.MONTHLY, first, last, bymonthday=possible)) if possible else set()
+    by_number = set(_monthly_days(first, last, bymonthday=possible)) if possible else set()
     # As in iCalendar, BYDAY and BYMONTHDAY together must both match: "Friday the 13th".
     for day in sorted(by_weekday & by_number if nths and numbers else by_weekday | by_number):
         months = (day.year - anchor.year) * 12 + day.month - anchor.month if anchor else 0
@@ -202,12 +208,12 @@ def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: dat
             yield day
 
 
-def _recurring(frequency: Any, first: date, last: date, **parts: Any) -> Iterator[date]:
-    """Yield the days of a recurrence rule from `first` to `last` inclusive.
+def _monthly_days(first: date, last: date, **parts: Any) -> Iterator[date]:
+    """Yield the days of a monthly recurrence rule from `first` to `last` inclusive.
 
     dateutil compares only matching days with `until`, so a rule that never matches (30 February every 12 months) would
     run to the year 9999. Callers therefore pass rules that match often, and apply the interval themselves."""
-    return (start.date() for start in rrule.rrule(frequency, dtstart=first, until=last, **parts))
+    return (start.date() for start in rrule.rrule(rrule.MONTHLY, dtstart=first, until=last, **parts))
 
 
 def last_day(timetable: Iterable[Timetable], today: date, *, is_event: bool = False) -> date | None:

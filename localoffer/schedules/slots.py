@@ -3,18 +3,21 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from datetime import date, datetime
+from functools import cache
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import F, QuerySet
+from django.db.models import QuerySet
 
-from localoffer.models import Location, Schedule, Service
+from localoffer.lib.combined_query import CombinedQuery, subquery
+from localoffer.models import Location, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.occurrences import SchoolCalendar, planned_occurrences
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
     "except_dates",
 )  # fmt: skip
+LOCATION_FIELDS = ("location_type", "name", "city", "postal_code", "latitude", "longitude", "mask_exact_address")
 
 
 class Slot(NamedTuple):
@@ -35,7 +38,7 @@ class Slot(NamedTuple):
 def load_slots(services: QuerySet[Service], first: date, last: date, calendar: SchoolCalendar) -> list[Slot]:
     """Return the sessions of `services` from `first` to `last` inclusive, with cancelled ones, in display order."""
     slots = []
-    for schedule, service_id, name, reach, locations in _iter_schedules(services, first, last):
+    for schedule, listing, locations in _iter_schedules(services):
         venue = _format_venue(locations[0]) if len(locations) == 1 else ""
         for session in planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days):
             is_certain = calendar.is_certain(schedule.season, session.starts.date())
@@ -43,11 +46,11 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
                 Slot(
                     session.starts,
                     session.ends,
-                    service_id,
-                    name,
+                    listing.id,
+                    listing.name,
                     venue,
                     locations,
-                    reach,
+                    listing.reach,
                     is_certain,
                     session.is_cancelled,
                 )
@@ -55,29 +58,37 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
 
 
-def _iter_schedules(
-    services: QuerySet[Service], first: date, last: date
-) -> Iterator[tuple[Any, UUID, str, str, tuple[Location, ...]]]:
-    """Yield each schedule in the date range, with its listing's ID, name and reach and the locations it applies to."""
-    listings = {pk: (name, reach) for pk, name, reach in services.order_by().values_list("pk", "name", "reach")}
-    keys = services.order_by().values("pk")
-    venues = (
-        Location.objects.filter(services__service__in=keys)
-        .annotate(place_id=F("services"), service_id=F("services__service"))
-        .only("location_type", "name", "city", "postal_code", "latitude", "longitude", "mask_exact_address")
-        .order_by("place_id")
-    )
-    by_place: dict[int, Any] = {}
+def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tuple[Location, ...]]]:
+    """Yield each schedule that has a start time, with its listing and the locations it applies to."""
+    rows = _get_query().fetch(wanted=services.order_by().values("pk"))
+    listings = {row.id: row for row in rows["services"]}
+    locations = {location.pk: location for location in rows["locations"]}
+    places = {place.id: place for place in rows["places"]}
     by_service = defaultdict(list)
-    for location in venues:
-        by_place[location.place_id] = location
-        by_service[location.service_id].append(location)
-    schedules = Schedule.objects.between(first, last).of_services(services)
-    for row in schedules.values_list("service_id", "service_at_location_id", *TIMETABLE_FIELDS, named=True):
-        place = by_place.get(row.service_at_location_id)
-        service_id = place.service_id if place else row.service_id
-        if service_id in listings:  # it may have been published between the queries
-            yield row, service_id, *listings[service_id], (place,) if place else tuple(by_service[service_id])
+    for place in rows["places"]:
+        by_service[place.service_id].append(locations[place.location_id])
+    for schedule in rows["schedules"]:
+        yield schedule, listings[schedule.service_id], tuple(by_service[schedule.service_id])
+    for schedule in rows["place_schedules"]:
+        place = places[schedule.service_at_location_id]
+        yield schedule, listings[place.service_id], (locations[place.location_id],)
+
+
+@cache
+def _get_query() -> CombinedQuery:
+    wanted = subquery("wanted")
+    places = ServiceAtLocation.objects.filter(service__in=wanted)
+    schedules = Schedule.objects.filter(opens_at__isnull=False)
+    parts: dict[str, QuerySet[Any, Any]] = {
+        "services": Service.objects.filter(pk__in=wanted).values_list("id", "name", "reach"),
+        "places": places.values_list("id", "service", "location"),
+        "locations": Location.objects.filter(pk__in=places.values("location")).only(*LOCATION_FIELDS),
+        "schedules": schedules.filter(service__in=wanted).values_list("id", "service", *TIMETABLE_FIELDS),
+        "place_schedules": schedules.filter(service_at_location__in=places).values_list(
+            "id", "service_at_location", *TIMETABLE_FIELDS
+        ),
+    }
+    return CombinedQuery(parts, {})
 
 
 def _format_venue(location: Location) -> str:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import islice
 
-from localoffer.listings.sessions import Day, SessionFilters, get_sessions, group_by_day
+from localoffer.listings.sessions import Day, SessionFilters, find_slots, group_by_day, present_slots
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.presenters import DISTANCES, SearchLink
 from localoffer.whats_on.filters import FILTERS, DateRange, ParsedSelection, Selection, get_named_ranges
@@ -56,17 +56,17 @@ class WhatsOnPage:
 def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnPage:
-    sessions = get_sessions(parsed.span.first, parsed.span.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
-    pages = max(1, -(-len(sessions) // PAGE_SIZE))
+    slots = find_slots(parsed.span.first, parsed.span.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
+    pages = max(1, -(-len(slots) // PAGE_SIZE))
     page = min(parsed.page, pages)
     asked = parsed.asked
     terms = {facet: registry.vocabulary(facet) for facet in FILTERS}
     return WhatsOnPage(
         heading=_heading(parsed.span),
-        total=len(sessions),
+        total=len(slots),
         page=page,
         pages=pages,
-        days=group_by_day(sessions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]),
+        days=group_by_day(present_slots(slots[(page - 1) * PAGE_SIZE : page * PAGE_SIZE], calendar)),
         spans=tuple(_range_links(parsed, now.date(), breaks)),
         chosen=tuple(SearchLink(text, broader.href) for text, broader, _ in _active_filters(parsed, terms)),
         problems=tuple(problem.text for problem in parsed.problems),
@@ -81,7 +81,7 @@ def build_whats_on_page(
             for miles in DISTANCES
         ),
         choices={facet: tuple(_options(terms[facet], parsed.narrowed.filters.get(facet, ()))) for facet in FILTERS},
-        wider=() if sessions else tuple(_relaxed_links(parsed, terms, now, calendar)),
+        wider=() if slots else tuple(_relaxed_links(parsed, terms, now, calendar)),
         selection=parsed.selection,
     )
 
@@ -131,15 +131,15 @@ def _options(terms: Iterable[Term], chosen: Collection[str]) -> Iterator[Option]
 def _relaxed_links(
     parsed: ParsedSelection, terms: Terms, now: datetime, calendar: SchoolCalendar
 ) -> Iterator[SearchLink]:
-    """Yield links to broader selections that have results, with counts. Each attempt recalculates the sessions."""
+    """Yield links to broader selections that have results, with counts."""
     span = parsed.span
     for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
-        count = len(get_sessions(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
+        count = len(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)
     later = span.first + timedelta(days=EXTENDED_DAYS - 1)
     if later > span.last:
-        count = len(get_sessions(span.first, later, now=now, calendar=calendar, narrowed=parsed.narrowed))
+        count = len(find_slots(span.first, later, now=now, calendar=calendar, narrowed=parsed.narrowed))
         if count:
             days = parsed.selection.without("when").changed("from", span.first.isoformat())
             yield SearchLink(f"In the 4 weeks from then: {count}", days.changed("to", later.isoformat()).href)

@@ -6,7 +6,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
-from localoffer.listings.sessions import get_sessions_with_cancelled
+from localoffer.listings.sessions import find_slots, present_slots
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import parse_selection
 from localoffer.whats_on.presenters import build_whats_on_page
@@ -28,9 +28,9 @@ def whats_on(request: HttpRequest) -> HttpResponse:
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     first, last = parsed.span.first, parsed.span.last
-    sessions = get_sessions_with_cancelled(
-        first, last, now=dates.now(), calendar=school_calendar(), narrowed=parsed.narrowed
-    )
+    calendar = school_calendar()
+    slots = find_slots(first, last, now=dates.now(), calendar=calendar, narrowed=parsed.narrowed, with_cancelled=True)
+    sessions = present_slots(slots, calendar)
     name = f"What's on: {parsed.span.name}" if parsed.span.name else "What's on"
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)

@@ -51,6 +51,10 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
         ):
             with table_versions.record_reads() as tables:
                 value = function(*args, **kwargs)
+            # Results for past dates are never asked for again, and some are large.
+            for old_key, old in results.copy().items():
+                if old.expires_at < time.monotonic():
+                    results.pop(old_key, None)
             if len(results) >= MAX_RESULTS:
                 results.clear()
             read = {table: versions.get(table) for table in tables}

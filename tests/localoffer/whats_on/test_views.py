@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 import search.indexing.actions
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.sessions import get_week, get_weekend_sessions
+from localoffer.listings.sessions import count_listings_this_week, get_weekend_sessions
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
@@ -47,7 +47,7 @@ def club(
 
 
 def this_weekend(now: datetime):
-    return get_weekend_sessions(get_week(now, school_calendar()), now.date())
+    return tuple(get_weekend_sessions(now, school_calendar(), limit=100))
 
 
 def titles(sessions) -> list[str]:
@@ -368,11 +368,15 @@ def test_session_under_way_is_included() -> None:
 
 
 def test_a_week_is_today_and_the_six_days_after_it() -> None:
-    import_services([club("Daily", "MO,TU,WE,TH,FR,SA,SU", "20:00", "21:00")], source="clubs")
+    before = count_listings_this_week(on(24, hour=12), school_calendar())
+    clubs = [
+        club("Tonight", "TU", "20:00", "21:00"),
+        club("In six days", "MO", "20:00", "21:00"),
+        club("Over until next week", "TU", "09:00", "10:00"),
+    ]
+    import_services(clubs, source="clubs")
 
-    days = get_week(on(24, hour=12), school_calendar())
-
-    assert [day.on for day in days] == [date(2026, 11, day) for day in range(24, 31)]
+    assert count_listings_this_week(on(24, hour=12), school_calendar()) == before + 2
 
 
 def test_home_page_counts_sessions_and_shows_the_weekend(client: Client, settings) -> None:
