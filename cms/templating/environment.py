@@ -1,5 +1,6 @@
 """The Jinja environment for public pages: GOV.UK macros, global functions and filters."""
 
+from collections.abc import MutableMapping
 from typing import Any
 
 from django.core.cache import cache
@@ -62,11 +63,17 @@ def reverse_url(name: str, /, *args: Any, **kwargs: Any) -> str:
     return reverse(name, args=args, kwargs=kwargs)
 
 
+class _Environment(Environment):
+    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
+        """Return a plain dictionary. Jinja's `ChainMap` is slow to iterate, which every import and include does."""
+        return {**self.globals, **(d or {})}
+
+
 def environment(**options: Any) -> Environment:
     options["loader"] = ChoiceLoader(
         [options["loader"], PrefixLoader({"govuk_frontend_jinja": PackageLoader("govuk_frontend_jinja")})]
     )
-    env = Environment(**options, trim_blocks=True, lstrip_blocks=True)  # noqa: S701 (Django sets autoescape)
+    env = _Environment(**options, trim_blocks=True, lstrip_blocks=True)
     env.add_extension(WagtailCoreExtension)
     env.add_extension(WagtailImagesExtension)
     template_globals: dict[str, Any] = {
