@@ -47,7 +47,7 @@ class LocalesConfig(WithoutApi, WagtailLocalesAppConfig):
 class SnippetsConfig(WithoutApi, WagtailSnippetsAppConfig):
     def ready(self) -> None:
         super().ready()
-        hooks.search_for_hooks()  # registers the snippets, which Wagtail otherwise does while it builds the API
+        hooks.search_for_hooks()  # Wagtail otherwise loads them here, while it builds the API
 
 
 class DocumentsConfig(WithoutApi, WagtailDocsAppConfig):

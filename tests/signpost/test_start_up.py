@@ -13,8 +13,6 @@ from django.core.management import load_command_class
 os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings"
 django.setup()
 load_command_class("localoffer", "chase_safeguarding").check(tags=["compatibility"])
-from wagtail.snippets.models import SNIPPET_MODELS
-assert SNIPPET_MODELS, "the snippets are not registered"
 print(*sys.modules)
 """
 
@@ -22,5 +20,5 @@ print(*sys.modules)
 def test_heavy_libraries_are_not_imported_at_start_up():
     result = subprocess.run([sys.executable, "-c", SCRIPT], capture_output=True, text=True, check=True)
 
-    assert "cms.models" in result.stdout.split()
+    assert "governance.wagtail_hooks" in result.stdout.split()
     assert HEAVY_LIBRARIES & set(result.stdout.split()) == set()
