@@ -18,6 +18,9 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, once: bool, **options: Any) -> None:
         worker = Worker(get_schedule())
+        if not once:
+            self.stdout.write(f"The worker has started, with {len(worker.jobs)} scheduled jobs.")
+            self.stdout.flush()
         try:
             worker.run(once=once)
         except DatabaseError as error:
