@@ -91,7 +91,9 @@ class PageCacheMiddleware:
         key = _make_key(request)
         page: _StoredPage | None = caches["pages"].get(key)
         if page and page.is_current():
-            return _respond_conditionally(request, HttpResponse(page.content, headers=page.headers))
+            response = _respond_conditionally(request, HttpResponse(page.content, headers=page.headers))
+            response["Cache-Status"] = "Signpost; hit"  # RFC 9211
+            return response
         return self._render_and_store(request, key)
 
     def process_view(self, request: HttpRequest, *view: Any) -> None:

@@ -35,6 +35,10 @@ def redact_path(request: HttpRequest) -> str:
         for name in SECRET_PARAMETERS:
             if isinstance(value := match.kwargs.get(name), str) and value:
                 path = path.replace(value, f"<{name}>")
+    return format_path(path)
+
+
+def format_path(path: str) -> str:
     return quote(path[:MAX_PATH_LENGTH], safe="/<>@:,+", errors="replace")
 
 

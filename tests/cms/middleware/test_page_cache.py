@@ -51,8 +51,7 @@ def page(db):
 
 
 def is_hit(response):
-    """Return whether the response was served without resolving its URL to a view."""
-    return response.wsgi_request.resolver_match is None
+    return response.get("Cache-Status") == "Signpost; hit"
 
 
 def store(client, url):
@@ -80,9 +79,16 @@ def test_hit_repeats_response_in_one_query(client, db, encoding):
     assert len(queries) == 1
     assert second.content == first.content
     assert second.get("Content-Encoding", "") == encoding
-    assert second["X-Request-ID"] != first["X-Request-ID"]
-    assert dict(second.headers) | {"X-Request-ID": ""} == dict(first.headers) | {"X-Request-ID": ""}
+    differing = dict(first.headers).items() ^ dict(second.headers).items()
+    assert {name for name, _ in differing} == {"Cache-Status", "X-Request-ID"}
     assert "Content-Security-Policy" in second
+
+
+def test_hit_is_logged(client, db, caplog):
+    store(client, PAGE)
+    with caplog.at_level("INFO", "signpost.access"):
+        client.get(PAGE)
+    assert f"GET {PAGE} 200" in caplog.text
 
 
 def test_revalidation_gets_304_and_fills_cache(client, db):
