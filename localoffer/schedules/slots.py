@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 from localoffer.lib.combined_query import CombinedQuery, subquery
 from localoffer.models import Location, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.occurrences import SchoolCalendar, planned_occurrences
+from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
@@ -62,7 +63,9 @@ def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tup
     """Yield each schedule that has a start time, with its listing and the locations it applies to."""
     rows = _get_query().fetch(wanted=services.order_by().values("pk"))
     listings = {row.id: row for row in rows["services"]}
-    locations = {location.pk: location for location in rows["locations"]}
+    locations = _get_locations()
+    if any(place.location_id not in locations for place in rows["places"]):  # a venue is newer than this request
+        locations = _load_locations()
     places = {place.id: place for place in rows["places"]}
     by_service = defaultdict(list)
     for place in rows["places"]:
@@ -74,6 +77,16 @@ def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tup
         yield schedule, listings[place.service_id], (locations[place.location_id],)
 
 
+@cache_until_changed
+def _get_locations() -> dict[UUID, Location]:
+    """Return every venue. Venues change less often than listings, and are slow to instantiate."""
+    return _load_locations()
+
+
+def _load_locations() -> dict[UUID, Location]:
+    return Location.objects.only(*LOCATION_FIELDS).order_by().in_bulk()
+
+
 @cache
 def _get_query() -> CombinedQuery:
     wanted = subquery("wanted")
@@ -82,7 +95,6 @@ def _get_query() -> CombinedQuery:
     parts: dict[str, QuerySet[Any, Any]] = {
         "services": Service.objects.filter(pk__in=wanted).values_list("id", "name", "reach"),
         "places": places.values_list("id", "service", "location"),
-        "locations": Location.objects.filter(pk__in=places.values("location")).only(*LOCATION_FIELDS),
         "schedules": schedules.filter(service__in=wanted).values_list("id", "service", *TIMETABLE_FIELDS),
         "place_schedules": schedules.filter(service_at_location__in=places).values_list(
             "id", "service_at_location", *TIMETABLE_FIELDS
