@@ -18,8 +18,7 @@ MAX_VERBATIM_WORDS = 6
 _NEGATIONS = frozenset({"no", "not", "without"})
 
 
-@dataclass(frozen=True, slots=True)
-class Variant:
+class Variant(NamedTuple):
     """One phrasing of a concept: a phrase or, with `apart`, tokens anywhere in the document.
 
     `weight` is relative to the typed words. If it `is_loose`, a match in the body alone is only a partial match.

@@ -23,7 +23,7 @@ from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
-from localoffer.search.cards import render_card
+from localoffer.search.fragments import render_card, render_choices
 from localoffer.shortlist.cookie import MyList, my_list
 from localoffer.topics import selectors as topic_selectors
 from signpost.blocks import contents
@@ -91,6 +91,7 @@ def environment(**options: Any) -> Environment:
         "json_script": json_script,
         "my_list": _context_my_list,
         "result_card": render_card,
+        "filter_choices": render_choices,
         "browse_links": browse.get_browse_links,
         "guides_by_topic": browse.group_guides_by_topic,
         "topic_content": topic_selectors.get_topic_content,

@@ -6,6 +6,7 @@ swimming pool. The results page counts only those that are about the words.
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from itertools import dropwhile
 
 from search.lib import analysis
@@ -111,9 +112,14 @@ def _find_mentions(request: SearchRequest) -> tuple[int, set[str]]:
 
 def _shows_a_word(hit: Hit, request: SearchRequest) -> bool:
     """Return whether the title or opening sentence has one of the query's terms, or a close synonym."""
-    written = set(analysis.tokens(f"{hit.title} {hit.summary.partition('. ')[0]}"))
+    written = _opening_tokens(hit.title, hit.summary)
     variants = (variant for concept in request.concepts for variant in concept.ways if not variant.is_loose)
     return any(written.issuperset(variant.tokens) for variant in variants)
+
+
+@lru_cache(maxsize=1024)
+def _opening_tokens(title: str, summary: str) -> frozenset[str]:
+    return frozenset(analysis.tokens(f"{title} {summary.partition('. ')[0]}"))
 
 
 def _venue_distances(hits: Iterable[Hit], mention_ids: Iterable[str]) -> list[float]:

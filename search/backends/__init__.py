@@ -21,7 +21,7 @@ def engine() -> Engine:
 
 def embedded_engine() -> EmbeddedEngine:
     """Return the embedded backend, which is either the primary backend or the cluster's fallback."""
-    return _embedded(Path(settings.DATA_DIR) / "search.sqlite3")
+    return _embedded(settings.DATA_DIR)
 
 
 def failover_engine() -> FailoverEngine:
@@ -33,8 +33,8 @@ def failover_engine() -> FailoverEngine:
 
 
 @lru_cache(maxsize=1)  # Evicting an engine closes its files.
-def _embedded(path: Path) -> EmbeddedEngine:
-    return EmbeddedEngine(path)
+def _embedded(data_dir: Path | str) -> EmbeddedEngine:
+    return EmbeddedEngine(Path(data_dir) / "search.sqlite3")
 
 
 @cache

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
 from functools import cache
 from itertools import pairwise
+from typing import NamedTuple
 
 from search.lib.analysis import fold, plain, stem
 from search.lib.data_files import rows
@@ -35,8 +35,7 @@ _AFTER_AGES = re.compile(r" ?(?:y|yo|yrs?|years?)\b", re.IGNORECASE)
 _LONGEST_BEFORE_A_DATE = len(" wednesday, the ")
 
 
-@dataclass(frozen=True, slots=True)
-class Span:
+class Span(NamedTuple):
     """A half-open range of word positions."""
 
     first: int

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import wraps
 from pathlib import Path
-from typing import Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate, ParamSpec, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -58,6 +58,7 @@ NO_WORDS_PENALTY = 0.4
 RERANK_DEPTH = 200
 # The tiers below the best matches: body-only mentions, then partial matches. Closed listings are one tier lower.
 MENTION_TIER, PARTIAL_TIER = 2, 4
+MAX_CACHED_CARDS = 1000
 _CARDS = f"""
 SELECT id, {", ".join(embedded_hits.SINGLE)}, '[' || {" || ',' || ".join(embedded_hits.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
@@ -553,25 +554,36 @@ def _hits(
 ) -> tuple[Hit, ...]:
     if not len(rows):
         return ()
-    read = db.execute(_CARDS, (str(rows.tolist()),)).fetchall()
-    # Parsing all the JSON in one call is faster than parsing each row.
-    many = json.loads(f"[{','.join([card[-1] for card in read])}]")
     bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.fits for fit in matches.fits))
     having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
     window, preferences = occurrence_filter(request), request.preferences
     return tuple(
         embedded_hits.build_hit(
-            card[0],
-            card[1:-1],
-            values,
+            *card,
             request=request,
             window=window,
             has_all_words=has[0],
             only_fills=not has[1],
             verdict=embedded_hits.split_preferences(preferences, has[2:]),
         )
-        for card, values, has in zip(read, many, having, strict=True)
+        for card, has in zip(_read_cards(db, columns, rows.tolist()), having, strict=True)
     )
+
+
+def _read_cards(
+    db: sqlite3.Connection, columns: Columns, rows: list[int]
+) -> list[tuple[str, tuple[Any, ...], list[Any]]]:
+    """Return each row's ID and card columns, decoding only those that this snapshot has not cached."""
+    cards = {row: card for row in rows if (card := columns.cards.get(row))}
+    if unread := [row for row in rows if row not in cards]:
+        read = db.execute(_CARDS, (str(unread),)).fetchall()
+        # Parsing all the JSON in one call is faster than parsing each row.
+        many = json.loads(f"[{','.join([card[-1] for card in read])}]")
+        cards |= {row: (card[0], card[1:-1], values) for row, card, values in zip(unread, read, many, strict=True)}
+        if len(columns.cards) >= MAX_CACHED_CARDS:
+            columns.cards.clear()
+        columns.cards.update(cards)
+    return [cards[row] for row in rows]
 
 
 def _named_with(columns: Columns, text: str) -> Bits:

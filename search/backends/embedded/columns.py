@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import lru_cache
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -65,6 +66,8 @@ class Columns:
     postings: Postings
     _alphabetical: list[NDArray[np.int64]] = field(default_factory=list)
     _standing: dict[date, NDArray[np.float64]] = field(default_factory=dict)
+    # Row -> its ID, scalar columns and decoded JSON columns, for rows that searches have shown.
+    cards: dict[int, tuple[str, tuple[Any, ...], list[Any]]] = field(default_factory=dict)
 
     @classmethod
     def empty(cls) -> "Columns":

@@ -6,7 +6,7 @@ from django.test.utils import CaptureQueriesContext
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Service
-from localoffer.search import cards
+from localoffer.search import fragments
 from localoffer.shortlist.cookie import COOKIE
 from search.models import KnownPlace
 from tests.localoffer.support.council import page, text
@@ -21,14 +21,14 @@ def card_text(client, title, **parameters):
 
 def test_a_reused_card_shows_each_searchs_own_distance_and_unmatched_filters(client):
     first = card_text(client, "Saturday swimming", q="swimming age 15", near="CV6 1AA")
-    rendered = cards._render_cached.cache_info().misses
+    rendered = fragments._render_cached_card.cache_info().misses
     second = card_text(client, "Saturday swimming", q="swimming age 16", near="CV6")
 
     assert "Does not match: Age 15" in first
     assert "less than 0.1 miles" in first
     assert "Does not match: Age 16" in second
     assert "less than 0.1 miles" not in second
-    assert cards._render_cached.cache_info().misses == rendered
+    assert fragments._render_cached_card.cache_info().misses == rendered
 
 
 def test_a_card_shows_an_edit_on_the_next_search(client):

@@ -1,6 +1,6 @@
-"""Render result cards, reusing the HTML of a listing whose data has not changed.
+"""Render result cards and filter checkboxes, reusing their HTML for as long as their data is the same.
 
-The distance and the unmatched filters come from a family's query, so they are filled in after the cache.
+Distances, unmatched filters and counts come from a family's query, so they are filled in after the cache.
 """
 
 from datetime import date, datetime
@@ -12,14 +12,15 @@ from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
 from localoffer.listings.freshness import Freshness
-from localoffer.search.presenters import Card
+from localoffer.search.presenters import Card, Facet
 from localoffer.shortlist.cookie import my_list
 from search.lib.formatting import miles
 from search.lib.request_cache import cache_per_request
 
 MAX_CACHED_CARDS = 2048
+MAX_CACHED_CHOICES = 1024
 # A listing's own text cannot imitate these placeholders, because it is escaped.
-_DISTANCE, _LACKS = Markup("<!--distance-->"), Markup("<!--lacks-->")
+_DISTANCE, _LACKS, _COUNT = Markup("<!--distance-->"), Markup("<!--lacks-->"), Markup("<!--count-->")
 
 
 class _Content(NamedTuple):
@@ -49,11 +50,12 @@ class _Content(NamedTuple):
 @pass_context
 def render_card(context: Context, card: Card, today: date, level: int) -> Markup:
     """Return a card's HTML, with a heading of this level. A card on the visitor's own list is never cached."""
-    template, content, request = _get_template(context.environment), _get_content(card), context["request"]
+    template = _get_template(context.environment, "localoffer/search/result_card.html")
+    content, request = _get_content(card), context["request"]
     if my_list(request).contains(content.id):
-        html = _render(template, content, today=today, level=level, request=request)
+        html = _render_card(template, content, today=today, level=level, request=request)
     else:
-        html = _render_cached(template, content, today, level)
+        html = _render_cached_card(template, content, today, level)
     if content.has_distance:
         html = html.replace(_DISTANCE, miles(card.hit.distance_miles))
     if content.lacks_filters:
@@ -61,9 +63,33 @@ def render_card(context: Context, card: Card, today: date, level: int) -> Markup
     return Markup(html)  # noqa: S704 (the template has escaped it)
 
 
+@pass_context
+def render_choices(context: Context, facet: Facet) -> Markup:
+    """Return a facet's checkboxes. A selected one is never cached, because its code may be any text from the URL."""
+    template = _get_template(context.environment, "localoffer/search/filter_choice.html")
+    checkboxes = (
+        (_render_choice if choice.selected else _render_cached_choice)(
+            template, facet.name, choice.code, choice.text, choice.is_child, choice.selected, choice.count == 1
+        ).replace(_COUNT, str(choice.count))
+        for choice in facet.choices
+    )
+    return Markup("".join(checkboxes))  # noqa: S704 (the template has escaped it)
+
+
+def _render_choice(
+    template: Template, facet: str, code: str, text: str, is_child: bool, selected: bool, is_single: bool
+) -> str:
+    return template.render(
+        facet=facet, code=code, text=text, is_child=is_child, selected=selected, is_single=is_single, count=_COUNT
+    )
+
+
+_render_cached_choice = lru_cache(maxsize=MAX_CACHED_CHOICES)(_render_choice)
+
+
 @cache_per_request
-def _get_template(environment: Environment) -> Template:
-    return environment.get_template("localoffer/search/result_card.html")
+def _get_template(environment: Environment, name: str) -> Template:
+    return environment.get_template(name)
 
 
 def _get_content(card: Card) -> _Content:
@@ -92,11 +118,11 @@ def _get_content(card: Card) -> _Content:
 
 
 @lru_cache(maxsize=MAX_CACHED_CARDS)
-def _render_cached(template: Template, content: _Content, today: date, level: int) -> str:
-    return _render(template, content, today=today, level=level)
+def _render_cached_card(template: Template, content: _Content, today: date, level: int) -> str:
+    return _render_card(template, content, today=today, level=level)
 
 
-def _render(template: Template, content: _Content, **context: Any) -> str:
+def _render_card(template: Template, content: _Content, **context: Any) -> str:
     return template.render(
         card=content,
         details=dict(content.details),
