@@ -13,7 +13,6 @@ from markupsafe import Markup, escape
 
 from localoffer.listings.freshness import Freshness
 from localoffer.search.presenters import Card, Facet
-from localoffer.shortlist.cookie import my_list
 from search.lib.formatting import miles
 from search.lib.request_cache import cache_per_request
 
@@ -51,9 +50,9 @@ class _Content(NamedTuple):
 def render_card(context: Context, card: Card, today: date, level: int) -> Markup:
     """Return a card's HTML, with a heading of this level. A card on the visitor's own list is never cached."""
     template = _get_template(context.environment, "localoffer/search/result_card.html")
-    content, request = _get_content(card), context["request"]
-    if my_list(request).contains(content.id):
-        html = _render_card(template, content, today=today, level=level, request=request)
+    content = _get_content(card)
+    if context.call(context["my_list"]).contains(content.id):
+        html = _render_card(template, content, today=today, level=level, request=context["request"])
     else:
         html = _render_cached_card(template, content, today, level)
     if content.has_distance:
