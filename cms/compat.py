@@ -7,6 +7,7 @@ from typing import Any
 from django.apps import apps
 
 from governance.signals import record_changed
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
 
 
@@ -28,3 +29,7 @@ def announce(kind: str, pk: int) -> None:
     """Send `record_changed` for the governance model named `kind`. Any other kind is sent as a string."""
     models = {model._meta.model_name: model for model in apps.get_app_config("governance").get_models()}
     record_changed.send(sender=models.get(kind, kind), pk=pk)
+
+
+def while_unchanged(work: Callable[..., Any]) -> Callable[..., Any]:
+    return cache_until_changed(work)

@@ -77,7 +77,7 @@ def for_decision(decision: Decision, *, on: date | None = None) -> FollowUp:
         overrides=tuple(item.overrides.select_related("person", "asked_by", "agreed_by")) if item else (),
         rescinded_by=_rescinded_by(later),
         corrected_by=_first_of_kind(later, Decision.Kind.CORRECTION),
-        decided_again_by=_decided_again_by(decision),
+        decided_again_by=_decided_again_by(decision) if later else None,
         days_late=days_late(decision),
     )
 

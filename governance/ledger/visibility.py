@@ -49,11 +49,11 @@ from governance.models import (
     Workshop,
 )
 from governance.models.decisions import CONCERNS_PREFIXES, kept_private
-from governance.models.redaction.cache import cache_by_ledger_head
 from governance.models.redaction.hidden import Hidden, withheld
 from governance.models.redaction.reader import unredacted
 from governance.models.submissions import CLOSED, Access
 from governance.states import EditionState
+from signpost.caching.lookups import cache_until_changed
 
 
 def _decision_lookups(model: type[Model], decision: str = "") -> Iterator[tuple[type[Model], str]]:
@@ -127,7 +127,7 @@ def grounds(*subjects: str) -> dict[str, str]:
     return {subject: ground for subject, ground in by_subject.items() if not subjects or subject in subjects}
 
 
-@cache_by_ledger_head
+@cache_until_changed
 def _grounds() -> dict[str, str]:
     by_subject = dict(_private_subjects())
     with unredacted():

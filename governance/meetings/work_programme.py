@@ -66,9 +66,9 @@ def planned(body: Body) -> QuerySet[WorkItem]:
     )
 
 
-def open_actions(body: Body) -> QuerySet[MeetingAction]:
-    """Return the body's open actions, earliest due first."""
-    actions = body.actions.filter(state=MeetingAction.State.OPEN)
+def open_actions(body: Body | None) -> QuerySet[MeetingAction]:
+    """Return the open actions of one body or of all, earliest due first."""
+    actions = (body.actions if body else MeetingAction.objects).filter(state=MeetingAction.State.OPEN)
     return actions.select_related("owner", "agenda_item__meeting").order_by(F("due_on").asc(nulls_last=True), "pk")
 
 
@@ -85,8 +85,11 @@ def actions_for_meeting(meeting: Meeting) -> QuerySet[MeetingAction]:
     return brought_forward(meeting) | asked_here
 
 
-def overdue(body: Body, on: date | None = None) -> QuerySet[MeetingAction]:
-    """Return overdue open actions, except recommendations that are answered and only await closing."""
+def overdue(body: Body | None, on: date | None = None) -> QuerySet[MeetingAction]:
+    """Return overdue open actions, except recommendations that are answered and only await closing.
+
+    Pass None for every body.
+    """
     return open_actions(body).filter(due_on__lt=on or timezone.localdate(), answered_on=None)
 
 

@@ -199,10 +199,11 @@ def _approved_actions() -> QuerySet[PlanAction]:
 
 def _with_progress(queryset: QuerySet[PlanAction], as_at: date | None) -> list[ActionProgress]:
     as_at = as_at or timezone.localdate()
-    pks = queryset.values("pk")
+    plan_actions = list(queryset)
+    pks = [action.pk for action in plan_actions]
     updates, milestones = defaultdict(list), defaultdict(list)
     for update in ProgressUpdate.objects.filter(action__in=pks, is_removed=False, dated__lte=as_at):
         updates[update.action_id].append(update)
     for milestone in Milestone.objects.filter(action__in=pks, is_removed=False):
         milestones[milestone.action_id].append(milestone)
-    return [ActionProgress(action, updates[action.pk], milestones[action.pk], as_at) for action in queryset]
+    return [ActionProgress(action, updates[action.pk], milestones[action.pk], as_at) for action in plan_actions]

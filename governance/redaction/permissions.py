@@ -11,6 +11,7 @@ that the rest is private or withheld and on which ground.
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cache, cached_property, partial
 from typing import Any, NamedTuple
 
@@ -31,12 +32,12 @@ from governance.models import (
     Person,
     Withholding,
 )
-from governance.models.redaction.cache import cache_by_ledger_head
 from governance.models.redaction.columns import MEMBERSHIP_KIND, NEVER_PUBLIC, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.hidden import Hidden, withheld
 from governance.models.redaction.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
 from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import Access
+from signpost.caching.lookups import cache_until_changed
 
 READ_ALL = "governance.read_private_record"
 
@@ -151,7 +152,7 @@ class Rights:
     unlisted: frozenset[int]
 
 
-@cache_by_ledger_head
+@cache_until_changed
 def rights_of(bodies: frozenset[int] | None) -> Rights:
     """Return the content hidden from these bodies. None means every body.
 
@@ -199,6 +200,16 @@ def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
     return frozenset(Edition.objects.filter(hidden, page__isnull=False).values_list("page", flat=True))
 
 
+@cache_until_changed
+def _get_bodies(user_id: int, on: date) -> frozenset[int] | None:
+    """Return the IDs of the bodies where the user holds a post or a seat, or None for a council-wide post."""
+    posts = set(Appointment.objects.on(on).filter(person__user=user_id).values_list("body", "post"))
+    if any(post in COUNCIL_WIDE for _, post in posts):
+        return None
+    seats = Membership.objects.on(on).filter(person__user=user_id)
+    return frozenset([*(body for body, _ in posts if body), *seats.values_list("body", flat=True)])
+
+
 class OfficerRedactor(Redactor):
     """Redact every row that a request loads according to one user's rights."""
 
@@ -211,12 +222,7 @@ class OfficerRedactor(Redactor):
         """The IDs of the bodies whose content the user may read in full, or None for all."""
         if self.user.has_perm(READ_ALL) and not self.user.is_superuser:
             return None
-        today = timezone.localdate()
-        posts = set(Appointment.objects.on(today).filter(person__user=self.user.pk).values_list("body", "post"))
-        if any(post in COUNCIL_WIDE for _, post in posts):
-            return None
-        seats = Membership.objects.on(today).filter(person__user=self.user.pk)
-        return frozenset([*(body for body, _ in posts if body), *seats.values_list("body", flat=True)])
+        return _get_bodies(self.user.pk, timezone.localdate())
 
     @cached_property
     def rights(self) -> Rights:

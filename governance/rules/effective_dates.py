@@ -82,8 +82,7 @@ def window(decision: Decision) -> CallInWindow | None:
     """Return the call-in period, or None if the decision is unpublished or cannot be called in."""
     decision = granted_by(decision)
     notice = DecisionNotice.objects.filter(decision=decision).first()
-    rule = _terms(decision)
-    if notice is None or rule is None or validate_can_be_called_in(decision):
+    if notice is None or (rule := _terms(decision)) is None or validate_can_be_called_in(decision):
         return None
     return call_in_window(notice.published_at, days=rule.call_in_days or 0, cut_off=rule.call_in_until)
 
@@ -184,8 +183,8 @@ def _terms(decision: Decision) -> Terms | None:
     return terms_of_reference.in_force(decision.body, day_of(decision))
 
 
-def awaiting_reconsideration(body: Body, *, replaces: Decision | None = None) -> QuerySet[Decision]:
-    """Return the decisions that a call-in referred back and the body has yet to reconsider.
+def awaiting_reconsideration(body: Body | None, *, replaces: Decision | None = None) -> QuerySet[Decision]:
+    """Return the decisions that a call-in referred back and the body has yet to reconsider. None means every body.
 
     Decisions on editions are excluded, because those return through their route. Each can be reconsidered only once,
     or a second decision citing it would escape call-in. A reconsideration passed as `replaces` is ignored.
@@ -193,7 +192,8 @@ def awaiting_reconsideration(body: Body, *, replaces: Decision | None = None) ->
     reconsidered = Decision.objects.current().made().filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
     if replaces:
         reconsidered = reconsidered.exclude(pk=replaces.pk)
-    referred = body.decisions.settled().filter(call_ins__state=CallInState.REFERRED_BACK, submission__isnull=True)
+    decisions = body.decisions.settled() if body else Decision.objects.settled()
+    referred = decisions.filter(call_ins__state=CallInState.REFERRED_BACK, submission__isnull=True)
     return referred.exclude(Exists(reconsidered.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM)))
 
 

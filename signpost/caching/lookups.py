@@ -1,7 +1,7 @@
 """Keep a function's results in memory until a table that it read changes."""
 
 import time
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
@@ -25,8 +25,14 @@ class _Result:
     versions: dict[str, str | None]
     expires_at: float
 
+    def is_current(self, versions: Mapping[str, str]) -> bool:
+        is_unchanged = all(versions.get(table) == version for table, version in self.versions.items())
+        return is_unchanged and time.monotonic() <= self.expires_at
 
-def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
+
+def cache_until_changed(
+    function: Callable[P, R], *, get_versions: Callable[[], Mapping[str, str]] = table_versions.get_versions
+) -> Callable[P, R]:
     """Cache a function of the database, the active language and its hashable arguments.
 
     All users and threads share the result, which is not copied as Django's caches would copy it. So:
@@ -35,20 +41,23 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
     - pass the date as an argument, and never pass a visitor's text
     - read only by queries or through other functions cached this way, since no other dependency is noticed
     - return nothing that depends on who is reading, such as a governance row redacted for an officer
+
+    A function that reads only part of a table can pass a `get_versions` that gives the version of that part.
     """
     results: dict[Hashable, _Result] = {}
 
     @wraps(function)
     def cached(*args: P.args, **kwargs: P.kwargs) -> R:
         # Read before the data, so that a change in between makes the result look stale rather than current.
-        versions = table_versions.get_versions()
+        versions = get_versions()
         key = (connection.settings_dict["NAME"], get_language(), args, tuple(kwargs.items()))
         result = results.get(key)
-        if (
-            result is None
-            or result.expires_at < time.monotonic()
-            or any(versions.get(table) != version for table, version in result.versions.items())
-        ):
+        if result is None or not result.is_current(versions):
+            if result is not None:
+                # Drop every outdated result, so that erased text does not stay in memory.
+                for other_key, other in results.copy().items():
+                    if not other.is_current(versions):
+                        results.pop(other_key, None)
             with table_versions.record_reads() as tables:
                 value = function(*args, **kwargs)
             # Results for past dates are never asked for again, and some are large.

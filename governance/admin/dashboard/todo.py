@@ -45,6 +45,7 @@ from governance.models import (
     Post,
     Route,
     Submission,
+    Terms,
 )
 from governance.rules import effective_dates, exempt_information
 from governance.scrutiny.actions import recommendations
@@ -88,46 +89,54 @@ class Task:
         return f"in {days} days" if days > 0 else f"{-days} days ago"
 
 
+@permissions.cache_lookups()
 def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
     """Return everything that `person` can do now, in date order."""
     on = on or timezone.localdate()
-    clerked = _bodies_with_post(person, on, Post.CLERK)
-    chaired = _bodies_with_post(person, on, Post.CHAIR, Post.VICE_CHAIR)
-    led = _bodies_with_post(person, on, Post.LEAD_OFFICER)
+    appointments = list(Appointment.objects.on(on).filter(person=person).select_related("body"))
+    clerked = _bodies_with_post(appointments, Post.CLERK)
+    led = _bodies_with_post(appointments, Post.LEAD_OFFICER)
     tasks = [
-        *_meeting_tasks(clerked),
-        *_tabled_paper_tasks(clerked),
-        *_called_off_meeting_tasks(clerked),
-        *_minutes_tasks(clerked),
-        *_overdue_action_tasks(clerked, on),
-        *_response_tasks(person, _bodies_with_post(person, on, Post.CLERK, Post.RESPONDER), on),
-        *_outcome_tasks(clerked, person),
-        *_public_summary_tasks(clerked),
-        *_minor_change_tasks(clerked, person),
-        *_unscheduled_submission_tasks(clerked),
-        *_condition_tasks(clerked, on),
-        *_publication_tasks(clerked, person),
-        *_sign_off_link_tasks(clerked, person, on),
-        *_overdue_sign_off_tasks(clerked, on),
-        *_rescission_tasks(clerked),
-        *_forward_plan_tasks(clerked, on),
-        *_terms_tasks(clerked, on),
-        *_missing_clerk_tasks(clerked, on),
-        *_call_in_tasks(clerked),
-        *_reconsideration_tasks(clerked),
-        *_sign_off_tasks(chaired, person),
-        *_draft_tasks(led, person),
-        *_implication_tasks(led),
-        *_review_tasks(led, person, on),
+        *(_clerk_tasks(clerked, person, on) if clerked else ()),
+        *_response_tasks(person, _bodies_with_post(appointments, Post.CLERK, Post.RESPONDER), on),
+        *_sign_off_tasks(_bodies_with_post(appointments, Post.CHAIR, Post.VICE_CHAIR), person),
+        *(_lead_officer_tasks(led, person, on) if led else ()),
         *_second_officer_tasks(person),
         *_legal_hold_tasks(person, on),
     ]
     return sorted(tasks, key=lambda task: task.on)
 
 
-def _bodies_with_post(person: Person, on: date, *posts: Post) -> list[Body]:
-    appointments = Appointment.objects.on(on).filter(person=person, post__in=posts)
-    return list(Body.objects.filter(appointments__in=appointments).distinct())
+def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Body]:
+    return list(dict.fromkeys(each.body for each in appointments if each.body and each.post in posts))
+
+
+def _clerk_tasks(bodies: list[Body], clerk: Person, on: date) -> list[Task]:
+    return [
+        *_meeting_tasks(bodies),
+        *_tabled_paper_tasks(bodies),
+        *_called_off_meeting_tasks(bodies),
+        *_minutes_tasks(bodies),
+        *_overdue_action_tasks(bodies, on),
+        *_outcome_tasks(bodies, clerk),
+        *_public_summary_tasks(bodies),
+        *_minor_change_tasks(bodies, clerk),
+        *_unscheduled_submission_tasks(bodies),
+        *_condition_tasks(bodies, on),
+        *_publication_tasks(bodies, clerk),
+        *_sign_off_link_tasks(bodies, clerk, on),
+        *_overdue_sign_off_tasks(bodies, on),
+        *_rescission_tasks(bodies),
+        *_forward_plan_tasks(bodies, on),
+        *_terms_tasks(bodies, on),
+        *_missing_clerk_tasks(on),
+        *_call_in_tasks(bodies),
+        *_reconsideration_tasks(bodies),
+    ]
+
+
+def _lead_officer_tasks(bodies: list[Body], lead: Person, on: date) -> list[Task]:
+    return [*_draft_tasks(bodies, lead), *_implication_tasks(bodies), *_review_tasks(bodies, lead, on)]
 
 
 def _meeting_tasks(bodies: list[Body]) -> Iterator[Task]:
@@ -157,8 +166,9 @@ def _rescission_tasks(bodies: list[Body]) -> Iterator[Task]:
 
 def _terms_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
     """Yield terms of reference that end with no successor, which leaves the quorum and call-in rules undefined."""
+    latest = {terms.body_id: terms for terms in Terms.objects.filter(body__in=bodies).order_by("valid_from")}
     for body in bodies:
-        last = body.terms.order_by("valid_from").last()
+        last = latest.get(body.pk)
         if last and last.valid_to and on - LOOK_BACK <= last.valid_to <= on + LOOK_AHEAD:
             ends = f"{'ended' if last.valid_to < on else 'end'} on {date_format(last.valid_to, 'j F Y')}"
             yield Task(
@@ -166,9 +176,9 @@ def _terms_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
             )
 
 
-def _missing_clerk_tasks(clerked: list[Body], on: date) -> Iterator[Task]:
+def _missing_clerk_tasks(on: date) -> Iterator[Task]:
     """Yield bodies whose clerk has left or cannot sign in. Any other clerk may appoint a replacement."""
-    for body in permissions.bodies_without_clerk(on) if clerked else ():
+    for body in permissions.bodies_without_clerk(on):
         yield Task(on, f"Appoint a clerk of the {body}: it has no clerk who can sign in", "Appoint", body)
 
 
@@ -237,13 +247,14 @@ def _minutes_tasks(bodies: list[Body]) -> Iterator[Task]:
 
 def _overdue_action_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
     """Yield overdue meeting actions. They can only be closed at a meeting."""
-    for body in bodies:
-        # A clerk who also responds to a recommendation already has it as a response task.
-        for action in work_programme.overdue(body, on).exclude(asked_of__in=bodies):
-            who = action.owner_title or str(action.owner or "no owner")
-            where = action.agenda_item.meeting if action.agenda_item else body
-            sentence = f"Overdue action for {who}: {action.text} ({where})"
-            yield Task(action.due_on or on, sentence, "Follow up", action.agenda_item or body)
+    # A clerk who also responds to a recommendation already has it as a response task.
+    overdue = work_programme.overdue(None, on).filter(body__in=bodies).exclude(asked_of__in=bodies)
+    for action in overdue.select_related("body", "agenda_item__meeting__body"):
+        body = action.body
+        who = action.owner_title or str(action.owner or "no owner")
+        where = action.agenda_item.meeting if action.agenda_item else body
+        sentence = f"Overdue action for {who}: {action.text} ({where})"
+        yield Task(action.due_on or on, sentence, "Follow up", action.agenda_item or body)
 
 
 def _response_tasks(person: Person, bodies: list[Body], on: date) -> Iterator[Task]:
@@ -345,13 +356,14 @@ def _draft_tasks(bodies: list[Body], lead: Person) -> Iterator[Task]:
 
 def _condition_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
     """Yield conditions that are overdue or due within a week."""
-    for body in bodies:
-        for owed in decision_selectors.conditions_due(within=CONDITION_NOTICE, body=body, on=on):
-            condition = owed.condition
-            who = condition.owner_title or str(condition.owner or "no owner")
-            verb = "is overdue" if owed.is_overdue else "falls due"
-            sentence = f"A condition {verb}, owned by {who}: {condition.text} ({condition.decision.title})"
-            yield Task(condition.due_on or on, sentence, "View", condition)
+    for owed in decision_selectors.conditions_due(within=CONDITION_NOTICE, on=on):
+        if owed.condition.decision.body not in bodies:
+            continue
+        condition = owed.condition
+        who = condition.owner_title or str(condition.owner or "no owner")
+        verb = "is overdue" if owed.is_overdue else "falls due"
+        sentence = f"A condition {verb}, owned by {who}: {condition.text} ({condition.decision.title})"
+        yield Task(condition.due_on or on, sentence, "View", condition)
 
 
 def _publication_tasks(bodies: list[Body], clerk: Person) -> Iterator[Task]:
@@ -395,36 +407,34 @@ def _forward_plan_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
 
 def _overdue_sign_off_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
     """Yield decisions that were not confirmed in time, so that the clerk can remind the chair or send a link."""
-    for body in bodies:
-        for decision in decision_selectors.confirmations_overdue(body=body, on=on):
-            sentence = f"Sign-off is overdue for the decision of the {body} on {decision.title}"
-            last_day = timezone.localdate(decision.recorded_at) + decision_selectors.CONFIRM_WITHIN
-            yield Task(last_day, sentence, "Follow up", decision)
+    for decision in decision_selectors.confirmations_overdue(on=on).filter(body__in=bodies):
+        sentence = f"Sign-off is overdue for the decision of the {decision.body} on {decision.title}"
+        last_day = timezone.localdate(decision.recorded_at) + decision_selectors.CONFIRM_WITHIN
+        yield Task(last_day, sentence, "Follow up", decision)
 
 
 def _call_in_tasks(bodies: list[Body]) -> Iterator[Task]:
     """Yield call-ins that await a validity ruling or an outcome."""
-    for body in bodies:
-        for call_in in decision_selectors.call_ins_open(body=body):
-            instruction = (
-                "Decide whether this call-in is valid"
-                if call_in.state == CallInState.RECEIVED
-                else "Record the outcome of this call-in"
-            )
-            day = timezone.localdate(call_in.received_at)
-            yield Task(day, f"{instruction}: {call_in.decision.title}, {body}", "Open", call_in)
+    for call_in in decision_selectors.call_ins_open().filter(decision__body__in=bodies):
+        instruction = (
+            "Decide whether this call-in is valid"
+            if call_in.state == CallInState.RECEIVED
+            else "Record the outcome of this call-in"
+        )
+        day = timezone.localdate(call_in.received_at)
+        yield Task(day, f"{instruction}: {call_in.decision.title}, {call_in.decision.body}", "Open", call_in)
 
 
 def _reconsideration_tasks(bodies: list[Body]) -> Iterator[Task]:
     """Yield called-in decisions that were referred back and concern no edition. Nothing reschedules them
     automatically.
     """
-    for body in bodies:
-        for decision in effective_dates.awaiting_reconsideration(body):
-            day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
-            yield Task(
-                day, f"Arrange for this called-in decision to be reconsidered: {decision.title}, {body}", "Record", body
-            )
+    for decision in effective_dates.awaiting_reconsideration(None).filter(body__in=bodies).select_related("body"):
+        body = decision.body
+        day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
+        yield Task(
+            day, f"Arrange for this called-in decision to be reconsidered: {decision.title}, {body}", "Record", body
+        )
 
 
 def _second_officer_tasks(person: Person) -> Iterator[Task]:

@@ -1,5 +1,7 @@
 """The dashboard: the user's tasks, the editions in progress and the last integrity check."""
 
+from typing import NamedTuple
+
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -7,6 +9,7 @@ from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance, get_current_person, read_only_view, render_admin
 from governance.admin.dashboard import blockers, todo
+from governance.admin.dashboard.cache import cache_for_officer
 from governance.admin.views import agenda_item_panel, available_actions, my_papers
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import last_check
@@ -29,6 +32,13 @@ from governance.public import selectors as public_selectors
 from governance.states import EditionState
 
 IN_PROGRESS_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
+
+
+class TaskRow(NamedTuple):
+    sentence: str
+    action: str
+    relative_date: str
+    url: str
 
 
 @read_only_view
@@ -71,17 +81,13 @@ def add_tasks_panel(request: HttpRequest, panels: list[Component]) -> None:
         panels.append(my_papers.MyPapersPanel(request))
 
 
-def get_task_rows(request: HttpRequest) -> list[tuple[todo.Task, str, str]]:
-    """Return the user's tasks, each with its relative date and URL."""
-    person, today = get_current_person(request), timezone.localdate()
-    return (
-        [
-            (task, task.in_days(today), _shortcut(task, person) or get_task_url(task))
-            for task in todo.get_tasks(person, on=today)
-        ]
-        if person
-        else []
-    )
+@cache_for_officer
+def get_task_rows(person: Person) -> list[TaskRow]:
+    today = timezone.localdate()
+    return [
+        TaskRow(task.sentence, task.action, task.in_days(today), _shortcut(task, person) or get_task_url(task))
+        for task in todo.get_tasks(person, on=today)
+    ]
 
 
 def _shortcut(task: todo.Task, person: Person) -> str:

@@ -1,5 +1,6 @@
 """Queries that collect the rows, text and files that are currently withheld or erased."""
 
+import json
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
@@ -7,10 +8,10 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.models.redaction.cache import cache_by_ledger_head
 from governance.models.redaction.columns import MEMBERSHIP_KIND, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
 from governance.models.redaction.related_rows import by_kind, editions_of, related_subjects, repeat_scopes
+from signpost.caching.lookups import cache_until_changed
 
 # Text about a document may be repeated in any of its editions. An edition's text is hidden only in that edition,
 # because another may say the same independently.
@@ -52,6 +53,10 @@ def withheld(read: Callable[[Collection[str]], Collection[str]] = lambda subject
     parts = withheld_parts()
     for subject in read(list(parts)):
         del parts[subject]
+    return _build_hidden(parts)
+
+
+def _build_hidden(parts: dict[str, dict[str, str]]) -> Hidden:
     receipts = _model("Erasure")._base_manager.select_related("request").order_by("pk")
     erased = {receipt.subject: receipt.notice for receipt in receipts}
     copies = tuple(copy for kind, rows in by_kind(parts).items() for copy in _build_matchers(kind, rows, parts))
@@ -75,9 +80,15 @@ def _add_edition_snapshots(parts: dict[str, dict[str, str]]) -> None:
             parts.setdefault(f"pin:{pin}", {}).setdefault("", str(whole[edition]))
 
 
-@cache_by_ledger_head
+@cache_until_changed
 def withheld_from_all() -> Hidden:
-    return withheld()
+    return _build_public_hidden(json.dumps(withheld_parts()))
+
+
+@cache_until_changed
+def _build_public_hidden(parts: str) -> Hidden:
+    """Take the parts as JSON, to key the cache: every new decision could change them, but few do."""
+    return _build_hidden(json.loads(parts))
 
 
 def _model(name: str) -> Any:

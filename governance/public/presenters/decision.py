@@ -22,7 +22,7 @@ from governance.models import Basis, Body, Decision, Edition, LegalKind, Paper, 
 from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
 from governance.public import selectors as public_selectors
 from governance.public.selectors import IN_FORCE, Step
-from governance.rules import attendance, quorum, voting
+from governance.rules import attendance, quorum, terms_of_reference, voting
 from governance.states import GRANTING, Outcome
 from signpost.dates import format_date
 
@@ -70,6 +70,12 @@ class DecisionPage:
     papers: tuple[Paper, ...]
     # Rectification notes, shown alongside the decision.
     notes: tuple[Rectification, ...]
+    # The note on any part of the approval route that is assumed.
+    assumption: str
+    # Whether a non-statutory partnership agreed this, so that each organisation must still decide for itself.
+    binds_nobody: bool
+    # Pairs of a heading and its sentences.
+    quorums: list[tuple[str, str]]
 
     @property
     def heading(self) -> str:
@@ -127,10 +133,6 @@ class DecisionPage:
         return self.decision.basis == Basis.IMPORTED
 
     @property
-    def quorums(self) -> list[tuple[str, str]]:
-        return quorum.describe_decision_quorum(self.decision)
-
-    @property
     def shortfall_notice(self) -> list[str]:
         return shortfalls.describe(self.decision)
 
@@ -141,19 +143,6 @@ class DecisionPage:
     @property
     def can_be_compared(self) -> bool:
         return self.comparison in (Comparison.SAME, Comparison.DIFFERENT)
-
-    @property
-    def assumption(self) -> str:
-        return document_selectors.assumption(self.edition) if self.edition else ""
-
-    @property
-    def binds_nobody(self) -> bool:
-        """Whether a non-statutory partnership agreed this, so that each organisation must still decide for itself."""
-        if self.decision.outcome not in AGREEING or self.decision.kind != Decision.Kind.RESOLUTION:
-            return False
-        day = self.decision.decided_on
-        terms = self.decision.body.terms.on(day).order_by("-valid_from").first() if day else None
-        return terms is not None and terms.legal_kind == LegalKind.PARTNERSHIP
 
 
 def build_page(decision: Decision) -> DecisionPage:
@@ -171,7 +160,17 @@ def build_page(decision: Decision) -> DecisionPage:
         on_a_later_text=_next_on_later_version(decision),
         papers=tuple(papers.for_decision(decision)),
         notes=tuple(decision.rectifications.for_the_public()),
+        assumption=document_selectors.assumption(edition) if edition else "",
+        binds_nobody=_binds_nobody(decision),
+        quorums=quorum.describe_decision_quorum(decision),
     )
+
+
+def _binds_nobody(decision: Decision) -> bool:
+    if decision.outcome not in AGREEING or decision.kind != Decision.Kind.RESOLUTION or decision.decided_on is None:
+        return False
+    terms = terms_of_reference.in_force(decision.body, decision.decided_on)
+    return terms is not None and terms.legal_kind == LegalKind.PARTNERSHIP
 
 
 def describe_status(status: FollowUp) -> list[str]:

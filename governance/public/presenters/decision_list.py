@@ -12,6 +12,7 @@ from django.utils.http import urlencode
 from governance.models import Body, Decision, Override
 from governance.models.decisions import DecisionQuerySet
 from governance.public import selectors as public_selectors
+from governance.public.cache import cache_public_list
 from governance.rules import exempt_information
 from governance.states import Outcome
 
@@ -55,6 +56,15 @@ class RegisterPage:
         return "?" + urlencode(chosen | {"page": str(page)})
 
 
+@dataclass(frozen=True, slots=True)
+class _Matches:
+    """The IDs of the decisions that match the filters, latest first."""
+
+    public: tuple[int, ...] = ()
+    in_part: tuple[int, ...] = ()
+    made: int = 0
+
+
 def public_decisions() -> DecisionQuerySet:
     """Return the public decisions, with the related rows needed to show them."""
     return public_selectors.decisions_register().select_related("agenda_item__meeting")
@@ -62,49 +72,76 @@ def public_decisions() -> DecisionQuerySet:
 
 def build_page(params: Mapping[str, str]) -> RegisterPage:
     """Return the requested page. An unknown filter value matches nothing, and an out-of-range page is clamped."""
-    choices = _choices()
-    matches = filter_public(params, choices)
-    shown = Paginator(matches, PAGE_SIZE).get_page(params.get("page", 1))
+    choices, chosen = _choices(), _selected_filters(params)
+    matches = _find_matches(**chosen) if _are_known(chosen, choices) else _Matches()
+    # The two lists share one page number.
+    shown = Paginator(range(max(len(matches.public), len(matches.in_part))), PAGE_SIZE).get_page(params.get("page", 1))
+    rows = slice((shown.number - 1) * PAGE_SIZE, shown.number * PAGE_SIZE)
+    in_part = Decision.objects.open_in_part().filter(pk__in=matches.in_part[rows]) if matches.in_part else ()
     return RegisterPage(
-        decisions=tuple(shown),
-        total=shown.paginator.count,
-        made=matches.made().count(),
+        decisions=tuple(public_decisions().filter(pk__in=matches.public[rows])),
+        total=len(matches.public),
+        made=matches.made,
         page=shown.number,
         pages=shown.paginator.num_pages,
-        chosen=_selected_filters(params),
+        chosen=chosen,
         bodies=choices["body"],
         outcomes=choices["outcome"],
         years=choices["year"],
-        in_part=tuple((each, exempt_information.safe_title(each)) for each in filter_partly_public(params, choices)),
+        in_part=tuple((each, exempt_information.safe_title(each)) for each in in_part),
     )
 
 
-def filter_public(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
+def filter_public(params: Mapping[str, str]) -> DecisionQuerySet:
     """Return the public decisions that match the filters in `params`."""
-    return _apply_filters(public_decisions(), params, choices or _choices())
+    return _apply_filters(public_decisions(), params)
 
 
-def filter_partly_public(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
+def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
     """Return the private decisions that have a public part and match the filters in `params`."""
-    return _apply_filters(Decision.objects.open_in_part(), params, choices or _choices())
+    return _apply_filters(Decision.objects.open_in_part(), params)
 
 
-def _apply_filters(decisions: DecisionQuerySet, params: Mapping[str, str], choices: Choices) -> DecisionQuerySet:
-    for name, value in _selected_filters(params).items():
+@cache_public_list
+def _find_matches(**chosen: str) -> _Matches:
+    public = _apply_filters(Decision.objects.open().current(), chosen)
+    return _Matches(
+        public=tuple(public.values_list("pk", flat=True)),
+        in_part=tuple(filter_partly_public(chosen).values_list("pk", flat=True)),
+        made=public.made().count(),
+    )
+
+
+def _apply_filters(decisions: DecisionQuerySet, params: Mapping[str, str]) -> DecisionQuerySet:
+    chosen = _selected_filters(params)
+    if not _are_known(chosen, _choices()):
+        return decisions.none()
+    for name, value in chosen.items():
         if value:
-            known = value in {choice.value for choice in choices[name]}
-            decisions = _apply_filter(decisions, name, value) if known else decisions.none()
+            decisions = _apply_filter(decisions, name, value)
     return decisions
 
 
+def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
+    return all(value in {choice.value for choice in choices[name]} for name, value in chosen.items() if value)
+
+
+@cache_public_list
 def _choices() -> Choices:
-    whole, in_part = (each.order_by().values("pk") for each in (public_decisions(), Decision.objects.open_in_part()))
-    everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part))
+    whole, in_part = (
+        each.order_by().values("pk") for each in (Decision.objects.open().current(), Decision.objects.open_in_part())
+    )
+    everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part)).annotate(has_override=_has_override())
+    columns = ("body", "outcome", "decided_on", "date_stated", "has_override")
+    rows = list(everything.order_by().values(*columns).distinct())
+    bodies = Body.objects.filter(pk__in={row["body"] for row in rows}).order_by("name")
+    outcomes = {row["outcome"] for row in rows}
+    has_override = any(row["has_override"] for row in rows)
     return {
-        "body": _bodies(everything),
-        "outcome": _outcomes(everything),
-        "year": _years(everything),
-        "duties": _duties(everything),
+        "body": tuple(Choice(body.slug, body.name) for body in bodies),
+        "outcome": tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in outcomes),
+        "year": _years({str(row["decided_on"] or row["date_stated"]) for row in rows}),
+        "duties": (Choice(TWO_DUTIES, "Separation of duties exception"),) if has_override else (),
     }
 
 
@@ -119,34 +156,18 @@ def _apply_filter(decisions: DecisionQuerySet, name: str, value: str) -> Decisio
         case "outcome", outcome:
             return decisions.filter(outcome=outcome)
         case "duties", _:
-            return _with_overrides(decisions)
+            return decisions.filter(_has_override())
         case _, "not-stated":
             return decisions.filter(decided_on=None).exclude(date_stated__regex=_YEAR_PATTERN)
     return decisions.filter(Q(decided_on__year=int(value)) | Q(decided_on=None, date_stated__contains=value))
 
 
-def _bodies(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    deciding = Body.objects.filter(pk__in=decisions.order_by().values("body"))
-    return tuple(Choice(body.slug, body.name) for body in deciding.order_by("name"))
-
-
-def _outcomes(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    used = set(decisions.order_by().values_list("outcome", flat=True))
-    return tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in used)
-
-
-def _years(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
+def _years(dates: set[str]) -> tuple[Choice, ...]:
     """Return the years of the decision dates, including dates given only as text, such as “June 2024”."""
-    years = {str(day.year) for day in decisions.order_by().dates("decided_on", "year") if day}
-    stated = set(decisions.filter(decided_on=None).order_by().values_list("date_stated", flat=True))
-    years |= {year for text in stated for year in re.findall(_YEAR_PATTERN, text)}
-    unstated = [Choice(NOT_STATED, "Not stated")] if any(not re.search(_YEAR_PATTERN, text) for text in stated) else []
+    years = {year for text in dates for year in re.findall(_YEAR_PATTERN, text)}
+    unstated = [Choice(NOT_STATED, "Not stated")] if any(not re.search(_YEAR_PATTERN, text) for text in dates) else []
     return (*(Choice(year, year) for year in sorted(years, reverse=True)), *unstated)
 
 
-def _duties(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    return (Choice(TWO_DUTIES, "Separation of duties exception"),) if _with_overrides(decisions).exists() else ()
-
-
-def _with_overrides(decisions: DecisionQuerySet) -> DecisionQuerySet:
-    return decisions.filter(Exists(Override.objects.filter(agenda_item=OuterRef("agenda_item"))))
+def _has_override() -> Exists:
+    return Exists(Override.objects.filter(agenda_item=OuterRef("agenda_item")))

@@ -1,10 +1,13 @@
 """The public register of decisions, each decision's page, and the exact text that was decided."""
 
 from collections.abc import Callable
+from datetime import date
 from functools import wraps
+from typing import Any
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.decisions import follow_up, shortfalls
@@ -12,6 +15,7 @@ from governance.exports import letterhead
 from governance.lib import csv_export
 from governance.models import Decision
 from governance.public import selectors as public_selectors
+from governance.public.cache import cache_public_record
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
 from signpost.resources import package_path
@@ -73,18 +77,35 @@ def redirect_if_replaced(
 @require_safe
 @redirect_if_replaced
 def decision(request: HttpRequest, pk: int) -> HttpResponse:
-    if in_part := _get_partly_public(pk):
-        context = {
-            "decision": in_part,
-            "part": public_selectors.public_part(in_part),
-            "status": decision_presenters.describe_status(follow_up.for_decision(in_part)),
-            "shortfalls": shortfalls.describe(in_part, is_private=True),
-        }
-        return render(request, "governance/decisions/public_summary.html", context)
+    is_confirmed = Decision.objects.filter(pk=pk, confirmation__isnull=False).exists()
+    try:
+        context = _load_page_context(pk, is_confirmed, timezone.localdate())
+    except Http404:
+        return _render_public_summary(request, pk)
+    return render(request, "governance/decisions/decision.html", dict(context))
+
+
+@cache_public_record
+def _load_page_context(pk: int, is_confirmed: bool, today: date) -> dict[str, Any]:
+    """Raise Http404 unless the decision is wholly public. `is_confirmed` and `today` are part of the cache key."""
     page = decision_presenters.build_page(_get_public_or_404(pk))
+    # The notices depend on the time, so each request writes them. Load the related rows that they use now.
+    follow_up.describe(page.aftermath)
     route = public_selectors.get_route_steps(page.edition) if page.edition else ()
-    context = {"page": page, "route": route, "record_hash": public_selectors.get_entry_hash(page.decision)}
-    return render(request, "governance/decisions/decision.html", context)
+    return {"page": page, "route": route, "record_hash": public_selectors.get_entry_hash(page.decision)}
+
+
+def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
+    in_part = _get_partly_public(pk)
+    if in_part is None:
+        raise Http404
+    context = {
+        "decision": in_part,
+        "part": public_selectors.public_part(in_part),
+        "status": decision_presenters.describe_status(follow_up.for_decision(in_part)),
+        "shortfalls": shortfalls.describe(in_part, is_private=True),
+    }
+    return render(request, "governance/decisions/public_summary.html", context)
 
 
 @require_safe
@@ -146,7 +167,7 @@ def _get_replacement(pk: int) -> Decision | None:
 
 def _get_public_or_404(pk: int) -> Decision:
     """Return the public decision. One that has been re-recorded is no longer public."""
-    public_decision = decision_list.public_decisions().filter(pk=pk).first()
+    public_decision = decision_list.public_decisions().select_related("concerns", "authorised_by").filter(pk=pk).first()
     if public_decision is None:
         raise Http404
     return public_decision

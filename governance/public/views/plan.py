@@ -1,41 +1,61 @@
 """The public action plan. Only years whose edition has been approved are shown."""
 
+from datetime import date
+from typing import Any
+
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import PlanYear
+from governance.models import Ambition, PlanYear
 from governance.plan import listings, measures, selectors
+from governance.public.cache import cache_public_record
 
 
 @require_safe
 def current(request: HttpRequest) -> HttpResponse:
-    years = selectors.approved_years()
+    years = _load_years(timezone.localdate())
     plan_year = selectors.current_year(years=years)
     return _render_year(request, plan_year, years) if plan_year else render(request, "governance/plan/no_plan.html")
 
 
 @require_safe
 def year(request: HttpRequest, year: str) -> HttpResponse:
-    years = selectors.approved_years()
+    years = _load_years(timezone.localdate())
     return _render_year(request, _find_year(year, years), years)
 
 
 @require_safe
 def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
-    plan_year = _find_year(year, selectors.approved_years())
+    context = _load_priority_context(year, number, timezone.localdate())
+    progress = selectors.priority_progress(context["priority"])
+    linked = listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids})
+    return render(request, "governance/plan/priority.html", context | {"progress": progress, "listings": linked})
+
+
+@cache_public_record
+def _load_years(today: date) -> list[PlanYear]:
+    return selectors.approved_years(today)
+
+
+@cache_public_record
+def _load_ambitions(year: PlanYear) -> list[Ambition]:
+    return list(selectors.ambitions(year))
+
+
+@cache_public_record
+def _load_priority_context(year: str, number: int, today: date) -> dict[str, Any]:
+    """Return the parts of a priority's page that a progress update does not change."""
+    plan_year = _find_year(year, _load_years(today))
     plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
-    progress = selectors.priority_progress(plan_priority)
-    context = {
+    return {
         "year": plan_year,
         "priority": plan_priority,
-        "progress": progress,
-        "evidence": get_priority_evidence(plan_priority),
-        "measures": measures.for_priority(plan_priority),
-        "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
+        "evidence": get_priority_evidence(plan_priority, today),
+        "measures": measures.for_priority(plan_priority, today),
     }
-    return render(request, "governance/plan/priority.html", context)
 
 
 def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
@@ -50,7 +70,7 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
         "year": year,
         "is_current": year == selectors.current_year(years=years),
         "other_years": [each for each in years if each != year],
-        "ambitions": list(selectors.ambitions(year)),
+        "ambitions": _load_ambitions(year),
         "plan": selectors.priorities_with_progress(year),
         "status_labels": selectors.STATUS_LABELS,
     }

@@ -1,0 +1,58 @@
+"""Measure how the processor time of `/decisions/` grows from 100 to 1,000 decisions, without the page cache.
+
+    python -m benchmarks.decision_register [--demo-dir DIR]
+
+The target is at most 1.5 times as long, or under 200 ms. The decisions are added to a demo site on SQLite.
+"""
+
+import argparse
+import os
+from pathlib import Path
+from statistics import median
+
+from benchmarks.support.demo_site import demo_site
+from benchmarks.support.wsgi_requests import time_request
+
+FEW, MANY = 100, 1000
+RUNS = 5
+MAX_RATIO, FAST_ENOUGH_MS = 1.5, 200
+# A query string bypasses the page cache.
+URL = "/decisions/?page=1"
+
+
+def measure() -> dict[str, float]:
+    """Return the median milliseconds of the first request after a decision is recorded, and of the next."""
+    from benchmarks.support.page_scenarios import record_decision
+    from cms.wsgi import application
+
+    time_request(application, URL)
+    changed, unchanged = [], []
+    for _ in range(RUNS):
+        record_decision()
+        changed.append(time_request(application, URL))
+        unchanged.append(time_request(application, URL))
+    return {"after a new decision": median(changed), "with no change": median(unchanged)}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--demo-dir", type=Path, help="the DATA_DIR of a demo site to copy")
+    with demo_site(demo_dir=parser.parse_args().demo_dir) as environment:
+        os.environ |= environment | {"DJANGO_SETTINGS_MODULE": "cms.settings", "SEARCH_RENEWS_ITSELF": "false"}
+        import cms.wsgi  # noqa: F401 (sets up Django)
+        from benchmarks.support.decisions import generate_decisions
+        from governance.models import Confirmation, Decision
+
+        example = Confirmation.objects.filter(decision__agenda_item__isnull=False).earliest("pk")
+        results = []
+        for size in (FEW, MANY):
+            generate_decisions(example.decision.body, example.confirmed_by, range(Decision.objects.count(), size))
+            results.append(measure())
+        for state, few in results[0].items():
+            many = results[1][state]
+            verdict = "met" if many <= few * MAX_RATIO or many < FAST_ENOUGH_MS else "MISSED"
+            print(f"/decisions/ {state}: {few:.0f} ms with {FEW:,} decisions, {many:.0f} ms with {MANY:,} ({verdict})")
+
+
+if __name__ == "__main__":
+    main()

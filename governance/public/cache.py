@@ -1,0 +1,55 @@
+"""Cache data for public pages. It is always read as the public, whoever asks for it first."""
+
+from collections.abc import Callable, Mapping
+from functools import wraps
+from typing import ParamSpec, TypeVar
+
+from django.db.models import Count, Max
+
+from governance.models import Confirmation, Decision, LedgerEntry, LedgerPayload
+from governance.models.redaction.reader import as_the_public, unredacted
+from signpost.caching import table_versions
+from signpost.caching.lookups import cache_until_changed
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+# Rows here change only in an erasure. That also writes the table of erasures, which every cached result depends on.
+_APPEND_ONLY_TABLES = tuple(model._meta.db_table for model in (Decision, Confirmation, LedgerEntry, LedgerPayload))
+
+
+def cache_public_list(function: Callable[P, R]) -> Callable[P, R]:
+    """Cache a function until a table that it read changes. The rules of `cache_until_changed` apply."""
+    return cache_until_changed(_read_as_the_public(function))
+
+
+def cache_public_record(function: Callable[P, R]) -> Callable[P, R]:
+    """Cache a function about one decision, document or plan, like `cache_public_list` but for longer.
+
+    The result outlasts new ledger entries, since an entry that matters comes with a change to its row's table. It also
+    outlasts the recording and confirmation of a standalone decision: one on no document and no earlier decision.
+    """
+    return cache_until_changed(_read_as_the_public(function), get_versions=_get_record_versions)
+
+
+def _read_as_the_public(function: Callable[P, R]) -> Callable[P, R]:
+    @wraps(function)
+    def read(*args: P.args, **kwargs: P.kwargs) -> R:
+        # The request's redactor may have loaded the redactions already, and the cache would not notice the dependency.
+        with unredacted(), as_the_public():
+            return function(*args, **kwargs)
+
+    return read
+
+
+def _get_record_versions() -> Mapping[str, str]:
+    return {**table_versions.get_versions(), **dict.fromkeys(_APPEND_ONLY_TABLES, _get_linked_decisions_version())}
+
+
+@cache_until_changed
+def _get_linked_decisions_version() -> str:
+    """Return text that changes when a decision on a document or on an earlier decision is recorded or confirmed."""
+    linked = Decision.objects.exclude(submission=None, pin=None, concerns=None, replaces=None)
+    # The counts alone would repeat after a rollback.
+    totals = Count("pk"), Max("recorded_at"), Count("confirmation"), Max("confirmation__confirmed_at")
+    return str(linked.aggregate(*totals))

@@ -1,0 +1,100 @@
+"""Public pages and dashboards reuse what they read, until it changes."""
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from governance.admin.dashboard import cache as dashboard_cache
+from governance.decisions.actions import confirm
+from governance.models import Decision, Post, Withholding
+from governance.models.redaction.reader import as_officer
+from governance.public.cache import cache_public_record
+from governance.public.presenters import decision_list
+from governance.redaction import actions as redaction_actions
+from governance.redaction.permissions import OfficerRedactor
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(submitted_edition_data):
+    return submitted_edition_data
+
+
+def count_governance_queries(client, url: str) -> int:
+    with CaptureQueriesContext(connection) as queries:
+        assert client.get(url).status_code == 200
+    return sum('FROM "governance_' in query["sql"] for query in queries)
+
+
+def record_standalone(send_board) -> Decision:
+    return making.record(send_board, making.item(send_board))
+
+
+def test_decision_page_outlasts_an_unrelated_decision(client, send_board, item):
+    unrelated = record_standalone(send_board)
+    url = making.record(send_board, item).get_absolute_url()
+    client.get(url)
+
+    confirm.confirm_decision(decision=unrelated, by=send_board.chair)
+
+    assert count_governance_queries(client, url) <= 2
+
+
+@pytest.mark.parametrize("is_standalone", [True, False])
+def test_decision_page_shows_its_confirmation(client, send_board, item, is_standalone):
+    decision = record_standalone(send_board) if is_standalone else making.record(send_board, item)
+    assert "Draft, not yet confirmed" in client.get(decision.get_absolute_url()).text
+
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
+
+    assert "Draft, not yet confirmed" not in client.get(decision.get_absolute_url()).text
+
+
+def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
+    count_settled = cache_public_record(lambda: Decision.objects.settled().count())
+    decision = making.record(send_board, item)
+    before = count_settled()
+
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
+
+    assert count_settled() == before + 1
+
+
+def test_cached_record_is_redacted_as_the_public_whoever_asks(send_board, item):
+    decision = making.record(send_board, item, wording="That Robin’s placement be funded.")
+    read_wording = cache_public_record(lambda: Decision.objects.get(pk=decision.pk).wording)
+    assert "Robin" in read_wording()
+
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    redaction_actions.withhold(subject=decision, part="wording", ground=Withholding.Ground.PERSONAL, by=officer)
+
+    with as_officer(OfficerRedactor(send_board.clerk.user)):
+        assert "Robin" in Decision.objects.get(pk=decision.pk).wording
+        assert "Robin" not in read_wording()
+
+
+def test_register_reads_only_the_page_that_it_shows(client, send_board, item, monkeypatch):
+    monkeypatch.setattr(decision_list, "PAGE_SIZE", 1)
+    decisions = {making.record(send_board, item), record_standalone(send_board)}
+
+    pages = [decision_list.build_page({"page": number}) for number in "12"]
+
+    assert {decision for page in pages for decision in page.decisions} == decisions
+    assert count_governance_queries(client, "/decisions/?page=2") == 1
+
+
+def test_tasks_are_cached_for_one_officer_until_they_change(send_board, item, monkeypatch):
+    monkeypatch.setattr(dashboard_cache, "PERIOD_SECONDS", 10**10)
+    decision = making.record(send_board, item)
+    chair = officers.signed_in(send_board.chair, role="Chair")
+    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
+    task = "Confirm the decision on"
+    assert task in chair.get("/admin/").text
+
+    assert count_governance_queries(chair, "/admin/") <= 1  # Wagtail reads the workflow's tasks
+    assert task not in clerk.get("/admin/").text
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
+    assert task not in chair.get("/admin/").text
