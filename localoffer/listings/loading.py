@@ -142,7 +142,8 @@ def _link_summaries(rows: Rows) -> list[Service]:
     for place in places:
         place.location = locations[place.location_id]
     # Masking removes private contacts from a wanted listing's venues, but the other listings must still mask them.
-    unmasked_places = [copy(place) for place in places]
+    confidential_ids = {service.pk for service in rows["confidential"]}
+    unmasked_places = [copy(place) for place in places if place.service_id in confidential_ids]
     _set_children(rows["confidential"], "places", unmasked_places, "service_id")
     _set_children(rows["services"], "places", places, "service_id")
     for name in ("contacts", "phones", "cost_options"):

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
+from functools import cache
 from itertools import islice
 from types import MappingProxyType
 from uuid import UUID
@@ -167,7 +168,9 @@ def _get_open_listings() -> ServiceQuerySet:
     return Service.objects.published().filter(status=Status.ACTIVE).exclude(pk__in=ended)
 
 
+@cache
 def _get_open_activities() -> ServiceQuerySet:
+    """Return a shared queryset, which is slow to build. Refine it before evaluating it."""
     return _get_open_listings().filter(kind__in=ACTIVITY_KINDS)
 
 

@@ -4,6 +4,7 @@ from bisect import bisect_right
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from functools import lru_cache
 from itertools import islice
 from typing import Any, Protocol
 from zoneinfo import ZoneInfo
@@ -235,7 +236,8 @@ def weekdays(byday: str) -> set[int]:
     return {weekday for _, weekday in _nth_weekdays(byday)}
 
 
-def _nth_weekdays(byday: str) -> set[tuple[int, int]]:
+@lru_cache(maxsize=1024)
+def _nth_weekdays(byday: str) -> frozenset[tuple[int, int]]:
     """Parse entries such as "2SA" and "-1MO" as (ordinal, weekday), with 0 for every week. Invalid entries are
     skipped.
     """
@@ -244,7 +246,7 @@ def _nth_weekdays(byday: str) -> set[tuple[int, int]]:
         number, name = part.strip()[:-2].strip(), part.strip()[-2:]
         if name in DAYS and (not number or number.lstrip("+-").isdecimal()) and len(number) < 4:
             pairs.add((int(number or 0), DAYS.index(name)))
-    return pairs
+    return frozenset(pairs)
 
 
 def _month_days(bymonthday: str) -> set[int]:
