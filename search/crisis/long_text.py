@@ -1,15 +1,17 @@
 """A sentence classifier for long crisis messages, whose meaning the linear classifier misses.
 
 It is a transformer with its last layers fine-tuned on model-labelled messages. `search.training.crisis_encoder`
-builds `data/danger_reader.npz`. The model loads on first use and runs in this process, so users' text is never sent
+builds `data/encoder_crisis.onnx`. The model loads on first use and runs in this process, so users' text is never sent
 elsewhere.
 """
 
 import math
 
+from search.lib.analysis import DATA
 from search.semantic import shared_layers
-from search.semantic.encoder import classification_head, run_final_layers
+from search.semantic.onnx_model import OnnxModel
 
+MODEL = OnnxModel(DATA / "encoder_crisis.onnx")
 # The decision threshold, tuned on held-out messages.
 THRESHOLD = -2.5
 
@@ -19,8 +21,7 @@ def score(text: str) -> float:
 
     Raises FloatingPointError for a score that is not finite, because NaN would compare as "no danger".
     """
-    _, weights = shared_layers.load_model()
-    highest = float(classification_head(run_final_layers(shared_layers.encode_shared(text), weights), weights).max())
+    highest = float(MODEL.run(shared_layers.encode_shared(text)).max())
     if not math.isfinite(highest):
         raise FloatingPointError("The sentence classifier's score is not finite.")
     return highest

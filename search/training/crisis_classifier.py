@@ -9,9 +9,6 @@ import csv
 from collections.abc import Iterator, Sequence
 from itertools import cycle
 
-import numpy as np
-from numpy.typing import NDArray
-
 from search.crisis import classifier
 from search.crisis import detection as crisis_detection
 from search.lib import analysis
@@ -19,8 +16,8 @@ from search.lib.data_files import lines
 from search.semantic import example_phrases
 
 MIN_FEATURE_COUNT = 2
-STEPS = 300
-LEARNING_RATE = 0.1
+MAX_ITERATIONS = 1000
+TOLERANCE = 1e-7
 L2_PENALTY = 0.2
 # A false alarm costs a glance, but a miss may cost a life.
 POSITIVE_WEIGHT = 7.0
@@ -74,40 +71,19 @@ def _feature_sets(text: str, is_danger: bool) -> Iterator[set[str]]:
 
 def train() -> dict[str, float]:
     """Return the weight of each feature, and the bias."""
+    from sklearn.feature_extraction.text import TfidfVectorizer  # noqa: PLC0415 an optional dependency
+    from sklearn.linear_model import LogisticRegression  # noqa: PLC0415 an optional dependency
+
     labelled = [(features, is_danger) for text, is_danger in examples() for features in _feature_sets(text, is_danger)]
-    counts: dict[str, int] = {}
-    for features, _ in labelled:
-        for feature in features:
-            counts[feature] = counts.get(feature, 0) + 1
-    column = {
-        feature: at
-        for at, feature in enumerate(sorted(feature for feature, seen in counts.items() if seen >= MIN_FEATURE_COUNT))
-    }
-    present = [
-        np.array(sorted(column[feature] for feature in features if feature in column), np.int64)
-        for features, _ in labelled
-    ]
-    labels = np.array([is_danger for _, is_danger in labelled], np.float64)
-    weight = _fit(present, labels, len(column))
-    kept = {feature: round(float(weight[at]), 3) for feature, at in column.items() if abs(weight[at]) >= MIN_WEIGHT}
-    return {classifier.BIAS: round(float(weight[-1]), 3)} | kept
-
-
-def _fit(present: list[NDArray[np.int64]], labels: NDArray[np.float64], width: int) -> NDArray[np.float64]:
-    """Fit `width` weights and a bias with full-batch Adam. `present` holds each example's feature indices."""
-    rows = np.repeat(np.arange(len(present)), [len(features) for features in present])
-    columns = np.concatenate(present)
-    share = np.array([1 / max(1, len(features)) ** 0.5 for features in present])
-    costs = np.where(labels == 1, POSITIVE_WEIGHT, 1)
-    weight, mean, square = (np.zeros(width + 1) for _ in range(3))
-    for step in range(1, STEPS + 1):
-        logits = share * np.bincount(rows, weight[columns], len(present)) + weight[-1]
-        error = (1 / (1 + np.exp(-logits)) - labels) * costs
-        gradient = np.append(np.bincount(columns, (error * share)[rows], width) + L2_PENALTY * weight[:-1], error.sum())
-        mean = 0.9 * mean + 0.1 * gradient
-        square = 0.999 * square + 0.001 * gradient**2
-        weight = weight - LEARNING_RATE * (mean / (1 - 0.9**step)) / (np.sqrt(square / (1 - 0.999**step)) + 1e-8)
-    return weight
+    # Each of an example's n features has the value 1/√n, as in `classifier.score`.
+    vectorizer = TfidfVectorizer(analyzer=sorted, min_df=MIN_FEATURE_COUNT, use_idf=False)
+    inputs = vectorizer.fit_transform([features for features, _ in labelled])
+    model = LogisticRegression(
+        C=1 / L2_PENALTY, class_weight={True: POSITIVE_WEIGHT, False: 1}, max_iter=MAX_ITERATIONS, tol=TOLERANCE
+    ).fit(inputs, [is_danger for _, is_danger in labelled])
+    weights = zip(vectorizer.get_feature_names_out(), model.coef_[0], strict=True)
+    kept = {feature: round(float(weight), 3) for feature, weight in weights if abs(weight) >= MIN_WEIGHT}
+    return {classifier.BIAS: round(float(model.intercept_[0]), 3)} | kept
 
 
 def main() -> None:

@@ -1,13 +1,12 @@
 """Fine-tune the last layers of all-MiniLM-L6-v2 (Apache-2.0) on model-labelled messages, to build
-`danger_reader.npz`.
+`encoder_crisis.onnx`. This also writes `encoder_shared.onnx` and `encoder_vocabulary.txt`.
 
 Run this in `signpost shell`:
 
     from search.training import crisis_encoder; crisis_encoder.main("FOLDER")
 
-FOLDER holds `config.json`, `model.safetensors` and `vocab.txt`. Training needs torch and transformers, which are not
-project requirements, and takes an hour on two cores. Afterwards, retune `crisis.long_text.THRESHOLD` against
-`tests/search/crisis/test_detection.py`.
+FOLDER holds `config.json`, `model.safetensors` and `vocab.txt`. Training takes an hour on two cores. Afterwards,
+retune `crisis.long_text.THRESHOLD` against `tests/search/crisis/test_detection.py`.
 """
 
 from collections import defaultdict
@@ -16,14 +15,16 @@ from itertools import islice
 from pathlib import Path
 
 import numpy as np
+import torch
 from numpy.typing import NDArray
 
-from search.crisis import classifier
+from search.crisis import classifier, long_text
 from search.crisis import detection as crisis_detection
 from search.semantic import shared_layers
-from search.semantic.encoder import TUNED_LAYERS, WORD_EMBEDDINGS, Floats, from_folder, quantize
+from search.semantic.onnx_model import Floats
 from search.semantic.shared_layers import WINDOW_SIZE
-from search.training import crisis_classifier, word_vectors
+from search.training import crisis_classifier, onnx_export, word_vectors
+from search.training.pretrained import PretrainedEncoder
 
 EPOCHS = 3
 BATCH_SIZE = 64
@@ -31,8 +32,6 @@ LEARNING_RATE, HEAD_LEARNING_RATE = 2e-4, 1e-3
 # The learning rate rises for this many steps, then decays to zero.
 WARMUP_STEPS = 30
 POSITIVE_WEIGHT = 2.0
-# The quantisation range. Word embeddings can be coarser, which compresses better and changes no prediction.
-QUANTIZATION_RANGE, EMBEDDING_QUANTIZATION_RANGE = 100, 26
 
 Batch = tuple[NDArray[np.int64], NDArray[np.float32]]
 
@@ -54,17 +53,12 @@ def messages() -> list[tuple[str, bool]]:
 
 def train(folder: Path, labelled: Sequence[tuple[str, bool]], steps: int | None = None) -> dict[str, Floats]:
     """Fine-tune the model in `folder` for `steps` batches (by default all), and return its weights with the head's."""
-    import torch  # noqa: PLC0415 not among the requirements
-    from transformers import BertModel  # noqa: PLC0415 not among the requirements
-
     torch.manual_seed(1)
-    model, head = BertModel.from_pretrained(folder, add_pooling_layer=False).eval(), torch.nn.Linear(768, 1)
-    layers = model.encoder.layer[-TUNED_LAYERS:].train()
-    model.requires_grad_(False)
-    layers.requires_grad_(True)
-    tokenizer = from_folder(folder)
+    encoder, head = PretrainedEncoder(folder), torch.nn.Linear(2 * onnx_export.WIDTH, 1)
+    model, tokenizer = encoder.model, encoder.tokenizer
+    layers = model.encoder.layer[-onnx_export.TUNED_LAYERS :].train().requires_grad_(True)
     numbered = [
-        (tokenizer.add_special_tokens(tokenizer.parted(text)[:WINDOW_SIZE]), is_danger) for text, is_danger in labelled
+        (tokenizer.add_special_tokens(tokenizer.encode(text)[:WINDOW_SIZE]), is_danger) for text, is_danger in labelled
     ]
     batches = list(islice(_batches(numbered), steps))
     optimizer = torch.optim.AdamW(
@@ -81,8 +75,7 @@ def train(folder: Path, labelled: Sequence[tuple[str, bool]], steps: int | None 
         loss(scores, torch.from_numpy(labels)).backward()
         optimizer.step()
         scheduler.step()
-    weights = model.state_dict() | {f"head.{name}": weight for name, weight in head.state_dict().items()}
-    return {name: weight.numpy() for name, weight in weights.items() if weight.is_floating_point()}
+    return encoder.weights() | {f"head.{name}": weight.numpy() for name, weight in head.state_dict().items()}
 
 
 def _batches(labelled: Sequence[tuple[list[int], bool]]) -> Iterator[Batch]:
@@ -101,16 +94,10 @@ def _batches(labelled: Sequence[tuple[list[int], bool]]) -> Iterator[Batch]:
 def write(weights: Mapping[str, Floats], pieces: Sequence[str]) -> None:
     """Save the quantised model, keeping only the tokens that English text can contain."""
     kept = [at for at, piece in enumerate(pieces) if _is_english_token(piece)]
-    shorter = {
-        WORD_EMBEDDINGS: weights[WORD_EMBEDDINGS][kept],
-        "embeddings.position_embeddings.weight": weights["embeddings.position_embeddings.weight"][: WINDOW_SIZE + 2],
-    }
-    arrays = quantize(
-        {**weights, **shorter},
-        lambda name: EMBEDDING_QUANTIZATION_RANGE if name == WORD_EMBEDDINGS else QUANTIZATION_RANGE,
-    )
-    letters = np.frombuffer("\n".join(pieces[at] for at in kept).encode(), np.uint8)
-    np.savez_compressed(shared_layers.FILE, pieces=letters, **arrays)
+    shorter = {**weights, onnx_export.WORD_EMBEDDINGS: weights[onnx_export.WORD_EMBEDDINGS][kept]}
+    onnx_export.export_shared_layers(shorter, shared_layers.MODEL.path)
+    onnx_export.export_crisis_classifier(weights, long_text.MODEL.path)
+    shared_layers.VOCABULARY.write_text("".join(f"{pieces[at]}\n" for at in kept), encoding="utf-8")
 
 
 def _is_english_token(piece: str) -> bool:

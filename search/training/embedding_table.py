@@ -1,14 +1,12 @@
 """Build `data/word_meanings.npz` by embedding each word with all-MiniLM-L6-v2 (Apache-2.0), so searches need not.
 
-Run `python -m search.training.embedding_table FOLDER`, where FOLDER holds `model.safetensors` and `vocab.txt`. It
-takes a few minutes on one core.
+Run `python -m search.training.embedding_table FOLDER`, where FOLDER holds that model. It takes a few minutes.
 
 The vectors are reduced by PCA and weighted by smooth inverse frequency (Arora et al., ICLR 2017).
 """
 
 import sys
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from pathlib import Path
 
 import numpy as np
@@ -18,8 +16,10 @@ from search.lib import analysis
 from search.lib.analysis import DATA
 from search.lib.data_files import lines
 from search.semantic.embeddings import DIMENSIONS
-from search.semantic.encoder import Floats, QuantizedRows, from_folder
+from search.semantic.onnx_model import Floats
 from search.training import word_vectors
+from search.training.pretrained import PretrainedEncoder
+from search.training.quantization import quantize_rows
 
 # The vocabulary is this many of the most common English words, plus every word in these files.
 ENGLISH_WORDS = 24_000
@@ -29,27 +29,6 @@ VOCABULARY_FILES = (
 )  # fmt: skip
 # The smooth inverse frequency parameter: a word with this probability has half weight.
 SIF_PARAMETER = 1e-3
-BATCH_SIZE = 64
-
-
-class Model:
-    """A batching wrapper for the sentence encoder."""
-
-    def __init__(self, folder: Path) -> None:
-        self._model = from_folder(folder)
-
-    def directions(self, asked: Sequence[str]) -> Floats:
-        """Return a unit embedding for each text."""
-        sequences = [self._model.add_special_tokens(self._model.parted(word)) for word in asked]
-        by_length = defaultdict(list)
-        for at, pieces in enumerate(sequences):
-            by_length[len(pieces)].append(at)
-        vectors = np.zeros((len(asked), 384), np.float32)
-        for places in by_length.values():
-            for start in range(0, len(places), BATCH_SIZE):
-                batch = places[start : start + BATCH_SIZE]
-                vectors[batch] = self._model.hidden_states(np.array([sequences[at] for at in batch])).mean(axis=1)
-        return vectors / np.linalg.norm(vectors, axis=1, keepdims=True)
 
 
 def known_words() -> tuple[list[str], NDArray[np.float64]]:
@@ -75,16 +54,16 @@ def reduce_dimensions(directions: Floats, probabilities: NDArray[np.float64]) ->
 
 def write(known: Iterable[str], directions: Floats) -> None:
     """Save the quantised vectors and their scales."""
-    small = QuantizedRows.of(directions, finest=127)
+    numbers, scales = quantize_rows(directions, 127)
     letters = np.frombuffer("\n".join(known).encode(), np.uint8)
     np.savez_compressed(
-        DATA / "word_meanings.npz", words=letters, directions=small.numbers, lengths=small.scales.astype(np.float16)
+        DATA / "word_meanings.npz", words=letters, directions=numbers, lengths=scales.astype(np.float16)
     )
 
 
 if __name__ == "__main__":
     vocabulary, word_probabilities = known_words()
-    pretrained = reduce_dimensions(Model(Path(sys.argv[1])).directions(vocabulary), word_probabilities)
+    pretrained = reduce_dimensions(PretrainedEncoder(Path(sys.argv[1])).embed(vocabulary), word_probabilities)
     numbers = {word: number for number, word in enumerate(vocabulary)}
     write(vocabulary, word_vectors.train(pretrained, word_vectors.pairs(numbers)))
     print(f"{len(vocabulary)} words")  # noqa: T201 a command

@@ -12,11 +12,9 @@ from numpy.typing import NDArray
 from search.lib.analysis import DATA
 from search.semantic import embeddings
 from search.training import word_vectors
-from search.training.optimiser import adam
 
-STEPS = 1500
-BATCH_SIZE = 256
-LEARNING_RATE = 0.08
+INVERSE_REGULARIZATION = 30
+MAX_ITERATIONS = 300
 # Halve the logits, because the model is overconfident on unseen wording.
 LOGIT_SCALE = 0.5
 
@@ -25,20 +23,10 @@ Floats = NDArray[np.float32]
 
 def train(directions: Floats, labels: NDArray[np.int64]) -> tuple[Floats, Floats]:
     """Return the weights and bias that predict a topic from a word vector."""
-    rng = np.random.default_rng(0)
-    inputs = np.append(directions, np.ones((len(directions), 1), np.float32), axis=1)
+    from sklearn.linear_model import LogisticRegression  # noqa: PLC0415 an optional dependency
 
-    def gradient_at(weights: Floats) -> Floats:
-        batch = rng.integers(len(labels), size=BATCH_SIZE)
-        probabilities = np.exp(inputs[batch] @ weights.T)
-        probabilities /= probabilities.sum(axis=1, keepdims=True)
-        probabilities[np.arange(BATCH_SIZE), labels[batch]] -= 1
-        gradient: Floats = probabilities.T @ inputs[batch] / BATCH_SIZE
-        return gradient
-
-    initial = np.zeros((labels.max() + 1, inputs.shape[1]), np.float32)
-    weights = (LOGIT_SCALE * adam(initial, gradient_at, steps=STEPS, pace=LEARNING_RATE)).astype(np.float32)
-    return weights[:, :-1], weights[:, -1]
+    model = LogisticRegression(C=INVERSE_REGULARIZATION, max_iter=MAX_ITERATIONS).fit(directions, labels)
+    return (LOGIT_SCALE * model.coef_).astype(np.float32), (LOGIT_SCALE * model.intercept_).astype(np.float32)
 
 
 def main() -> None:

@@ -13,7 +13,6 @@ from numpy.typing import NDArray
 
 from search.lib import analysis, data_files
 from search.semantic import example_phrases
-from search.training.optimiser import adam
 
 STEPS = 1200
 LEARNING_RATE = 0.003
@@ -49,42 +48,29 @@ def texts() -> Iterator[tuple[str, bool, str]]:
 
 def train(directions: Floats, topics: Sequence[tuple[Sequence[Numbers], Sequence[Numbers]]]) -> Floats:
     """Return the word vectors, fine-tuned on each topic's queries and descriptions."""
+    import torch  # noqa: PLC0415 an optional dependency, which the linear models do not need
+    from torch.nn import functional  # noqa: PLC0415
+
     rng = np.random.default_rng(0)
+    pretrained = torch.from_numpy(directions)
+    tuned = torch.nn.Parameter(pretrained.clone())
 
-    def gradient_at(tuned: Floats) -> Floats:
+    def embed_one_of_each(groups: Sequence[Sequence[Numbers]]) -> torch.Tensor:
+        chosen = [group[rng.integers(len(group))] for group in groups]
+        starts = torch.from_numpy(np.cumsum([0, *(len(text) for text in chosen[:-1])]))
+        words = torch.from_numpy(np.concatenate(chosen))
+        return functional.normalize(functional.embedding_bag(words, tuned, starts, mode="sum"))
+
+    optimizer = torch.optim.Adam([tuned], lr=LEARNING_RATE)
+    scheduler = torch.optim.lr_scheduler.LinearLR(optimizer, start_factor=1, end_factor=0, total_iters=STEPS)
+    for _ in range(STEPS):
         batch = [topics[at] for at in rng.permutation(len(topics))[:BATCH_SIZE]]
-        queries, descriptions = (
-            [texts[rng.integers(len(texts))] for texts in side] for side in zip(*batch, strict=True)
-        )
-        return _gradient(tuned, queries, descriptions) + REGULARIZATION * (tuned - directions)
-
-    return adam(directions, gradient_at, steps=STEPS, pace=LEARNING_RATE)
-
-
-def _gradient(vectors: Floats, queries: Sequence[Numbers], descriptions: Sequence[Numbers]) -> Floats:
-    """Return the gradient of the symmetric contrastive loss with respect to the word vectors."""
-    questions, question_lengths = _embed(vectors, queries)
-    answers, answer_lengths = _embed(vectors, descriptions)
-    similarity = np.exp(INVERSE_TEMPERATURE * (questions @ answers.T - 1))
-    error = (
-        similarity / similarity.sum(axis=0)
-        + similarity / similarity.sum(axis=1, keepdims=True)
-        - 2 * np.eye(len(similarity))
-    )
-    error *= INVERSE_TEMPERATURE / 2 / len(similarity)
-    gradient = np.zeros_like(vectors)
-    for texts, units, lengths, of_units in (
-        (queries, questions, question_lengths, error @ answers),
-        (descriptions, answers, answer_lengths, error.T @ questions),
-    ):
-        across = (of_units - units * (units * of_units).sum(axis=1, keepdims=True)) / lengths
-        np.add.at(gradient, np.concatenate(texts), np.repeat(across, [len(text) for text in texts], axis=0))
-    return gradient
-
-
-def _embed(vectors: Floats, texts: Sequence[Numbers]) -> tuple[Floats, Floats]:
-    """Return each text's unit vector, and its norm before normalisation."""
-    starts = np.cumsum([0, *(len(text) for text in texts[:-1])])
-    sums = np.add.reduceat(vectors[np.concatenate(texts)], starts)
-    lengths = np.linalg.norm(sums, axis=1, keepdims=True) + np.float32(1e-8)
-    return sums / lengths, lengths
+        queries, descriptions = (embed_one_of_each(side) for side in zip(*batch, strict=True))
+        logits, matches = INVERSE_TEMPERATURE * queries @ descriptions.T, torch.arange(len(batch))
+        loss = functional.cross_entropy(logits, matches) + functional.cross_entropy(logits.T, matches)
+        optimizer.zero_grad()
+        ((loss + REGULARIZATION * (tuned - pretrained).square().sum()) / 2).backward()
+        optimizer.step()
+        scheduler.step()
+    vectors: Floats = tuned.detach().numpy()
+    return vectors

@@ -15,8 +15,6 @@ from search.crisis import detection as crisis_detection
 from search.crisis import long_text
 from search.evaluation import read_judgements
 from search.models import CrisisContact
-from search.semantic import shared_layers
-from search.semantic.encoder import softmax
 from search.training import crisis_classifier
 
 DATA = Path(__file__).parents[1] / "data"
@@ -194,17 +192,11 @@ def test_a_doubtful_sentence_is_urgent_when_the_sentence_classifier_fails(monkey
     assert crisis_detection.detect_themes("something happened")
 
 
-def test_softmax_does_not_overflow_or_underflow():
-    logits = np.array([[1000, 1000, 0], [-1000, -1000, -2000]], np.float32)
-
-    assert softmax(logits).tolist() == [[0.5, 0.5, 0], [0.5, 0.5, 0]]
-
-
 def test_a_score_that_is_not_a_number_counts_as_danger(monkeypatch):
     ordinary = "He likes the swimming club and the bus driver knows him by name. " * 2
     assert not crisis_detection.detect_themes(ordinary)
 
-    monkeypatch.setattr(long_text, "classification_head", lambda said, weights: np.array([[np.nan]]))
+    monkeypatch.setattr(long_text.MODEL, "run", lambda hidden: np.array([[np.nan]]))
 
     assert crisis_detection.detect_themes(ordinary)
 
@@ -325,13 +317,6 @@ def test_classifier_detects_crisis_in_a_very_long_message():
 
     assert not crisis_detection.detect_themes(ordinary * 2)
     assert crisis_detection.detect_themes(ordinary + danger + ordinary)
-
-
-def test_overlong_word_is_one_unknown_token():
-    """Splitting 20,000 letters into word pieces takes minutes, so one request could block the site."""
-    model, *_ = shared_layers.load_model()
-
-    assert len(model.parted("a1" * 100)) == 1
 
 
 def test_classifier_failure_is_treated_as_urgent(monkeypatch, caplog):

@@ -5,7 +5,6 @@ import pytest
 
 from search.semantic import embeddings, long_query_topics
 from search.semantic import topics as semantic_topics
-from search.training import long_query_topics as training_long_query_topics
 from search.training import topics, word_vectors
 
 
@@ -61,15 +60,3 @@ def test_related_topics_get_some_weight():
 
     assert shares["friendship"] > shares["youth club"] > shares["haircuts"] == 0
     assert sum(shares.values()) == pytest.approx(1)
-
-
-def test_long_query_head_learns_nonlinear_boundary():
-    meant = np.eye(4, dtype=np.float32)[[0, 1, 2, 3]].repeat(20, axis=0)
-    things_of = np.array([0, 1, 1, 0]).repeat(20)  # Two clusters per class.
-
-    weights = training_long_query_topics.train(meant, things_of, steps=40)
-
-    between = np.maximum(
-        long_query_topics.INPUT_SCALE * meant @ weights["between.weight"].T + weights["between.bias"], 0
-    )
-    assert ((between @ weights["thing.weight"].T + weights["thing.bias"]).argmax(axis=1) == things_of).all()

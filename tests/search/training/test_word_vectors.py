@@ -1,6 +1,7 @@
 """Contrastive fine-tuning of word vectors."""
 
 import numpy as np
+import pytest
 
 from search.training import word_vectors
 
@@ -13,6 +14,7 @@ def directions() -> np.ndarray:
 
 
 def test_queries_move_towards_matching_descriptions():
+    pytest.importorskip("torch", reason="needs the training extra")
     things = [([np.array([COT])], [np.array([CLINIC])]), ([np.array([BALL])], [np.array([TEAM])])]
 
     turned = word_vectors.train(directions(), things)
