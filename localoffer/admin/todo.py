@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, QuerySet
 
 from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
 from localoffer.listings import text_checks
@@ -25,6 +25,7 @@ from localoffer.models import (
     ServiceTerm,
     ShortBreaksStatement,
     SourceRecord,
+    Term,
     Webhook,
 )
 from localoffer.models.services import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
@@ -52,7 +53,10 @@ def _with_contact_without_consent() -> Q:
 
 
 def _with_topic() -> Q:
-    return Q(pk__in=ServiceTerm.objects.filter(term__vocabulary__code="topic").values("service"))
+    topics = Term.everything.filter(vocabulary__code="topic")
+    # Adding 0 makes SQLite read the index once, in order of listing, instead of once for each topic.
+    links = ServiceTerm.objects.alias(key=F("term") + 0).filter(key__in=topics.values("pk"))
+    return Q(pk__in=links.order_by().values("service").distinct())
 
 
 def _gone_from_every_source() -> Q:

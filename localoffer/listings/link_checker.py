@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from html import unescape
-from typing import Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -146,19 +145,13 @@ def check_links(*, today: date, sleep: Callable[[float], None] = time.sleep) -> 
     return summary
 
 
-def listings_with_broken_links() -> Q:
-    """Return a filter for listings with a broken link."""
+def listings_with_broken_links(among: QuerySet[Service] | None = None) -> Q:
+    """Return a filter for listings with a broken link. It is quicker if only a few listings are considered."""
     broken = WebLink.objects.broken().values("address")
+    listings = (Service.objects.all() if among is None else among).order_by()
     matches = Q()
     for lookup, condition in _URL_FIELDS.items():
-        # Start from the few rows that have a broken link, rather than from every listing.
-        *path, field = lookup.split("__")
-        model: Any = Service
-        for name in path:
-            model = model._meta.get_field(name).related_model
-        rows = model.objects.exclude(**{field: ""}).filter(**{f"{field}__in": broken}).values("pk")
-        listings = Service.objects.filter(condition, **{"__".join([*path, "pk__in"]): rows})
-        matches |= Q(pk__in=listings.order_by().values("pk"))
+        matches |= Q(pk__in=listings.filter(condition, **{f"{lookup}__in": broken}).values("pk"))
     return matches
 
 

@@ -1,7 +1,7 @@
 """Track which listings fail the checks that read their text, which are too slow to repeat for a whole directory.
 
-The results are stored in the shared cache. The directory is checked in full once a day. After that, only the listings
-in the change outbox are checked again, by whichever of the dashboard and the change feed sees them first.
+The results are stored in the shared cache. The directory is checked in full once a day, and when a link breaks or is
+fixed. In between, only the listings in the change outbox are checked again, by the dashboard and by the change feed.
 """
 
 from collections.abc import Collection, Mapping
@@ -10,13 +10,15 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from django.core.cache import caches
-from django.db.models import Max, Q
+from django.db.models import Max, Q, Value
 from django.utils import timezone
 
+from localoffer.listings.link_checker import listings_with_broken_links
 from localoffer.listings.loading import load_with_parts
-from localoffer.models import ChangedListing, Service
+from localoffer.models import ChangedListing, Service, WebLink
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import find_leaks
+from signpost.caching.lookups import cache_until_changed
 
 CACHE_KEY = "listing-text-checks"
 MAX_AGE = timedelta(days=1)
@@ -26,10 +28,11 @@ MAX_CHANGES_PER_REQUEST = 200
 
 @dataclass(frozen=True, slots=True)
 class _Results:
-    """The failing listings by task code, as of the outbox entry `last_entry`."""
+    """The failing listings by task code, as of the outbox entry `last_entry` and while `broken_urls` are broken."""
 
     failing: Mapping[str, set[UUID]]
     last_entry: int
+    broken_urls: frozenset[str]
     expires_at: datetime
 
 
@@ -42,9 +45,12 @@ def find_listings_with_leaks(among: ServiceQuerySet) -> list[UUID]:
 def count_failures() -> dict[str, int]:
     """Return the number of listings that fail each check, by task code."""
     results = caches["shared"].get(CACHE_KEY)
-    if results is None:
+    broken_urls = _get_broken_urls()
+    if results is None or results.broken_urls != broken_urls:
         last_entry = ChangedListing.objects.aggregate(last=Max("pk"))["last"] or 0
-        results = _store(_Results(_check(Service.objects.all()), last_entry, timezone.now() + MAX_AGE))
+        everything = Service.objects.all()
+        failing = _check_own_text(everything) | {"secrets": set(find_listings_with_leaks(everything))}
+        results = _store(_Results(failing, last_entry, broken_urls, timezone.now() + MAX_AGE))
     else:
         unseen = ChangedListing.objects.filter(pk__gt=results.last_entry).values_list("pk", "service_id")
         if changes := dict(unseen[:MAX_CHANGES_PER_REQUEST]):
@@ -58,14 +64,24 @@ def check_again(keys: Collection[UUID]) -> None:
         _update(results, set(keys))
 
 
+@cache_until_changed
+def _get_broken_urls() -> frozenset[str]:
+    return frozenset(WebLink.objects.broken().values_list("address", flat=True))
+
+
 def _update(results: _Results, keys: set[UUID]) -> _Results:
-    # One listing's confidential details can also be in the text of its organisation's other listings.
     changed = Service.objects.filter(pk__in=keys)
-    affected = Q(pk__in=keys) | Q(organization__in=changed.with_own_confidential_data().values("organization"))
-    affected |= Q(pk__in=results.failing["secrets"], organization__in=changed.values("organization"))
-    keys = keys | set(Service.objects.filter(affected).order_by().values_list("pk", flat=True))
-    found = _check(Service.objects.filter(affected))
-    return _store(replace(results, failing={code: (results.failing[code] - keys) | found[code] for code in found}))
+    failing = {code: (results.failing[code] - keys) | found for code, found in _check_own_text(changed).items()}
+    # One listing's confidential details can also be in the text of its organisation's other listings.
+    leaks = results.failing["secrets"]
+    affected = Service.objects.filter(
+        Q(pk__in=keys)
+        | Q(organization__in=changed.with_own_confidential_data().values("organization"))
+        | Q(pk__in=leaks, organization__in=changed.values("organization"))
+    )
+    unaffected = leaks.difference(keys, affected.order_by().values_list("pk", flat=True) if leaks else ())
+    failing["secrets"] = unaffected.union(find_listings_with_leaks(affected))
+    return _store(replace(results, failing=failing))
 
 
 def _store(results: _Results) -> _Results:
@@ -73,8 +89,12 @@ def _store(results: _Results) -> _Results:
     return results
 
 
-def _check(listings: ServiceQuerySet) -> dict[str, set[UUID]]:
-    return {
-        "secrets": set(find_listings_with_leaks(listings)),
-        "danger": set(listings.published().possibly_about_danger().order_by().values_list("pk", flat=True)),
+def _check_own_text(listings: ServiceQuerySet) -> dict[str, set[UUID]]:
+    published = listings.published().order_by()
+    checks = {
+        "danger": published.possibly_about_danger(),
+        "links": published.filter(listings_with_broken_links(listings)),
     }
+    first, *others = (failing.values_list("pk", Value(code)) for code, failing in checks.items())
+    rows = list(first.union(*others))
+    return {code: {key for key, failed in rows if failed == code} for code in checks}

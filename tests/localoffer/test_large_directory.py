@@ -10,7 +10,16 @@ from cms import sitemaps
 from cms.models import User
 from localoffer.coverage import selectors as coverage
 from localoffer.listings import link_lists, text_checks
-from localoffer.models import ChangedListing, Contact, CoverageRow, Location, Organization, Service, ServiceAtLocation
+from localoffer.models import (
+    ChangedListing,
+    Contact,
+    CoverageRow,
+    Location,
+    Organization,
+    Service,
+    ServiceAtLocation,
+    WebLink,
+)
 from localoffer.reports import short_breaks
 from localoffer.webhooks.events import MAX_LISTINGS_PER_REQUEST
 
@@ -109,18 +118,31 @@ def test_text_checks_follow_changes_to_a_listing_and_to_its_organisations_others
     club, other = create_clubs(2, organization=trust)
     other.description = f"Call {PHONE}"
     other.save()
-    assert count() == {"secrets": 0, "danger": 0}
+    assert count() == {"secrets": 0, "danger": 0, "links": 0}
 
     contact = Contact.objects.create(service=club, name="Sam", phone=PHONE, is_personal=True)
     club.description = "Help after domestic abuse"
     club.save()
-    assert count() == {"secrets": 1, "danger": 1}
+    assert count() == {"secrets": 1, "danger": 1, "links": 0}
 
     contact.agreed_on, contact.agreed_with = "2026-10-01", "Edie"
     contact.save()
     club.is_about_danger = True
     club.save()
-    assert count() == {"secrets": 0, "danger": 0}
+    assert count() == {"secrets": 0, "danger": 0, "links": 0}
+
+
+@pytest.mark.usefixtures("directory")
+def test_broken_links_are_counted_again_when_a_link_breaks_or_a_listing_changes():
+    club, _ = create_clubs(2, url="https://club.example.org/")
+    assert text_checks.count_failures()["links"] == 0
+
+    WebLink.objects.create(address=club.url, failures=2)
+    assert text_checks.count_failures()["links"] == 2
+
+    club.url = ""
+    club.save()
+    assert text_checks.count_failures()["links"] == 1
 
 
 @pytest.mark.usefixtures("directory")

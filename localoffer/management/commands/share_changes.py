@@ -5,6 +5,7 @@ from typing import Any
 from django.core.management.base import CommandParser
 from django.utils import timezone
 
+from localoffer.listings import text_checks
 from localoffer.webhooks.delivery import deliver
 from localoffer.webhooks.events import process_queued_changes, purge_old_events
 from localoffer.webhooks.tasks import enqueue_deliveries
@@ -20,6 +21,7 @@ class Command(QuickStartCommand):
 
     def handle(self, *args: Any, queue: bool, **options: Any) -> None:
         changes = process_queued_changes()
+        text_checks.count_failures()  # so that the daily full check does not fall to an editor's dashboard
         now = timezone.now()
         counts = f"{enqueue_deliveries(now=now)} webhooks queued" if queue else str(deliver(now=now))
         purge_old_events(today=dates.today())
