@@ -4,7 +4,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from search.backends import engine
+from search.lib import analysis
 from search.query import Hit, Near, Preference, SearchRequest
+from search.semantic import long_query_topics
 
 MAX_RESULTS = 5
 
@@ -23,7 +25,9 @@ def find_similar(
     semantic similarity to `title`, and distance from `near`.
     """
     preferences = tuple(Preference(facet, tuple(chosen)) for facet, chosen in codes.items() if chosen)
-    request = SearchRequest(hints=title, meant=title, preferences=preferences, filters=filters, near=near)
+    # A longer text would run the sentence model, which is slow and is meant for queries that name no topic.
+    opening = " ".join(analysis.plain(title)[: long_query_topics.MIN_WORDS - 1])
+    request = SearchRequest(hints=title, meant=opening, preferences=preferences, filters=filters, near=near)
     hits = engine().search(request).hits
     return tuple(hit for hit in hits if hit.id != without and not hit.closed and (hit.fits or not preferences))[
         :MAX_RESULTS
