@@ -6,7 +6,7 @@ from typing import ParamSpec, TypeVar
 
 from django.db.models import Count, Max
 
-from governance.models import Confirmation, Decision, LedgerEntry, LedgerPayload
+from governance.models import Confirmation, Decision, Erasure, LedgerEntry, LedgerPayload
 from governance.models.redaction.reader import as_the_public, unredacted
 from signpost.caching import table_versions
 from signpost.caching.lookups import cache_until_changed
@@ -14,7 +14,9 @@ from signpost.caching.lookups import cache_until_changed
 P = ParamSpec("P")
 R = TypeVar("R")
 
-# Rows here change only in an erasure. That also writes the table of erasures, which every cached result depends on.
+# Stands for a table in the versions, so that a result depends on what is hidden and not on the tables that say so.
+_HIDDEN = "hidden"
+# Rows here change only in an erasure.
 _APPEND_ONLY_TABLES = tuple(model._meta.db_table for model in (Decision, Confirmation, LedgerEntry, LedgerPayload))
 
 
@@ -29,7 +31,12 @@ def cache_public_record(function: Callable[P, R]) -> Callable[P, R]:
     The result outlasts new ledger entries, since an entry that matters comes with a change to its row's table. It also
     outlasts the recording and confirmation of a standalone decision: one on no document and no earlier decision.
     """
-    return cache_until_changed(_read_as_the_public(function), get_versions=_get_record_versions)
+
+    def read(*args: P.args, **kwargs: P.kwargs) -> R:
+        table_versions.add_reads([_HIDDEN, Erasure._meta.db_table])
+        return function(*args, **kwargs)
+
+    return wraps(function)(_read_as_the_public(cache_until_changed(read, get_versions=_get_record_versions)))
 
 
 def _read_as_the_public(function: Callable[P, R]) -> Callable[P, R]:
@@ -42,8 +49,10 @@ def _read_as_the_public(function: Callable[P, R]) -> Callable[P, R]:
     return read
 
 
-def _get_record_versions() -> Mapping[str, str]:
-    return {**table_versions.get_versions(), **dict.fromkeys(_APPEND_ONLY_TABLES, _get_linked_decisions_version())}
+def _get_record_versions() -> Mapping[str, object]:
+    versions = {**table_versions.get_versions(), **dict.fromkeys(_APPEND_ONLY_TABLES, _get_linked_decisions_version())}
+    with as_the_public() as redactor:
+        return {**versions, _HIDDEN: redactor.hidden}
 
 
 @cache_until_changed

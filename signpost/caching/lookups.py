@@ -22,16 +22,16 @@ R = TypeVar("R")
 @dataclass(frozen=True, slots=True)
 class _Result:
     value: Any
-    versions: dict[str, str | None]
+    versions: dict[str, object]
     expires_at: float
 
-    def is_current(self, versions: Mapping[str, str]) -> bool:
+    def is_current(self, versions: Mapping[str, object]) -> bool:
         is_unchanged = all(versions.get(table) == version for table, version in self.versions.items())
         return is_unchanged and time.monotonic() <= self.expires_at
 
 
 def cache_until_changed(
-    function: Callable[P, R], *, get_versions: Callable[[], Mapping[str, str]] = table_versions.get_versions
+    function: Callable[P, R], *, get_versions: Callable[[], Mapping[str, object]] = table_versions.get_versions
 ) -> Callable[P, R]:
     """Cache a function of the database, the active language and its hashable arguments.
 

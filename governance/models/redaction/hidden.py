@@ -104,7 +104,8 @@ def _build_matchers(kind: str, numbers: list[int], parts: dict[str, dict[str, st
             yield from matchers_for(seat["person__name"], notice=notice, is_name=True)
         return
     subjects = [f"{kind}:{number}" for number in numbers]
-    within, titles = scopes(subjects), titles_of_open_texts(subjects, parts)
+    related = related_subjects(subjects)
+    titles = titles_of_open_texts(subjects, parts, related)
     for row in _model(kind)._base_manager.filter(pk__in=numbers).values("pk", *PUBLIC_TEXT_COLUMNS[kind]):
         subject = f"{kind}:{row['pk']}"
         hidden = parts[subject]
@@ -115,20 +116,22 @@ def _build_matchers(kind: str, numbers: list[int], parts: dict[str, dict[str, st
                 yield from matchers_for(
                     row[column],
                     notice=notice,
-                    within=within[subject],
+                    within=_scope(kind, related[subject]),
                     is_text=column == "html",
                     titles=titles[subject],
                 )
 
 
-def titles_of_open_texts(subjects: Collection[str], parts: dict[str, dict[str, str]]) -> dict[str, frozenset[str]]:
+def titles_of_open_texts(
+    subjects: Collection[str], parts: dict[str, dict[str, str]], related: dict[str, frozenset[str]] | None = None
+) -> dict[str, frozenset[str]]:
     """Map each subject to the normalised titles of the public, unredacted texts that it concerns.
 
     These titles belong to the text, even where an item or decision repeats them.
     """
     about = {
         row: edition_ids
-        for row, edition_ids in editions_of(subjects).items()
+        for row, edition_ids in editions_of(subjects, related).items()
         if row.partition(":")[0] not in _SAY_THEIR_TITLE
     }
     hidden = by_kind(row for row, notices in parts.items() if {"", "title"} & notices.keys())

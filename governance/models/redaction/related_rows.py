@@ -107,9 +107,14 @@ def repeat_scopes(subject: str) -> frozenset[str]:
     )
 
 
-def editions_of(subjects: Collection[str]) -> dict[str, frozenset[int]]:
-    """Map each subject to the editions it concerns, directly or through its dependencies."""
-    belong = related_subjects(subjects)
+def editions_of(
+    subjects: Collection[str], related: dict[str, frozenset[str]] | None = None
+) -> dict[str, frozenset[int]]:
+    """Map each subject to the editions it concerns, directly or through its dependencies.
+
+    Pass the subjects' `related_subjects` if they are already loaded.
+    """
+    belong = related or related_subjects(subjects)
     containers = _follow_lookups(_matters(each for belongs in belong.values() for each in belongs), _CONTAINERS)
     about = {row: belongs.union(*(containers.get(each, ()) for each in belongs)) for row, belongs in belong.items()}
     return {row: frozenset(by_kind(named).get("edition", ())) for row, named in about.items()}
