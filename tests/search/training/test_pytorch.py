@@ -41,10 +41,11 @@ def folder(tmp_path, monkeypatch):
 def test_exported_classifiers_know_what_they_were_trained_on(folder, monkeypatch):
     monkeypatch.setattr(topic_training, "texts", lambda: [("help me", 0), ("swimming club", 1)])
     monkeypatch.setattr(topic_training, "STEPS", 20)
-    monkeypatch.setattr(crisis_encoder, "EPOCHS", 10)
+    monkeypatch.setattr(crisis_encoder, "EPOCHS", 20)
+    monkeypatch.setattr(crisis_encoder, "WARMUP_STEPS", 1)
     monkeypatch.setattr("search.semantic.topics.names", lambda: ("advice", "sport"))
 
-    crisis_encoder.write(crisis_encoder.train(folder, [("help me", True), ("swimming club", False)] * 20), VOCABULARY)
+    crisis_encoder.write(crisis_encoder.train(folder, [("help me", True), ("swimming club", False)] * 4), VOCABULARY)
     topic_training.main([str(folder)])
 
     assert long_text.score("help me") > 0 > long_text.score("swimming club")
