@@ -1,10 +1,12 @@
 """The home page and its five main navigation links, which use the search page's public parameters."""
 
+import json
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
 from django.conf import settings
+from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from django.http import Http404, HttpRequest
 from django.urls import reverse
@@ -20,6 +22,7 @@ from localoffer.topics.selectors import get_featured_guides, get_topic_pages
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from signpost.blocks import ContentField
+from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import CachedPrivacyMixin
 
 SEARCH = "/local-offer/search/"
@@ -128,4 +131,18 @@ class HomePage(CachedPrivacyMixin, Page):
             "last_change": get_latest_change(),
             "topics": get_topic_pages(),
             "guides": get_featured_guides(),
+            "body": self._get_body_html(),
         }
+
+    def _get_body_html(self) -> str:
+        """Live blocks depend on the date and the search index, so a body that has one is not cached."""
+        blocks = list(self.body.get_prep_value())
+        if any(block["type"] in settings.LIVE_BLOCKS for block in blocks):
+            return str(self.body)
+        return _render_body(json.dumps(blocks, cls=DjangoJSONEncoder))
+
+
+@cache_until_changed
+def _render_body(blocks_json: str) -> str:
+    """Keyed on the content, so a preview shows its draft."""
+    return str(HomePage._meta.get_field("body").to_python(blocks_json))

@@ -40,6 +40,17 @@ def test_publishing_a_page_costs_the_next_request_one_more_query(client, page, s
     assert "Getting about" in client.get("/travel/buses/").text
 
 
+def test_the_home_page_shows_its_published_body_and_a_preview_shows_the_draft(client, home):
+    home.body = "<p>Published text</p>"
+    home.save_revision().publish()
+    assert "Published text" in client.get("/").text
+
+    home.body = "<p>Draft text</p>"
+
+    assert "Draft text" in home.make_preview_request().render().text
+    assert "Draft text" not in client.get("/").text
+
+
 def test_urls_follow_a_host_name_changed_by_another_process(page):
     assert "example.org" not in Page.objects.get(pk=page.pk).full_url
     Site.objects.update(hostname="example.org", port=443)  # sends no signal
