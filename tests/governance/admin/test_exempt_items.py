@@ -350,7 +350,6 @@ def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
 
 
 def test_access_rights_use_a_fixed_number_of_queries(committee, item):
-    making.person("Somebody new")  # a ledger write invalidates the cache
     for_little = _count_queries(OfficerRedactor(officers.account("before")))
     for name in ("Schools Forum", "Cabinet", "Health Scrutiny"):
         other = making.board(name, kind=LegalKind.COUNCIL_COMMITTEE)
@@ -366,9 +365,9 @@ def test_access_rights_use_a_fixed_number_of_queries(committee, item):
     for_more = _count_queries(OfficerRedactor(officers.account("after")))
     once_more = _count_queries(OfficerRedactor(officers.account("later")))
 
-    assert for_more == for_little == 11
-    # The user's posts are queried each time. The private rows are cached until the next ledger entry.
-    assert once_more == 5
+    assert for_more == for_little == 12
+    # Each user's posts are queried, and so are the table versions outside a request. The private rows are cached.
+    assert once_more == 6
 
 
 @pytest.mark.only_on("postgresql", reason="SQLite compiles no question")
