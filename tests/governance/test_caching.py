@@ -1,10 +1,9 @@
-"""Public pages and dashboards reuse what they read, until it changes."""
+"""Public pages reuse what they read, until it changes."""
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from governance.admin.dashboard import cache as dashboard_cache
 from governance.decisions.actions import confirm
 from governance.models import Decision, Post, Withholding
 from governance.models.redaction.reader import as_officer
@@ -13,7 +12,6 @@ from governance.public.presenters import decision_list
 from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerRedactor
 from tests.factories import governance as making
-from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
@@ -84,17 +82,3 @@ def test_register_reads_only_the_page_that_it_shows(client, send_board, item, mo
 
     assert {decision for page in pages for decision in page.decisions} == decisions
     assert count_governance_queries(client, "/decisions/?page=2") == 1
-
-
-def test_tasks_are_cached_for_one_officer_until_they_change(send_board, item, monkeypatch):
-    monkeypatch.setattr(dashboard_cache, "PERIOD_SECONDS", 10**10)
-    decision = making.record(send_board, item)
-    chair = officers.signed_in(send_board.chair, role="Chair")
-    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-    task = "Confirm the decision on"
-    assert task in chair.get("/admin/").text
-
-    assert count_governance_queries(chair, "/admin/") <= 1  # Wagtail reads the workflow's tasks
-    assert task not in clerk.get("/admin/").text
-    confirm.confirm_decision(decision=decision, by=send_board.chair)
-    assert task not in chair.get("/admin/").text

@@ -19,7 +19,6 @@ from governance.admin.base import (
     get_current_person,
     render_admin,
 )
-from governance.admin.dashboard.cache import cache_for_officer
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
 from governance.admin.plan.base import crumbs_to, detail_url
@@ -103,9 +102,9 @@ def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-@cache_for_officer
-def _owned(person: Person) -> list[selectors.ActionProgress]:
-    return selectors.actions_owned_by(person)
+def _owned(request: HttpRequest) -> list[selectors.ActionProgress]:
+    person = get_current_person(request)
+    return selectors.actions_owned_by(person) if person else []
 
 
 def _reporter(request: HttpRequest, action: PlanAction) -> Person | None:

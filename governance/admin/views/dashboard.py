@@ -9,7 +9,6 @@ from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance, get_current_person, read_only_view, render_admin
 from governance.admin.dashboard import blockers, todo
-from governance.admin.dashboard.cache import cache_for_officer
 from governance.admin.views import agenda_item_panel, available_actions, my_papers
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import last_check
@@ -81,9 +80,10 @@ def add_tasks_panel(request: HttpRequest, panels: list[Component]) -> None:
         panels.append(my_papers.MyPapersPanel(request))
 
 
-@cache_for_officer
-def get_task_rows(person: Person) -> list[TaskRow]:
-    today = timezone.localdate()
+def get_task_rows(request: HttpRequest) -> list[TaskRow]:
+    person, today = get_current_person(request), timezone.localdate()
+    if person is None:
+        return []
     return [
         TaskRow(task.sentence, task.action, task.in_days(today), _shortcut(task, person) or get_task_url(task))
         for task in todo.get_tasks(person, on=today)
