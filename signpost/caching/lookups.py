@@ -22,17 +22,15 @@ R = TypeVar("R")
 @dataclass(frozen=True, slots=True)
 class _Result:
     value: Any
-    versions: dict[str, object]
+    versions: dict[str, str | None]
     expires_at: float
 
-    def is_current(self, versions: Mapping[str, object]) -> bool:
+    def is_current(self, versions: Mapping[str, str]) -> bool:
         is_unchanged = all(versions.get(table) == version for table, version in self.versions.items())
         return is_unchanged and time.monotonic() <= self.expires_at
 
 
-def cache_until_changed(
-    function: Callable[P, R], *, get_versions: Callable[[], Mapping[str, object]] = table_versions.get_versions
-) -> Callable[P, R]:
+def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
     """Cache a function of the database, the active language and its hashable arguments.
 
     All users and threads share the result, which is not copied as Django's caches would copy it. So:
@@ -41,29 +39,22 @@ def cache_until_changed(
     - pass the date as an argument, and never pass a visitor's text
     - read only by queries or through other functions cached this way, since no other dependency is noticed
     - return nothing that depends on who is reading, such as a governance row redacted for an officer
-
-    A function that reads only part of a table can pass a `get_versions` that gives the version of that part.
     """
     results: dict[Hashable, _Result] = {}
 
     @wraps(function)
     def cached(*args: P.args, **kwargs: P.kwargs) -> R:
         # Read before the data, so that a change in between makes the result look stale rather than current.
-        versions = get_versions()
+        versions = table_versions.get_versions()
         key = (connection.settings_dict["NAME"], get_language(), args, tuple(kwargs.items()))
         result = results.get(key)
         if result is None or not result.is_current(versions):
-            if result is not None:
-                # Drop every outdated result, so that erased text does not stay in memory.
-                for other_key, other in results.copy().items():
-                    if not other.is_current(versions):
-                        results.pop(other_key, None)
+            # Drop every outdated result, so that neither erased text nor results for past dates stay in memory.
+            for other_key, other in results.copy().items():
+                if not other.is_current(versions):
+                    results.pop(other_key, None)
             with table_versions.record_reads() as tables:
                 value = function(*args, **kwargs)
-            # Results for past dates are never asked for again, and some are large.
-            for old_key, old in results.copy().items():
-                if old.expires_at < time.monotonic():
-                    results.pop(old_key, None)
             if len(results) >= MAX_RESULTS:
                 results.clear()
             read = {table: versions.get(table) for table in tables}

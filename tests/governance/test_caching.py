@@ -7,7 +7,7 @@ from django.test.utils import CaptureQueriesContext
 from governance.decisions.actions import confirm
 from governance.models import Decision, Post, Withholding
 from governance.models.redaction.reader import as_officer
-from governance.public.cache import cache_public_record
+from governance.public.cache import cache_as_public
 from governance.public.presenters import decision_list
 from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerRedactor
@@ -31,16 +31,6 @@ def record_standalone(send_board) -> Decision:
     return making.record(send_board, making.item(send_board))
 
 
-def test_decision_page_outlasts_an_unrelated_decision(client, send_board, item):
-    unrelated = record_standalone(send_board)
-    url = making.record(send_board, item).get_absolute_url()
-    client.get(url)
-
-    confirm.confirm_decision(decision=unrelated, by=send_board.chair)
-
-    assert count_governance_queries(client, url) <= 2
-
-
 @pytest.mark.parametrize("is_standalone", [True, False])
 def test_decision_page_shows_its_confirmation(client, send_board, item, is_standalone):
     decision = record_standalone(send_board) if is_standalone else making.record(send_board, item)
@@ -52,7 +42,7 @@ def test_decision_page_shows_its_confirmation(client, send_board, item, is_stand
 
 
 def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
-    count_settled = cache_public_record(lambda: Decision.objects.settled().count())
+    count_settled = cache_as_public(lambda: Decision.objects.settled().count())
     decision = making.record(send_board, item)
     before = count_settled()
 
@@ -63,7 +53,7 @@ def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
 
 def test_cached_record_is_redacted_as_the_public_whoever_asks(send_board, item):
     decision = making.record(send_board, item, wording="That Robin’s placement be funded.")
-    read_wording = cache_public_record(lambda: Decision.objects.get(pk=decision.pk).wording)
+    read_wording = cache_as_public(lambda: Decision.objects.get(pk=decision.pk).wording)
     assert "Robin" in read_wording()
 
     officer = making.council_officer(Post.MONITORING_OFFICER)

@@ -12,7 +12,7 @@ from django.utils.http import urlencode
 from governance.models import Body, Decision, Override
 from governance.models.decisions import DecisionQuerySet
 from governance.public import selectors as public_selectors
-from governance.public.cache import cache_public_list
+from governance.public.cache import cache_as_public
 from governance.rules import exempt_information
 from governance.states import Outcome
 
@@ -102,7 +102,7 @@ def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
     return _apply_filters(Decision.objects.open_in_part(), params)
 
 
-@cache_public_list
+@cache_as_public
 def _find_matches(**chosen: str) -> _Matches:
     public = _apply_filters(Decision.objects.open().current(), chosen)
     return _Matches(
@@ -126,7 +126,7 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
     return all(value in {choice.value for choice in choices[name]} for name, value in chosen.items() if value)
 
 
-@cache_public_list
+@cache_as_public
 def _choices() -> Choices:
     whole, in_part = (
         each.order_by().values("pk") for each in (Decision.objects.open().current(), Decision.objects.open_in_part())

@@ -15,7 +15,7 @@ from governance.exports import letterhead
 from governance.lib import csv_export
 from governance.models import Decision
 from governance.public import selectors as public_selectors
-from governance.public.cache import cache_public_record
+from governance.public.cache import cache_as_public
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
 from signpost.resources import package_path
@@ -77,17 +77,16 @@ def redirect_if_replaced(
 @require_safe
 @redirect_if_replaced
 def decision(request: HttpRequest, pk: int) -> HttpResponse:
-    is_confirmed = Decision.objects.filter(pk=pk, confirmation__isnull=False).exists()
     try:
-        context = _load_page_context(pk, is_confirmed, timezone.localdate())
+        context = _load_page_context(pk, timezone.localdate())
     except Http404:
         return _render_public_summary(request, pk)
     return render(request, "governance/decisions/decision.html", dict(context))
 
 
-@cache_public_record
-def _load_page_context(pk: int, is_confirmed: bool, today: date) -> dict[str, Any]:
-    """Raise Http404 unless the decision is wholly public. `is_confirmed` and `today` are part of the cache key."""
+@cache_as_public
+def _load_page_context(pk: int, today: date) -> dict[str, Any]:
+    """Raise Http404 unless the decision is wholly public. `today` is part of the cache key."""
     page = decision_presenters.build_page(_get_public_or_404(pk))
     # The notices depend on the time, so each request writes them. Load the related rows that they use now.
     follow_up.describe(page.aftermath)

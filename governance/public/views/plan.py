@@ -11,7 +11,7 @@ from django.views.decorators.http import require_safe
 from governance.evidence.selectors import get_priority_evidence
 from governance.models import Ambition, PlanYear
 from governance.plan import listings, measures, selectors
-from governance.public.cache import cache_public_record
+from governance.public.cache import cache_as_public
 
 
 @require_safe
@@ -35,17 +35,17 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     return render(request, "governance/plan/priority.html", context | {"progress": progress, "listings": linked})
 
 
-@cache_public_record
+@cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
     return selectors.approved_years(today)
 
 
-@cache_public_record
+@cache_as_public
 def _load_ambitions(year: PlanYear) -> list[Ambition]:
     return list(selectors.ambitions(year))
 
 
-@cache_public_record
+@cache_as_public
 def _load_priority_context(year: str, number: int, today: date) -> dict[str, Any]:
     """Return the parts of a priority's page that a progress update does not change."""
     plan_year = _find_year(year, _load_years(today))
