@@ -47,6 +47,8 @@ def count_matches(answer: SearchResponse) -> Matches:
     if answer.urgent or not result.total:
         return Matches(result.total)
     mention_count, mention_ids = _find_mentions(request)
+    # Mentions are counted in the local index, which can have an edit before the cluster does.
+    mention_count = min(mention_count, result.total)
     if result.pages == 1:
         # A full match ranks below a partial one when it has the words in another sense.
         mention_ids |= {hit.id for hit in dropwhile(lambda hit: hit.fits_all, hits) if hit.fits_all}

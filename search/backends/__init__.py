@@ -19,6 +19,11 @@ def engine() -> Engine:
     return failover_engine() if settings.SEARCH_URL else embedded_engine()
 
 
+def local_engine() -> Engine:
+    """Return the backend for a page's secondary searches: the embedded one, unless only the cluster is filled."""
+    return embedded_engine() if not settings.SEARCH_URL or failover_engine().is_embedded_filled else failover_engine()
+
+
 def embedded_engine() -> EmbeddedEngine:
     """Return the embedded backend, which is either the primary backend or the cluster's fallback."""
     return _embedded(settings.DATA_DIR)

@@ -1,5 +1,8 @@
 """Failover from the cluster to this machine's embedded index.
 
+The cluster ranks the results. Cards, counts, spelling and suggestions come from the embedded index, which holds the
+same documents and needs no round trip.
+
 Failed reads fall back to the embedded index, and the result is flagged. Failed writes raise ClusterUnavailableError,
 so that the outbox retries them.
 """
@@ -12,6 +15,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from search.backends.base import Engine, IndexedDocument, Lexicon, Title
+from search.backends.embedded.backend import EmbeddedEngine
 from search.documents import SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.query import SearchRequest, SearchResult
@@ -27,9 +31,9 @@ Result = TypeVar("Result")
 
 
 class FailoverEngine:
-    """An `Engine` that uses `cluster` while it responds, and `embedded` otherwise."""
+    """An `Engine` that searches `cluster` while it responds, and `embedded` otherwise."""
 
-    def __init__(self, cluster: "ClusterEngine", embedded: Engine) -> None:
+    def __init__(self, cluster: "ClusterEngine", embedded: EmbeddedEngine) -> None:
         self.cluster, self.embedded = cluster, embedded
         self._lock = threading.Lock()
         self._retry_at = 0.0
@@ -39,29 +43,32 @@ class FailoverEngine:
         """Whether the cluster failed recently and is being skipped."""
         return time.monotonic() < self._retry_at
 
+    @property
+    def is_embedded_filled(self) -> bool:
+        """Whether the embedded index is complete. It is not on a new machine, or after its file was lost."""
+        return bool(self.embedded.renewed_on())
+
     def search(self, request: SearchRequest) -> SearchResult:
         return self._with_fallback(
-            lambda: self.cluster.search(request),
+            lambda: self.cluster.search(request, self.embedded),
             lambda: replace(self.embedded.search(request), stood_in=self.is_failed_over),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
-        return self._with_fallback(lambda: self.cluster.totals(requests), lambda: self.embedded.totals(requests))
+        return self._read_locally(lambda index: index.totals(requests))
 
     def version(self) -> Hashable:
-        return self._with_fallback(self.cluster.version, self.embedded.version)
+        return self._read_locally(lambda index: index.version())
 
     def lexicon(self) -> Lexicon:
-        return self._with_fallback(self.cluster.lexicon, self.embedded.lexicon)
+        return self._read_locally(lambda index: index.lexicon())
 
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
         tokens = list(tokens)
-        return self._with_fallback(lambda: self.cluster.frequencies(tokens), lambda: self.embedded.frequencies(tokens))
+        return self._read_locally(lambda index: index.frequencies(tokens))
 
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
-        return self._with_fallback(
-            lambda: self.cluster.titles(words, limit), lambda: self.embedded.titles(words, limit)
-        )
+        return self._read_locally(lambda index: index.titles(words, limit))
 
     # Writes go to the cluster only. search.indexing.actions keeps both indexes up to date.
 
@@ -79,6 +86,11 @@ class FailoverEngine:
 
     def find_errors(self) -> list[str]:
         return self._without_fallback(self.cluster.find_errors)
+
+    def _read_locally(self, read: Callable[[Engine], Result]) -> Result:
+        if self.is_embedded_filled:
+            return read(self.embedded)
+        return self._with_fallback(lambda: read(self.cluster), lambda: read(self.embedded))
 
     def _with_fallback(self, primary: Callable[[], Result], fallback: Callable[[], Result]) -> Result:
         if not self._can_try_cluster():

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from search.backends import engine
+from search.backends import engine, local_engine
 from search.lib import analysis
 from search.query import Hit, Near, Preference, SearchRequest
 from search.semantic import long_query_topics
@@ -44,5 +44,5 @@ def find_related(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit
     related_request = replace(
         request, filters={"kind": kinds}, near=None, miles=None, age=None, demands=(), sort="best", page=1
     )
-    hits = engine().search(related_request).hits
+    hits = local_engine().search(related_request).hits
     return tuple(hit for hit in hits if hit.fits or request.words)[:MAX_RESULTS]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from search.backends import engine
+from search.backends import local_engine
 from search.query import Hit, SearchRequest, SearchResult
 
 # Each page costs a search.
@@ -18,7 +18,7 @@ def iter_hits(request: SearchRequest, max_pages: int = MAX_PAGES) -> Iterator[Hi
 def iter_pages(request: SearchRequest, max_pages: int = MAX_PAGES) -> Iterator[SearchResult]:
     """Yield the first `max_pages` pages. There is always one, even with no results."""
     for page in range(1, max_pages + 1):
-        result = engine().search(replace(request, page=page))
+        result = local_engine().search(replace(request, page=page))
         yield result
         if page >= result.pages:
             return

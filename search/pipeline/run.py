@@ -43,10 +43,9 @@ def execute_search(request: SearchRequest) -> SearchResponse:
         request = urgent_results.restrict_request(request)
     selected = request
     request = rank_for_browsing(require_same_venue(require_same_session(request)))
-    result = engine().search(request)
-    if not result.total and request.sort != "best":
-        # There are no results to sort, so show partial matches by relevance.
-        result = engine().search(replace(request, sort="best"))
+    # With no results to sort, show partial matches by relevance.
+    keeps_sort = request.sort == "best" or engine().totals([request])[0]
+    result = engine().search(request if keeps_sort else replace(request, sort="best"))
     result = recount_facets(result, replace(selected, excluded=request.excluded))
     support = urgent_results.find_support(request) if urgent else ()
     result = urgent_results.put_first(support, promote_title_matches(result, request))

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cache
 
-from search.backends import engine
+from search.backends import local_engine
 from search.crisis import classifier
 from search.crisis import detection as crisis_detection
 from search.lib import analysis
@@ -47,7 +47,7 @@ def find_support(request: SearchRequest) -> tuple[Hit, ...]:
     """Return the support services to list first. The user's filters do not apply to them."""
     text = request.question or request.words
     support = replace(_support_request(_support_names(text)), near=request.near, demands=NO_LEISURE)
-    hits = [hit for hit in engine().search(support).hits if hit.fits_all and not hit.closed]
+    hits = [hit for hit in local_engine().search(support).hits if hit.fits_all and not hit.closed]
     return tuple(hits[: SUPPORT_COUNT if _is_clear_danger(text) else SUPPORT_COUNT_IF_UNCERTAIN])
 
 

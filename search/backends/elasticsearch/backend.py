@@ -1,11 +1,12 @@
 """A backend for Elasticsearch or OpenSearch, for directories that outgrow one machine.
 
 The cluster matches and scores. Final ordering happens here, so both backends paginate, backfill and demote alike.
+A search makes two round trips: one for the counts that its queries depend on, and one for the ranked matches.
 """
 
 import json
 import time
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -30,6 +31,8 @@ from search.backends.elasticsearch.mapping import (
     serialize_document,
 )
 from search.backends.elasticsearch.queries import (
+    FIT,
+    FULL,
     Counts,
     RequestQueries,
     and_,
@@ -41,7 +44,7 @@ from search.backends.elasticsearch.queries import (
 )
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
-from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
+from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH, EmbeddedEngine
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
@@ -72,7 +75,9 @@ LEXICON_CACHE_SECONDS = 1.0
 class _Candidate:
     """A matching document and its sort keys."""
 
-    key: str
+    id: str
+    fingerprint: str
+    matched: frozenset[str]  # The names of the queries that it matches.
     order: tuple[Any, ...]  # The sort key.
     score: float
     score_at: int | None  # The position of the negated score in `order`.
@@ -103,7 +108,8 @@ class ClusterEngine:
 
     # Searching
 
-    def search(self, request: SearchRequest) -> SearchResult:
+    def search(self, request: SearchRequest, replica: EmbeddedEngine | None = None) -> SearchResult:
+        """Run a search. Fetching the cards takes a third round trip, unless `replica` has the same versions."""
         with translate_errors():
             queries = RequestQueries(request)
             counts = self._count(queries.to_count())
@@ -113,29 +119,34 @@ class ClusterEngine:
             if matches.fill:
                 room = PAGE_SIZE if matches.total >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
                 fill = _demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
-                inserted = len({candidate.key for candidate in fill} - {candidate.key for candidate in first})
+                inserted = len({candidate.id for candidate in fill} - {candidate.id for candidate in first})
             first = fill or first
-            if matches.meant is not None and len(first) < BACKFILL_THRESHOLD:
-                more = self._near_in_meaning(queries, counts, matches.meant, BACKFILL_THRESHOLD - len(first))
+            if len(first) < BACKFILL_THRESHOLD:
+                more = matches.similar[: BACKFILL_THRESHOLD - len(first)]
                 first, inserted = [*first, *more], inserted + len(more)
             pages = max(1, min(-(-(matches.total + inserted) // PAGE_SIZE), MAX_RESULT_WINDOW // PAGE_SIZE))
             page = min(max(1, request.page), pages)
             on_page = first
             if page > 1:
                 # Partial matches inserted on the first page shift the later pages.
-                on_first = {candidate.key for candidate in first}
-                rest = [candidate for candidate in matches.results if candidate.key not in on_first]
+                on_first = {candidate.id for candidate in first}
+                rest = [candidate for candidate in matches.results if candidate.id not in on_first]
                 on_page = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
             decisions = matches.decisions[:MAX_RELATED_DECISIONS]
-            filling = {candidate.key for candidate in on_page} - {candidate.key for candidate in matches.results}
-            hits = self._hits(queries, [candidate.key for candidate in (*on_page, *decisions)], filling)
+            filling = {candidate.id for candidate in on_page} - {candidate.id for candidate in matches.results}
+            cards = self._cards([*on_page, *decisions], replica)
+        hits = {
+            candidate.id: _hit(queries, candidate, cards[candidate.id], only_fills=candidate.id in filling)
+            for candidate in (*on_page, *decisions)
+            if candidate.id in cards
+        }
         return SearchResult(
             total=matches.total,
             page=page,
             pages=pages,
-            hits=tuple(hits[candidate.key] for candidate in on_page if candidate.key in hits),
+            hits=tuple(hits[candidate.id] for candidate in on_page if candidate.id in hits),
             facets=matches.facets,
-            decisions=tuple(hits[candidate.key] for candidate in decisions if candidate.key in hits),
+            decisions=tuple(hits[candidate.id] for candidate in decisions if candidate.id in hits),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
@@ -157,7 +168,7 @@ class ClusterEngine:
         return Counts(response["hits"]["total"]["value"], numbers)
 
     def _find(self, queries: RequestQueries, counted: Counts) -> "_Matches":
-        """Fetch the results, partial matches, decisions and facets in one round trip."""
+        """Fetch the results, partial and semantic matches, decisions and facets in one round trip."""
         request, results, fill = queries.request, queries.results(counted), queries.fill(counted)
         has_tiers = bool(queries.concepts) and (request.puts_mentions_last or queries.base(counted) is not queries.full)
         is_plain = request.sort in ("az", "soonest") or not (queries.is_scored or request.near)
@@ -181,12 +192,17 @@ class ClusterEngine:
                     queries.scored(queries.decisions_beside, counted, near=None), RERANK_DEPTH, _RELEVANCE_SORT
                 )
             )
+        query_vector = embeddings.embed_query(request.meant) if request.sort == "best" and score_at == 2 else None
+        similar = None
+        if query_vector is not None and queries.count_with_fill(counted) < BACKFILL_THRESHOLD:
+            similar = semantic_query(queries.others(counted), query_vector)
+            tier_searches.append(self._search(similar, BACKFILL_THRESHOLD, _RELEVANCE_SORT))
+        tier_searches = [search.extra(post_filter=queries.named_parts) for search in tier_searches]
         searches = MultiSearch(using=self.client)
         for search in (self._facets(queries.among(counted)), *tier_searches):
             searches = searches.add(search)
         responses = [response.to_dict() for response in searches.execute()]
         counts, *responses = responses
-        query_vector = embeddings.embed_query(request.meant) if request.sort == "best" and score_at == 2 else None
         ordered = [
             _parse_candidates(response, tier, score_at=score_at)
             for (tier, _), response in zip(tiers, responses, strict=False)
@@ -201,17 +217,8 @@ class ClusterEngine:
             results=merged,
             fill=filling,
             decisions=_parse_candidates(rest.pop(0), 0, score_at=2) if queries.decisions_beside else [],
+            similar=_parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=2) if similar else [],
             facets=_facet_counts(counts),
-            meant=query_vector,
-        )
-
-    def _near_in_meaning(
-        self, queries: RequestQueries, counts: Counts, query_vector: embeddings.Vector, limit: int
-    ) -> list[_Candidate]:
-        """Return the best semantic matches among the remaining documents."""
-        query = semantic_query(queries.others(counts), query_vector)
-        return _parse_candidates(
-            self._search(query, limit, _RELEVANCE_SORT).execute().to_dict(), PARTIAL_TIER, score_at=2
         )
 
     def _sorted_search(
@@ -239,21 +246,14 @@ class ClusterEngine:
             buckets[query_key(query)].bucket(facet, A("terms", field=f"codes.{facet}", size=MAX_FACET_CODES))
         return search
 
-    def _hits(self, queries: RequestQueries, keys: Sequence[str], filling: Container[str]) -> dict[str, Hit]:
-        """Fetch the documents as hits, with the parts of the query each matches. Mark those in `filling` as
-        backfill.
-        """
-        if not keys:
-            return {}
-        named_queries = {"full": queries.full} | {f"fit {at}": fit.fits for at, fit in enumerate(queries.fits)}
-        query = Bool(
-            filter=[Q("ids", values=list(keys))],
-            should=[Bool(filter=[item], _name=name) for name, item in named_queries.items()],
-            minimum_should_match=0,
-        )
-        search = self._search(query, len(keys), []).source(["id", "shown"])
-        raw_hits = search.execute().to_dict()["hits"]["hits"]
-        return {item["_id"]: _hit(queries, item, only_fills=item["_id"] in filling) for item in raw_hits}
+    def _cards(self, candidates: Sequence[_Candidate], replica: EmbeddedEngine | None) -> dict[str, embedded_hits.Card]:
+        """Return the candidates' cards by ID, omitting any that have just been deleted."""
+        cards = replica.cards({candidate.id: candidate.fingerprint for candidate in candidates}) if replica else {}
+        if keys := [key(candidate.id) for candidate in candidates if candidate.id not in cards]:
+            search = self._search(Q("ids", values=keys)).source(["id", "shown"]).extra(size=len(keys))
+            for raw_hit in search.execute().to_dict()["hits"]["hits"]:
+                cards[raw_hit["_source"]["id"]] = json.loads(raw_hit["_source"]["shown"])
+        return cards
 
     def _search(self, query: Query | None = None, size: int = 0, order: Sequence[Any] | None = None) -> Search:
         search = Search(using=self.client, index=self.alias).query(query or MatchAll())
@@ -262,7 +262,7 @@ class ClusterEngine:
         return (
             search.sort(*order or ())
             .source(False)
-            .extra(size=size, track_total_hits=True, docvalue_fields=["alike", "meaning"])
+            .extra(size=size, track_total_hits=True, docvalue_fields=["id", "fingerprint", "alike", "meaning"])
         )
 
     # Indexing
@@ -528,8 +528,8 @@ class _Matches:
     results: list[_Candidate]
     fill: list[_Candidate]
     decisions: list[_Candidate]
+    similar: list[_Candidate]  # The best semantic matches among the other documents, if the page may need them.
     facets: dict[str, tuple[FacetCount, ...]]
-    meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
 
 
 # Mirrors `Columns.seconds_until_next`.
@@ -583,8 +583,14 @@ def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | No
         fields = hit.get("fields", {})
         [embedding] = fields.get("meaning", [""])
         alike = frozenset(fields.get("alike", ()))
-        share = multiplier(hit.get("matched_queries", ()))
-        candidates.append(_Candidate(hit["_id"], tuple(order), score, score_at, alike, embedding, left=share))
+        [document_id], [fingerprint] = fields["id"], fields["fingerprint"]
+        matched = hit.get("matched_queries", ())
+        candidates.append(
+            _Candidate(
+                document_id, fingerprint, frozenset(matched), tuple(order), score, score_at, alike, embedding,
+                left=multiplier(matched),
+            )
+        )  # fmt: skip
     seen: set[int] = set()
     first = []
     for candidate in candidates[:RERANK_DEPTH]:
@@ -651,18 +657,16 @@ def _facet_counts(response: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]
     return {facet: counted[facet] for facet in FACETS if facet in counted}
 
 
-def _hit(queries: RequestQueries, raw_hit: dict[str, Any], *, only_fills: bool) -> Hit:
-    stored, matched = raw_hit["_source"], set(raw_hit.get("matched_queries", ()))
-    card = json.loads(stored["shown"])
+def _hit(queries: RequestQueries, candidate: _Candidate, card: embedded_hits.Card, *, only_fills: bool) -> Hit:
     return embedded_hits.build_hit(
-        stored["id"],
+        candidate.id,
         [card[name] for name in embedded_hits.SINGLE],
         [json.loads(card[name]) for name in embedded_hits.MANY],
         request=queries.request,
         window=occurrence_filter(queries.request),
-        has_all_words="full" in matched,
+        has_all_words=FULL in candidate.matched,
         only_fills=only_fills,
         verdict=embedded_hits.split_preferences(
-            queries.request.preferences, [f"fit {at}" in matched for at in range(len(queries.fits))]
+            queries.request.preferences, [f"{FIT}{at}" in candidate.matched for at in range(len(queries.fits))]
         ),
     )

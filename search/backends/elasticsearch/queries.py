@@ -8,6 +8,7 @@ import math
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
+from functools import cached_property
 from itertools import pairwise
 from typing import Any
 
@@ -45,6 +46,8 @@ from search.semantic import embeddings
 from signpost.geo import EARTH_RADIUS_MILES
 
 TEXT, NAMED = "text", "named"
+# Query names, for matching all the words and for matching a soft filter, whose position follows.
+FULL, FIT = "full", "fit "
 
 # Haversine distance to the nearest venue. The built-in decay function uses only the first venue.
 _DISTANCE_DECAY_SCRIPT = """
@@ -172,13 +175,22 @@ class RequestQueries:
     def is_scored(self) -> bool:
         return bool(self.concepts or self.hints or self.asides or self.fits)
 
+    @cached_property
+    def named_parts(self) -> dict[str, Any]:
+        """A filter that passes every document, but makes each hit name the words and soft filters it matches."""
+        parts = {FULL: self.full} | {f"{FIT}{at}": fit.fits for at, fit in enumerate(self.fits)}
+        named = [Bool(filter=[query], _name=name) for name, query in parts.items()]
+        return Bool(filter=[MatchAll()], should=named, minimum_should_match=0).to_dict()
+
     # Matching
 
     def to_count(self) -> list[Query]:
         """Return the queries whose counts are needed for matching and for IDF."""
-        queries = self.to_count_results() if self.concepts else []
+        queries = self.to_count_results() if self.concepts or self.request.meant else []
         if self.request.may_be_filled:
             queries.append(and_(self.whole, self.fitting))
+            if self.request.meant:
+                queries.append(self._full_or_partial)
         for fit in self.fits:
             queries += filter(None, (fit.fits, fit.exclusive_match))
         queries += [_token(token, TEXT) for token in self.hints]
@@ -209,9 +221,21 @@ class RequestQueries:
         results = self.results(counts)
         if counts[and_(self.whole, self.fitting)] >= BACKFILL_THRESHOLD:
             return None
+        return and_(self._partial, self.scope, self.fitting, not_(results))
+
+    def count_with_fill(self, counts: Counts) -> int:
+        """Return the number of results and partial matches together, for a request that has `meant`."""
+        return counts[self._full_or_partial if self.fill(counts) else self.results(counts)]
+
+    @cached_property
+    def _partial(self) -> Query:
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
         having_a_theme = [_match_concept(theme, TEXT) for theme in self.request.themes]
-        return and_(or_(self.some, *fitting_something, *having_a_theme), self.scope, self.fitting, not_(results))
+        return or_(self.some, *fitting_something, *having_a_theme)
+
+    @property
+    def _full_or_partial(self) -> Query:
+        return and_(or_(and_(self.full, self.wanted), self._partial), self.fitting)
 
     def others(self, counts: Counts) -> Query:
         """Match documents that pass the filters but are neither results nor partial matches."""
@@ -482,21 +506,22 @@ def _distance_decay(near: Near) -> dict[str, Any]:
         "miles_that_halve": weights().miles_that_halve,
     }
     script = {"source": _DISTANCE_DECAY_SCRIPT, "params": parameters}
-    return {"filter": Exists(field="at").to_dict(), "script_score": {"script": script}}
+    return {"filter": Exists(field="at"), "script_score": {"script": script}}
 
 
 def _times(weight: float, query: Query) -> dict[str, Any]:
-    return {"filter": query.to_dict(), "weight": weight}
+    return {"filter": query, "weight": weight}
 
 
 def _named_functions(which: str, functions: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Name each function's filter after its weight, so `multiplier` can tell which applied to a hit."""
     return [
-        function | {"filter": {"bool": {"filter": [function["filter"]], "_name": f"{function['weight']} {which} {at}"}}}
+        function | {"filter": Bool(filter=[function["filter"]], _name=f"{function['weight']} {which} {at}")}
         for at, function in enumerate(functions)
     ]
 
 
 def multiplier(named: Iterable[str]) -> float:
     """Return the product of the weights in a hit's matched query names."""
-    return math.prod((float(name.partition(" ")[0]) for name in named), start=1.0)
+    functions = (name for name in named if not name.startswith((FULL, FIT)))
+    return math.prod((float(name.partition(" ")[0]) for name in functions), start=1.0)

@@ -63,6 +63,10 @@ _CARDS = f"""
 SELECT id, {", ".join(embedded_hits.SINGLE)}, '[' || {" || ',' || ".join(embedded_hits.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
 """  # noqa: S608 constant column names
+_CARD_COLUMNS = (*embedded_hits.SINGLE, *embedded_hits.MANY)
+_CARDS_BY_ID = f"""
+SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))
+"""  # noqa: S608 constant column names
 _FREQUENCIES = """
 SELECT value, (SELECT doc FROM vocabulary WHERE term = value) FROM json_each(?)
 """
@@ -163,6 +167,16 @@ class EmbeddedEngine:
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
         with self._snapshot() as (db, columns):
             return [count(_Evaluation(db, columns, request).results) for request in requests]
+
+    @_recover_from_corruption
+    def cards(self, fingerprints: Mapping[str, str]) -> dict[str, embedded_hits.Card]:
+        """Return the card of each document in `fingerprints` (ID -> fingerprint) that is indexed in that version."""
+        rows = self._connection().execute(_CARDS_BY_ID, (json.dumps(list(fingerprints)),))
+        return {
+            document_id: dict(zip(_CARD_COLUMNS, values, strict=True))
+            for document_id, fingerprint, *values in rows
+            if fingerprint == fingerprints[document_id]
+        }
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
         db = self._connection()

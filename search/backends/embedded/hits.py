@@ -15,6 +15,8 @@ from search.query import Hit, Near, Preference, SearchRequest
 SINGLE = ("kind", "title", "url", "summary", "reach", "confirmed_on", "closed")
 MANY = ("places", "occurrences", "card", "alike")
 
+# The stored values of those columns, by name.
+Card = Mapping[str, Any]
 Place = Mapping[str, Any]
 # The preferences that a document matches, and those that it does not.
 Verdict = tuple[tuple[Preference, ...], tuple[Preference, ...]]

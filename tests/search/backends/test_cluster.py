@@ -95,6 +95,15 @@ class TestOnACluster:
 
         assert [item.id for item in cluster.held()] == [f"id-{number:04}" for number in range(1100)]
 
+    def test_card_comes_from_the_cluster_if_the_replica_differs(self, cluster, embedded):
+        cluster.put("test", [guide("same", "Archery"), guide("edited", "Boccia"), guide("added", "Chess")])
+        embedded.put("test", [guide("same", "Archery"), guide("edited", "Old title")])
+
+        hits = cluster.search(SearchRequest(sort="az"), embedded).hits
+
+        assert [hit.title for hit in hits] == ["Archery", "Boccia", "Chess"]
+        assert hits == cluster.search(SearchRequest(sort="az")).hits
+
     def test_long_ids_and_texts_are_indexed(self, cluster):
         long = guide("ü" * 255, "word " * MAX_SORT_LENGTH, body="text " * 50_000)
 

@@ -50,7 +50,7 @@ def test_crisis_contacts_are_shown_during_failover(offline):
 
 def test_failed_cluster_is_skipped(offline, monkeypatch):
     offline.search(SearchRequest())
-    monkeypatch.setattr(offline.cluster, "search", lambda request: pytest.fail("it was asked again"))
+    monkeypatch.setattr(offline.cluster, "search", lambda *arguments: pytest.fail("it was asked again"))
 
     assert offline.is_failed_over
     assert offline.search(SearchRequest()).stood_in
@@ -92,7 +92,7 @@ def test_check_reports_unreachable_cluster(offline):
 
 
 def test_rejected_query_does_not_trigger_failover(offline, monkeypatch):
-    def refuse(request):
+    def refuse(*arguments):
         raise ClusterUnavailableError("BadRequestError, status 400", is_about_the_question=True)
 
     monkeypatch.setattr(offline.cluster, "search", refuse)
