@@ -61,7 +61,9 @@ test-cluster: .venv/installed-dev ## The tests that depend on the search backend
 test-package: .venv/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo
 	$(BIN)/python -m ops.check_package
 
-prove: test-slow test-postgresql test-cluster test-package ## What test-all adds to test
+prove: test-slow ## What test-all adds to test
+	@$(MAKE) --no-print-directory -j2 test-postgresql test-package
+	@$(MAKE) --no-print-directory test-cluster
 
 check: .venv/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .

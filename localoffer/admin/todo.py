@@ -61,7 +61,7 @@ def _with_topic() -> Q:
 
 def _gone_from_every_source() -> Q:
     remaining = SourceRecord.objects.filter(service=OuterRef("pk"), gone_on=None)
-    return Q(pk__in=SourceRecord.objects.gone().values("service")) & ~Exists(remaining)
+    return Q(pk__in=SourceRecord.objects.gone().values("service")) & ~Q(Exists(remaining))
 
 
 LISTINGS = (

@@ -140,7 +140,8 @@ def _select_last(number: int, model: Any, field: str, keys: Iterable[Any], ignor
     if ignored_reason:
         rows = rows.exclude(history_change_reason=ignored_reason)
     is_integer = model is Term or field == "service_at_location_id"
-    columns = (Cast(None, UUIDField()), F(field)) if is_integer else (F(field), Cast(None, BigIntegerField()))
+    null = Value(None)
+    columns = (Cast(null, UUIDField()), F(field)) if is_integer else (F(field), Cast(null, BigIntegerField()))
     return rows.values_list(Value(number), *columns).annotate(last=Max("history_date"))
 
 
