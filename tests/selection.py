@@ -48,7 +48,13 @@ RUN_ON_POSTGRESQL = (
     "tests/cms/demo/",
 )
 # Files with few tests that take a minute or more. They start first, so that the workers finish together.
-RUN_FIRST = ("tests/search/test_other_directories.py", "tests/stress/", "tests/cms/test_every_page.py")
+RUN_FIRST = (
+    "tests/search/test_other_directories.py",
+    "tests/stress/",
+    "tests/cms/test_every_page.py",
+    "tests/cms/operations/backup/test_conversion.py",
+    "tests/compat/test_upgrade.py",
+)
 
 
 @pytest.hookimpl(trylast=True)  # after -m has deselected tests

@@ -56,7 +56,7 @@ def train(directions: Floats, topics: Sequence[tuple[Sequence[Numbers], Sequence
     tuned = torch.nn.Parameter(pretrained.clone())
 
     def embed_one_of_each(groups: Sequence[Sequence[Numbers]]) -> torch.Tensor:
-        chosen = [group[rng.integers(len(group))] for group in groups]
+        chosen = [group[int(rng.integers(len(group)))] for group in groups]
         starts = torch.from_numpy(np.cumsum([0, *(len(text) for text in chosen[:-1])]))
         words = torch.from_numpy(np.concatenate(chosen))
         return functional.normalize(functional.embedding_bag(words, tuned, starts, mode="sum"))

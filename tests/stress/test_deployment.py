@@ -217,7 +217,7 @@ def test_killing_a_web_worker_under_load_loses_nothing(site):
     assert result.passed
 
 
-@pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="needs systemd-analyze")
+@pytest.mark.skipif(not shutil.which("systemd-analyze") and not os.environ.get("CI"), reason="needs systemd-analyze")
 def test_systemd_accepts_the_units(tmp_path):
     for unit in DEPLOY.glob("*.service"):
         # systemd checks that the program exists.

@@ -81,13 +81,13 @@ def _build_email(record: logging.LogRecord) -> EmailMessage:
 
 def _format_tracebacks(error: BaseException | None) -> list[str]:
     """Return the tracebacks of an exception and its causes, without their messages, which may quote user input."""
-    chain: list[BaseException] = []
-    while error is not None and error not in chain:
-        chain.append(error)
+    errors: list[BaseException] = []
+    while error is not None and error not in errors:
+        errors.append(error)
         error = error.__cause__ or error.__context__
     return [
         f"Traceback (most recent call last):\n{''.join(traceback.format_tb(each.__traceback__))}{type(each).__name__}"
-        for each in reversed(chain)
+        for each in reversed(errors)
     ]
 
 

@@ -1,26 +1,6 @@
-"""Contrastive fine-tuning of word vectors."""
-
-import numpy as np
-import pytest
+"""The texts that word vectors are trained on."""
 
 from search.training import word_vectors
-
-COT, CLINIC, BALL, TEAM, RARE = range(5)
-
-
-def directions() -> np.ndarray:
-    """Return five orthogonal word vectors."""
-    return np.eye(5, dtype=np.float32)
-
-
-def test_queries_move_towards_matching_descriptions():
-    pytest.importorskip("torch", reason="needs the training extra")
-    things = [([np.array([COT])], [np.array([CLINIC])]), ([np.array([BALL])], [np.array([TEAM])])]
-
-    turned = word_vectors.train(directions(), things)
-
-    assert turned[COT] @ turned[CLINIC] > 0.1 > turned[COT] @ turned[TEAM]
-    assert np.allclose(turned[RARE], directions()[RARE])
 
 
 def test_every_topic_has_queries_and_descriptions():

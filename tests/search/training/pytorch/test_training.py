@@ -4,20 +4,16 @@ import json
 
 import numpy as np
 import pytest
+import torch
+import transformers
 
 from search.crisis import long_text
 from search.semantic import long_query_topics, shared_layers
 from search.semantic.onnx_model import OnnxModel
 from search.semantic.tokenizer import Tokenizer
-
-torch = pytest.importorskip("torch", reason="needs the training extra")
-transformers = pytest.importorskip("transformers", reason="needs the training extra")
-
-from search.training import crisis_encoder  # noqa: E402
-from search.training import long_query_topics as topic_training  # noqa: E402
-from search.training.onnx_export import TOPIC_INPUT_SCALE  # noqa: E402
-
-pytestmark = pytest.mark.slow
+from search.training import crisis_encoder
+from search.training import long_query_topics as topic_training
+from search.training.onnx_export import TOPIC_INPUT_SCALE
 
 VOCABULARY = ["[UNK]", "[unused0]", "[CLS]", "[SEP]", "help", "me", "swimming", "club"]
 
