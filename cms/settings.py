@@ -166,7 +166,8 @@ else:
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
 CACHES = {
     "default": {"BACKEND": "cms.operations.server.cache.DefaultCache"},
-    "shared": {"BACKEND": "cms.operations.server.cache.SharedCache", "LOCATION": "signpost_cache"},  # rate limits
+    # Rate limits, and the results of `localoffer.listings.text_checks`.
+    "shared": {"BACKEND": "cms.operations.server.cache.SharedCache", "LOCATION": "signpost_cache"},
     "pages": {
         "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         "LOCATION": "pages",
