@@ -49,6 +49,8 @@ def measure(environment: dict[str, str], seconds: float) -> None:
             f"{READERS} readers and {WRITERS} writers, {result.seconds:.0f} s"
         )
         _print_result(result)
+        largest = max(worker.memory_info().rss for worker in site.list_web_workers())
+        print(f"  largest web worker at the end: {largest / 1e6:.0f} MB resident")
         if not result.passed:
             print(site.read_logs()["web.log"][-5000:], file=sys.stderr)
     sys.exit(0 if result.passed else 1)
