@@ -58,7 +58,10 @@ def can_view_governance(user: Any) -> bool:
 
 def get_current_person(request: HttpRequest) -> Person | None:
     """Return the signed-in user's `Person`, or None if the account is not linked to one."""
-    return Person.objects.filter(user=request.user.pk).first()
+    if "_person" not in vars(request):
+        vars(request)["_person"] = Person.objects.filter(user=request.user.pk).first()
+    person: Person | None = vars(request)["_person"]
+    return person
 
 
 def read_only_view(view: View) -> View:

@@ -4,7 +4,7 @@ The decided, recorded, published and effective dates can all differ. A decision 
 after the call-in period, which starts on publication.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from datetime import date, timedelta
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -155,23 +155,36 @@ def blocking_errors(decision: Decision) -> list[str]:
     return []
 
 
-def unpublished_decisions(bodies: Iterable[Body]) -> list[Decision]:
+def publication_candidates(bodies: Collection[Body]) -> QuerySet[Decision]:
+    """Return the decisions with no published notice that `unpublished_decisions()` chooses from."""
+    return (
+        Decision.objects.current()
+        .filter(
+            body__in=Terms.objects.filter(body__in=bodies, call_in_days__gt=0).values("body"),
+            published_notice=None,
+            kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION),
+            outcome__in=GRANTING,
+        )
+        .exclude(basis=Basis.IMPORTED)
+    )
+
+
+def unpublished_decisions(bodies: Collection[Body]) -> list[Decision]:
     """Return these bodies' decisions that can be called in, and so have no effect until published.
 
     Only bodies whose terms have ever allowed call-in are checked, because others publish no notice.
     """
-    called_in = Terms.objects.filter(body__in=list(bodies), call_in_days__gt=0)
+    called_in = Terms.objects.filter(body__in=bodies, call_in_days__gt=0)
     holding = Decision.objects.still_valid()
     corrections = holding.filter(kind=Decision.Kind.CORRECTION, outcome__in=GRANTING, body__in=called_in.values("body"))
     corrected = [granted_by(decision).pk for decision in corrections.select_related("concerns") if _grants(decision)]
-    candidates = Decision.objects.current().filter(
-        Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.objects.unconfirmed().values("pk")),
-        body__in=called_in.values("body"),
-        published_notice=None,
-        kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION),
-        outcome__in=GRANTING,
+    recorded_here = (
+        publication_candidates(bodies)
+        .filter(
+            Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.objects.unconfirmed().values("pk"))
+        )
+        .select_related("body", "agenda_item")
     )
-    recorded_here = candidates.exclude(basis=Basis.IMPORTED).select_related("body", "agenda_item")
     return [
         decision
         for decision in recorded_here

@@ -139,16 +139,27 @@ def validate_approval(*, agenda_item: AgendaItem, by: Person, proposal: Override
 
 def open_proposals(agenda_item: AgendaItem) -> QuerySet[OverrideProposal]:
     """Return the item's unexpired requests that have not been approved."""
-    agreed = Override.objects.filter(agenda_item=agenda_item, person=OuterRef("person"), duty=OuterRef("duty"))
-    return OverrideProposal.objects.filter(~Exists(agreed), agenda_item=agenda_item, expires_at__gt=timezone.now())
+    return _all_open_proposals().filter(agenda_item=agenda_item)
+
+
+def proposals_from_others(officer: Person) -> QuerySet[OverrideProposal]:
+    """Return the open requests that are neither by nor for `officer`."""
+    return _all_open_proposals().exclude(asked_by=officer).exclude(person=officer)
+
+
+def _all_open_proposals() -> QuerySet[OverrideProposal]:
+    agreed = Override.objects.filter(
+        agenda_item=OuterRef("agenda_item"), person=OuterRef("person"), duty=OuterRef("duty")
+    )
+    return OverrideProposal.objects.filter(~Exists(agreed), expires_at__gt=timezone.now())
 
 
 def proposals_awaiting(officer: Person) -> list[OverrideProposal]:
     """Return the requests that `officer` can approve now, soonest to expire first."""
-    proposals = OverrideProposal.objects.filter(expires_at__gt=timezone.now()).order_by("expires_at")
+    proposals = proposals_from_others(officer).order_by("expires_at")
     return [
         proposal
-        for proposal in proposals.select_related("agenda_item__meeting__body", "person")
+        for proposal in proposals.select_related("agenda_item__meeting__body", "person", "asked_by")
         if not validate_approval(agenda_item=proposal.agenda_item, proposal=proposal, by=officer)
     ]
 

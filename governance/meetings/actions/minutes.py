@@ -6,6 +6,7 @@ Minutes are confirmed at a later meeting. A correction creates a new version, an
 import re
 from collections.abc import Iterable, Iterator
 
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from governance import permissions
@@ -250,6 +251,17 @@ def describe_stale_draft(minutes: Minutes) -> str:
     if Interest.history.filter(agenda_item__meeting=minutes.meeting_id, history_date__gt=minutes.written_at).exists():
         changes.append("the last declaration of interest was recorded")
     return f"Update the minutes, which were written before {' and before '.join(changes)}" if changes else ""
+
+
+def later_change_exists() -> Q:
+    """Return an expression that is true of the minutes for which `describe_stale_draft()` has a change to name."""
+    meeting, written_at = OuterRef("meeting"), OuterRef("written_at")
+    return Q(
+        Exists(Decision.objects.current().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
+        | Exists(visibility.minutes_revealing_private_items().filter(id=OuterRef("pk"), written_at=written_at))
+        | Exists(Attendance.history.filter(meeting=meeting, history_date__gt=written_at))
+        | Exists(Interest.history.filter(agenda_item__meeting=meeting, history_date__gt=written_at))
+    )
 
 
 def describe_newly_private(minutes: Minutes) -> str:

@@ -3,7 +3,7 @@
 Papers tabled at a meeting are published afterwards. Only the body's clerk can do this.
 """
 
-from django.db.models import Max
+from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 
 from governance import emails, permissions
@@ -291,5 +291,13 @@ def _validate_not_duplicate(item: AgendaItem, file: KeptFile) -> list[str]:
 
 def has_unpublished(meeting: Meeting) -> bool:
     """Return whether the agenda has papers or submissions that are not yet published."""
-    waiting = Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED)
-    return papers.current_papers(meeting).unpublished().exists() or waiting.exists()
+    return Meeting.objects.filter(unpublished_exists(), pk=meeting.pk).exists()
+
+
+def unpublished_exists() -> Exists:
+    """Return `has_unpublished()` as an expression, to filter or annotate meetings."""
+    unpublished = Paper.objects.unpublished().filter(
+        agenda_item=OuterRef("pk"), meeting=OuterRef("meeting"), replaced_by__isnull=True
+    )
+    is_waiting = Q(Exists(unpublished)) | Q(submission__state=SubmissionState.SCHEDULED)
+    return Exists(AgendaItem.objects.listed().filter(is_waiting, meeting=OuterRef("pk")))

@@ -1,0 +1,232 @@
+"""Tasks about meetings, their minutes and the actions agreed at them."""
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from itertools import groupby
+
+from django.db.models import F, OuterRef, Q, Subquery
+from django.utils import timezone
+
+from governance.admin.dashboard.tasks import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
+from governance.decisions.actions import record
+from governance.meetings import papers as meeting_papers
+from governance.meetings import work_programme
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import papers, schedule
+from governance.models import (
+    CLOSED,
+    AgendaItem,
+    Body,
+    Meeting,
+    Minutes,
+    Paper,
+    Person,
+)
+from governance.rules import exempt_information
+from governance.scrutiny.actions import recommendations
+from governance.states import HAS_MET, MeetingState, SubmissionState
+
+# Time allowed for writing the minutes before they become a task.
+MINUTES_GRACE_PERIOD = timedelta(days=7)
+
+
+def meeting_tasks(bodies: list[Body]) -> TaskSource:
+    """Find meetings that need preparing, or marking as held."""
+    now = timezone.now()
+    upcoming = Meeting.objects.filter(
+        body__in=bodies, state__in=schedule.TO_COME, starts_at__range=(now - LOOK_BACK, now + LOOK_AHEAD)
+    )
+
+    def build() -> Iterator[Task]:
+        for meeting in (
+            upcoming.annotate(has_unpublished=papers.unpublished_exists()).select_related("body").order_by("starts_at")
+        ):
+            day = timezone.localdate(meeting.starts_at)
+            if meeting.starts_at <= now:
+                yield Task(day, f"Record whether this meeting was held: {meeting}", "Open", meeting)
+            elif meeting.state == MeetingState.SCHEDULED and meeting.agenda.exists():
+                yield Task(meeting_papers.notice(meeting).due_on, f"Publish the papers: {meeting}", "Publish", meeting)
+            elif meeting.state == MeetingState.PUBLISHED and meeting.has_unpublished:
+                yield Task(day, f"Publish the supplementary papers: {meeting}", "Publish", meeting)
+            else:
+                yield Task(day, f"Upcoming meeting: {meeting}", "Prepare", meeting)
+
+    return TaskSource(upcoming, build)
+
+
+def tabled_paper_tasks(bodies: list[Body]) -> TaskSource:
+    """Find meetings with tabled papers that are not published yet."""
+    published = Meeting.objects.filter(body__in=bodies, state__in=HAS_MET, papers_published_at__isnull=False)
+    recent = published.filter(papers__in=Paper.objects.unpublished(), starts_at__gte=timezone.now() - LOOK_BACK)
+
+    def build() -> Iterator[Task]:
+        for meeting in recent.distinct().select_related("body").order_by("starts_at"):
+            if papers.has_unpublished(meeting):
+                day = timezone.localdate(meeting.starts_at)
+                yield Task(day, f"Publish the tabled papers: {meeting}", "Publish", meeting)
+
+    return TaskSource(recent, build)
+
+
+def called_off_meeting_tasks(bodies: list[Body]) -> TaskSource:
+    """Find meetings that were called off and whose items have not been moved to another agenda."""
+    called_off = Meeting.objects.filter(body__in=bodies, state__in=schedule.CALLED_OFF, continued_as=None)
+    recent = called_off.filter(starts_at__gte=timezone.now() - LOOK_BACK)
+
+    def build() -> Iterator[Task]:
+        for meeting in recent.select_related("body").order_by("starts_at"):
+            if any(map(_needs_relisting, schedule.outstanding_items(meeting))):
+                state = meeting.get_state_display().lower()
+                sentence = f"Move the items of this {state} meeting to another agenda: {meeting}"
+                yield Task(timezone.localdate(meeting.starts_at), sentence, "Move items", meeting)
+
+    return TaskSource(recent, build)
+
+
+def _needs_relisting(item: AgendaItem) -> bool:
+    """Return whether an item is for decision or came from the work programme."""
+    return bool(item.submission or item.recommendation or hasattr(item, "work_item"))
+
+
+def unwritten_minutes_tasks(bodies: list[Body]) -> TaskSource:
+    """Find meetings whose minutes are still to be written."""
+    unwritten = Meeting.objects.filter(
+        body__in=bodies,
+        body__official_record=Body.OfficialRecord.HERE,
+        state__in=HAS_MET,
+        minutes=None,
+        starts_at__range=(timezone.now() - LOOK_BACK, timezone.now() - MINUTES_GRACE_PERIOD),
+    )
+
+    def build() -> Iterator[Task]:
+        for meeting in unwritten.select_related("body").order_by("starts_at"):
+            yield Task(timezone.localdate(meeting.starts_at), f"Write the minutes: {meeting}", "Write", meeting)
+
+    return TaskSource(unwritten, build)
+
+
+def draft_minutes_tasks(bodies: list[Body]) -> TaskSource:
+    """Find draft minutes to update, publish, or record as approved at a later meeting."""
+    drafts = Minutes.objects.filter(meeting__body__in=bodies, state=Minutes.State.DRAFT)
+
+    def build() -> Iterator[Task]:
+        later = Meeting.objects.filter(
+            body=OuterRef("meeting__body"), state__in=HAS_MET, starts_at__gt=OuterRef("meeting__starts_at")
+        )
+        annotated = drafts.annotate(
+            is_stale=minutes_actions.later_change_exists(),
+            next_met_at=Subquery(later.order_by("starts_at").values("starts_at")[:1]),
+        )
+        for minutes in annotated.select_related("meeting__body").order_by("meeting__starts_at"):
+            if minutes.is_stale and (behind := minutes_actions.describe_stale_draft(minutes)):
+                yield Task(
+                    timezone.localdate(minutes.written_at), f"{behind}: {minutes.meeting}", "Update", minutes.meeting
+                )
+            if minutes.next_met_at:
+                day = timezone.localdate(minutes.next_met_at)
+                yield Task(day, f"Record approval: {minutes}", "Confirm", minutes.meeting)
+            if minutes.is_unpublished and minutes.meeting.starts_at < timezone.now() - MINUTES_GRACE_PERIOD:
+                day = timezone.localdate(minutes.meeting.starts_at)
+                yield Task(day, f"Publish the draft: {minutes}", "Publish", minutes.meeting)
+
+    return TaskSource(drafts, build)
+
+
+def minutes_correction_tasks(bodies: list[Body]) -> TaskSource:
+    """Find approved minutes that omit a decision recorded later."""
+    recorded_since = Minutes.objects.filter(
+        meeting__body__in=bodies,
+        state=Minutes.State.CONFIRMED,
+        meeting__items__decisions__recorded_at__gt=F("written_at"),
+        meeting__starts_at__gte=timezone.now() - LOOK_BACK,
+    )
+
+    def build() -> Iterator[Task]:
+        for minutes in recorded_since.select_related("meeting__body").order_by("meeting__starts_at").distinct():
+            if lacking := minutes_actions.describe_missing_resolutions(minutes):
+                yield Task(
+                    timezone.localdate(minutes.written_at), f"{lacking}: {minutes.meeting}", "Correct", minutes.meeting
+                )
+
+    return TaskSource(recorded_since, build)
+
+
+def overdue_action_tasks(bodies: list[Body], on: date) -> TaskSource:
+    """Find overdue meeting actions. They can only be closed at a meeting."""
+    # A clerk who also responds to a recommendation already has it as a response task.
+    overdue = work_programme.overdue(None, on).filter(body__in=bodies).exclude(asked_of__in=bodies)
+
+    def build() -> Iterator[Task]:
+        for action in overdue.select_related("body", "agenda_item__meeting__body"):
+            body = action.body
+            who = action.owner_title or str(action.owner or "no owner")
+            where = action.agenda_item.meeting if action.agenda_item else body
+            sentence = f"Overdue action for {who}: {action.text} ({where})"
+            yield Task(action.due_on or on, sentence, "Follow up", action.agenda_item or body)
+
+    return TaskSource(overdue, build)
+
+
+def response_tasks(person: Person, bodies: list[Body], on: date) -> TaskSource:
+    """Find unanswered scrutiny recommendations, for both the responder and the clerk of the responding body."""
+    unanswered = recommendations.unanswered(person, bodies, on)
+
+    def build() -> Iterator[Task]:
+        for recommendation in unanswered:
+            is_late = recommendation.due_on is not None and recommendation.due_on < on
+            sentence = f"{'Overdue: respond to' if is_late else 'Respond to'} the {recommendation.body}: {recommendation.text} ({recommendation.asked_of})"
+            yield Task(recommendation.due_on or on, sentence, "Respond", recommendation)
+
+    return TaskSource(unanswered, build)
+
+
+def outcome_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
+    """Find one task for each meeting with unrecorded outcomes, linked to the first item that this clerk may record."""
+    for_decision = Q(submission__isnull=False) | ~Q(recommendation="")
+    items = (
+        AgendaItem.objects.listed()
+        .filter(
+            for_decision,
+            meeting__body__in=bodies,
+            meeting__state__in=HAS_MET,
+            meeting__starts_at__gte=timezone.now() - LOOK_BACK,
+            decisions__isnull=True,
+        )
+        .exclude(submission__state=SubmissionState.WITHDRAWN)
+    )
+
+    def build() -> Iterator[Task]:
+        ordered = items.select_related("meeting__body", "submission__pin").order_by("meeting__starts_at", "number")
+        for _, meeting_items in groupby(ordered, key=lambda item: item.meeting_id):
+            waiting = list(meeting_items)
+            item = next((each for each in waiting if not record.validate_decision(agenda_item=each, by=clerk)), None)
+            if item:
+                more = f" and of {_format_others(len(waiting) - 1)}" if len(waiting) > 1 else ""
+                sentence = (
+                    f"Record the outcome of item {item.display_number}, {item.display_title}{more}: {item.meeting}"
+                )
+                yield Task(timezone.localdate(item.meeting.starts_at), sentence, "Record", item)
+
+    return TaskSource(items, build)
+
+
+def _format_others(count: int) -> str:
+    return "one other" if count == 1 else f"{count} others"
+
+
+def public_summary_tasks(bodies: list[Body]) -> TaskSource:
+    """Find items decided in private that have no public summary yet."""
+    items = AgendaItem.objects.filter(
+        meeting__body__in=bodies,
+        meeting__starts_at__gte=timezone.now() - LOOK_BACK,
+        access__in=CLOSED,
+        decisions__isnull=False,
+    )
+
+    def build() -> Iterator[Task]:
+        for item in items.select_related("meeting__body").order_by("meeting__starts_at", "number").distinct():
+            if exempt_information.validate_outcome_publication(item):
+                sentence = f"Write the public summary of item {item.display_number}, decided in private: {item.meeting}"
+                yield Task(timezone.localdate(item.meeting.starts_at), sentence, "Write", item)
+
+    return TaskSource(items, build)

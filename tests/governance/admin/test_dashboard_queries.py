@@ -1,0 +1,15 @@
+"""The number of queries on the clerk's dashboard, which is never cached."""
+
+import pytest
+from django.contrib.auth import get_user_model
+
+
+@pytest.mark.slow
+def test_clerks_dashboard_takes_under_30_queries(demonstration, client, django_assert_max_num_queries):
+    client.force_login(get_user_model().objects.get(email="clerk@example.org"))
+    client.get("/admin/")
+
+    with django_assert_max_num_queries(29):
+        response = client.get("/admin/")
+
+    assert "Write the minutes" in response.text
