@@ -22,6 +22,8 @@ from governance.states import CallInState, ConditionState
 
 # How far ahead of its due date a condition becomes a task.
 CONDITION_NOTICE = timedelta(days=7)
+# The button label of a sign-off, which links straight to the confirmation screen.
+CONFIRM = "Confirm"
 
 
 def forward_plan_tasks(bodies: list[Body], on: date) -> TaskSource:
@@ -66,7 +68,7 @@ def sign_off_tasks(bodies: list[Body], person: Person) -> TaskSource:
         for decision in decisions.select_related("body", "agenda_item__meeting", "pin"):
             if not confirm.validate_confirmation(decision=decision, by=person):
                 sentence = f"Confirm the decision on {decision.title}: {decision.get_outcome_display().lower()}"
-                yield Task(timezone.localdate(decision.recorded_at), sentence, "Confirm", decision)
+                yield Task(timezone.localdate(decision.recorded_at), sentence, CONFIRM, decision)
 
     return TaskSource(decisions, build)
 

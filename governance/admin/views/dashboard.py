@@ -8,11 +8,10 @@ from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance, get_current_person, read_only_view, render_admin
-from governance.admin.dashboard import blockers, todo
+from governance.admin.dashboard import blockers, decisions, todo
 from governance.admin.views import agenda_item_panel, available_actions, my_papers
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import last_check
-from governance.decisions.actions import confirm
 from governance.models import (
     AgendaItem,
     Body,
@@ -24,7 +23,6 @@ from governance.models import (
     LegalHold,
     Meeting,
     MeetingAction,
-    Person,
     Submission,
 )
 from governance.public import selectors as public_selectors
@@ -85,15 +83,15 @@ def get_task_rows(request: HttpRequest) -> list[TaskRow]:
     if person is None:
         return []
     return [
-        TaskRow(task.sentence, task.action, task.in_days(today), _shortcut(task, person) or get_task_url(task))
+        TaskRow(task.sentence, task.action, task.in_days(today), _shortcut(task) or get_task_url(task))
         for task in todo.get_tasks(person, on=today)
     ]
 
 
-def _shortcut(task: todo.Task, person: Person) -> str:
+def _shortcut(task: todo.Task) -> str:
     """Return the URL of the confirmation or scheduling screen if that is the task, otherwise an empty string."""
     match task.subject:
-        case Decision() as decision if not confirm.validate_confirmation(decision=decision, by=person):
+        case Decision() as decision if task.action == decisions.CONFIRM:
             return reverse("governance_admin:decision-confirm", args=[decision.pk])
         case Submission() as submission if available_actions.needs_meeting(submission):
             return available_actions.schedule_url(submission)
