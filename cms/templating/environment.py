@@ -1,14 +1,15 @@
 """The Jinja environment for public pages: GOV.UK macros, global functions and filters."""
 
-from collections.abc import MutableMapping
-from typing import Any
+from collections.abc import Callable, MutableMapping
+from functools import lru_cache
+from typing import Any, TypeVar
 
+from django.contrib.staticfiles.storage import staticfiles_storage
 from django.core.cache import cache
 from django.core.exceptions import DisallowedHost
 from django.db import DatabaseError
 from django.http import HttpRequest
-from django.templatetags.static import static
-from django.urls import reverse
+from django.urls import URLResolver, get_resolver, get_script_prefix, get_urlconf, reverse
 from django.utils.html import json_script
 from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader, pass_context
 from jinja2.runtime import Context
@@ -17,6 +18,7 @@ from wagtail.jinja2tags import WagtailCoreExtension
 
 from cms.models import SiteSettings
 from cms.templating import filters, navigation
+from cms.templating.components import render_cached
 from cms.templating.linkify import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
@@ -29,6 +31,8 @@ from localoffer.topics import selectors as topic_selectors
 from signpost.blocks import contents
 
 CACHE_KEY = "cms.site-settings"
+
+T = TypeVar("T")
 
 
 def site_settings(request: HttpRequest | None) -> SiteSettings:
@@ -49,18 +53,41 @@ def site_settings(request: HttpRequest | None) -> SiteSettings:
 
 @pass_context
 def _context_site_settings(context: Context) -> SiteSettings:
-    return site_settings(context.get("request"))
+    return _load_once(context.get("request"), site_settings)
 
 
 @pass_context
 def _context_my_list(context: Context) -> MyList:
     """Return the visitor's list. Error pages may have no request."""
-    return my_list(context.get("request"))
+    return _load_once(context.get("request"), my_list)
+
+
+def _load_once(request: HttpRequest | None, load: Callable[[HttpRequest | None], T]) -> T:
+    """Return `load(request)`, stored on the request for its other templates."""
+    if not request:
+        return load(request)
+    values: dict[Callable[..., Any], T] = vars(request).setdefault("_template_values", {})
+    if load not in values:
+        values[load] = load(request)
+    return values[load]
 
 
 def reverse_url(name: str, /, *args: Any, **kwargs: Any) -> str:
     """Reverse a URL: `url("localoffer:service", slug=service.slug)`."""
-    return reverse(name, args=args, kwargs=kwargs)
+    if args or kwargs:
+        return reverse(name, args=args, kwargs=kwargs)
+    return _reverse_fixed_url(name, get_resolver(get_urlconf()), get_script_prefix())
+
+
+@lru_cache(maxsize=512)
+def _reverse_fixed_url(name: str, resolver: URLResolver, script_prefix: str) -> str:
+    """Reverse a URL that has no arguments. The resolver and prefix are passed only to be part of the cache key."""
+    return reverse(name)
+
+
+def static(path: str) -> str:
+    """Return a static file's URL. Django's `static` searches INSTALLED_APPS on every call."""
+    return staticfiles_storage.url(path)
 
 
 class _Environment(Environment):
@@ -79,6 +106,7 @@ def environment(**options: Any) -> Environment:
     template_globals: dict[str, Any] = {
         "static": static,
         "url": reverse_url,
+        "render_cached": render_cached,
         "site_settings": _context_site_settings,
         "header_links": navigation.header_links,
         "footer_links": navigation.footer_links,
