@@ -133,6 +133,23 @@ class Phrase:
         yield from reached.values()
 
 
+class PhraseList:
+    """Phrases, indexed by the tokens of their first slot."""
+
+    def __init__(self, phrases: Iterable[Phrase]) -> None:
+        self._phrases = tuple(phrases)
+        self._by_first_token: dict[str, list[int]] = {}
+        for position, phrase in enumerate(self._phrases):
+            for token in phrase.slots[0]:
+                self._by_first_token.setdefault(token, []).append(position)
+
+    def find_possible(self, present: set[str]) -> list[Phrase]:
+        """Return the phrases with a token from `present` in every slot, in their original order."""
+        positions = {position for token in present for position in self._by_first_token.get(token, ())}
+        candidates = (self._phrases[position] for position in sorted(positions))
+        return [phrase for phrase in candidates if not any(map(present.isdisjoint, phrase.slots))]
+
+
 def urgent(text: str) -> Urgent | None:
     """Return the crisis panel if `text` suggests danger, or else None. Never raises."""
     try:
@@ -286,7 +303,7 @@ def match_phrases(text: str) -> Mapping[str, frozenset[str]]:
     tokens: list[str | None] = [None if at in harmless else token for at, token in enumerate(stems)]
     present = {token for token in tokens if token}
     matches: dict[str, frozenset[str]] = {}
-    for phrase in _possible_phrases(_phrases(), present):
+    for phrase in _phrases().find_possible(present):
         for positions in phrase.found(tokens):
             matches[phrase.theme] = matches.get(phrase.theme, frozenset()) | {*stems[positions[0] : positions[-1] + 1]}
     for parts in _split_compounds(typed):
@@ -297,15 +314,6 @@ def match_phrases(text: str) -> Mapping[str, frozenset[str]]:
     return matches
 
 
-def _possible_phrases(phrases: Iterable[Phrase], present: set[str]) -> list[Phrase]:
-    """Return the phrases with a token from `present` in every slot. The first slot rules out most of them quickly."""
-    return [
-        phrase
-        for phrase in phrases
-        if not present.isdisjoint(phrase.slots[0]) and not any(map(present.isdisjoint, phrase.slots))
-    ]
-
-
 def _split_compounds(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
     """Yield adjacent words that join into a crisis word: "child line", "over dose"."""
     return (pair for pair in pairwise(typed) if "".join(pair) in certain_words())
@@ -314,7 +322,7 @@ def _split_compounds(typed: Sequence[str]) -> Iterator[tuple[str, str]]:
 def _false_alarm_positions(stems: Sequence[str]) -> frozenset[int]:
     """Return the positions of words in harmless phrases such as "killing time"."""
     tokens: list[str | None] = [*stems]
-    for harmless in _possible_phrases(_false_alarms(), set(stems)):
+    for harmless in _false_alarms().find_possible(set(stems)):
         for positions in harmless.found(tokens):
             for at in range(positions[0], positions[-1] + 1):
                 tokens[at] = None
@@ -422,13 +430,15 @@ def _spellings() -> Mapping[str, str]:
 
 
 @cache
-def _phrases() -> tuple[Phrase, ...]:
-    return tuple(Phrase(row["theme"], _slots(row["phrase"]), int(row["between"])) for row in _rows("crisis.csv"))
+def _phrases() -> PhraseList:
+    return PhraseList(Phrase(row["theme"], _slots(row["phrase"]), int(row["between"])) for row in _rows("crisis.csv"))
 
 
 @cache
-def _false_alarms() -> tuple[Phrase, ...]:
-    return tuple(Phrase("", _slots(row["phrase"]), int(row["between"])) for row in _rows("crisis_false_alarms.csv"))
+def _false_alarms() -> PhraseList:
+    return PhraseList(
+        Phrase("", _slots(row["phrase"]), int(row["between"])) for row in _rows("crisis_false_alarms.csv")
+    )
 
 
 def _slots(phrase: str) -> tuple[frozenset[str], ...]:

@@ -77,6 +77,7 @@ class Thesaurus:
     def __len__(self) -> int:
         return len(self._entries)
 
+    @cache_per_request
     def concepts(self, text: str) -> tuple[Concept, ...]:
         """Return the query's concepts with their synonyms. A word with no synonyms is a concept by itself."""
         expanded = dict.fromkeys(
@@ -84,6 +85,7 @@ class Thesaurus:
         )
         return tuple(expanded)[: analysis.MAX_QUERY_WORDS] or literal_concepts(text)
 
+    @cache_per_request
     def related(self, text: str) -> tuple[str, ...]:
         """Return related searches."""
         entries = [span.saying for span in self._spans(text) if span.saying]

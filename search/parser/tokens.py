@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from search.lib.analysis import fold, plain, stem
 from search.lib.data_files import rows
+from search.lib.request_cache import cache_per_request
 from search.parser import weekdays
 
 MONTHS = (
@@ -66,6 +67,7 @@ class TokenStream:
         self.refused_before: set[int] = set()
         self._line: str | None = None
         self._starts: list[int] = []
+        self._misses = _known_misses()
 
     def _read(self, start: int, end: int) -> None:
         """Tokenise the text from `start` to `end`."""
@@ -147,11 +149,16 @@ class TokenStream:
 
     def find(self, pattern: re.Pattern[str]) -> Iterator[tuple[re.Match[str], Span]]:
         """Yield each match in the unconsumed words. The caller may consume words between matches."""
+        attempt = (pattern.pattern, pattern.flags, self.line)
+        if attempt in self._misses:
+            return
         at = 0
         while at <= len(self.line) and (match := pattern.search(self.line, at)):
             at = match.end() + 1
             if match[0]:
                 yield match, self.span_of(match)
+        if not at:
+            self._misses.add(attempt)
 
     def left(self) -> list[int]:
         """Return the positions of the unconsumed words."""
@@ -168,6 +175,12 @@ class TokenStream:
         self._where[at : at + 1] = [self._where[at]] * len(words)
         self._free[at : at + 1] = [True] * len(words)
         self._line = None
+
+
+@cache_per_request
+def _known_misses() -> set[tuple[str, int, str]]:
+    """Return each (pattern, flags, line) that has had no match, so that parsing a relaxed query can skip them."""
+    return set()
 
 
 @cache
@@ -210,8 +223,10 @@ def _is_to(before: str, between: str, after: str) -> bool:
     """Return whether the separator means "to": "5-7", "mon-fri", "15th-19th" or "1:1"."""
     if between.strip() == ":":
         return before in ("1", "2") and after == "1"
+    if not _DASH.fullmatch(between):
+        return False
     are_numbers = (before[-1].isdecimal() or _ORDINAL.fullmatch(before) or _is_month(before)) and after[0].isdecimal()
-    return bool(_DASH.fullmatch(between) and (are_numbers or (_DAY.fullmatch(before) and _DAY.fullmatch(after))))
+    return bool(are_numbers or (_DAY.fullmatch(before) and _DAY.fullmatch(after)))
 
 
 def _is_month(word: str) -> bool:

@@ -174,6 +174,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     )
 
 
+@cache_per_request
 def correct_query(text: str) -> spelling.Corrected | None:
     """Correct spelling, leaving the parser's own words alone.
 
@@ -280,8 +281,10 @@ def _known_words(place_words: frozenset[str]) -> frozenset[str]:
 
 def _clean(text: str, longest: int) -> str:
     """Collapse whitespace, strip control characters and truncate."""
-    printable = "".join(letter if letter.isprintable() else " " for letter in text[: 2 * longest])
-    return " ".join(printable.split())[:longest].rstrip()
+    text = text[: 2 * longest]
+    if not text.isprintable():
+        text = "".join(letter if letter.isprintable() else " " for letter in text)
+    return " ".join(text.split())[:longest].rstrip()
 
 
 @cache_per_request
@@ -301,7 +304,7 @@ def _parser_context(synonyms: thesaurus.Thesaurus) -> ParserContext:
         breaks=registry.school_breaks(),
         places=lambda words: places_in(tuple(words)),
         area=area().name,
-        concepts=cache(synonyms.concepts),
+        concepts=synonyms.concepts,
         is_a_saying=cache(synonyms.knows),
         outside_area_notice=geography.outside_area_notice,
     )
@@ -411,10 +414,10 @@ def _filters(parameters: QueryDict, problems: list[Problem]) -> dict[str, tuple[
 
 def _typed_codes(parameters: QueryDict, name: str) -> list[str]:
     """Return a parameter's distinct values, mapping the codes of merged terms to their replacements."""
+    if name not in parameters:
+        return []
     typed = [_clean(code, 80).lower() for code in parameters.getlist(name)[:MAX_CHOICES]]
-    current_codes = (
-        {before: term.code for term in registry.vocabulary(name) for before in term.formerly} if any(typed) else {}
-    )
+    current_codes = {before: term.code for term in registry.vocabulary(name) for before in term.formerly}
     current_codes |= {NEGATION_PREFIX + before: NEGATION_PREFIX + code for before, code in current_codes.items()}
     return [code for code in dict.fromkeys(current_codes.get(code, code) for code in typed) if code]
 

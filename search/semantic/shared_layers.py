@@ -19,13 +19,17 @@ WINDOW_STEP = 47
 MAX_TOKENS = 4 * WINDOW_SIZE
 
 
-@cache_per_request
 def encode_shared(text: str) -> Floats:
-    """Return the shared layers' hidden states, one row per window. Cached so that both classifiers use one pass."""
-    ids = tokenizer().encode(text)[:MAX_TOKENS]
+    """Return the shared layers' hidden states, one row per window."""
+    return _encode_tokens(tuple(tokenizer().encode(text)[:MAX_TOKENS]))
+
+
+@cache_per_request
+def _encode_tokens(ids: tuple[int, ...]) -> Floats:
+    """Cached so that both classifiers use one pass, even if their texts differ in case or spacing."""
     last = max(0, len(ids) - WINDOW_SIZE)
     windows = [
-        tokenizer().add_special_tokens(ids[at : at + WINDOW_SIZE]) for at in (*range(0, last, WINDOW_STEP), last)
+        tokenizer().add_special_tokens(list(ids[at : at + WINDOW_SIZE])) for at in (*range(0, last, WINDOW_STEP), last)
     ]
     return MODEL.run(np.array(windows, np.int64))
 

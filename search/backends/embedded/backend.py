@@ -67,9 +67,6 @@ _CARD_COLUMNS = (*embedded_hits.SINGLE, *embedded_hits.MANY)
 _CARDS_BY_ID = f"""
 SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))
 """  # noqa: S608 constant column names
-_FREQUENCIES = """
-SELECT value, (SELECT doc FROM vocabulary WHERE term = value) FROM json_each(?)
-"""
 _ROWS = "SELECT row FROM document WHERE id IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _TITLES = """
@@ -253,8 +250,8 @@ class EmbeddedEngine:
 
     @_recover_from_corruption
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
-        rows = self._connection().execute(_FREQUENCIES, (json.dumps(list(tokens)),))
-        return {token: number for token, number in rows if number}
+        with self._snapshot() as (_, columns):
+            return {token: number for token in tokens if (number := len(columns.postings.of(token).rows))}
 
     @_recover_from_corruption
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:

@@ -53,6 +53,7 @@ class ConceptMatcher:
         # A page is ordered in up to three passes, each of which scores different rows.
         self._weights: dict[Concept, list[tuple[Variant, float]]] = {}
         self._phrase_scores: dict[Variant, NDArray[np.float64]] = {}
+        self._token_scores: dict[str, tuple[NDArray[np.int32], NDArray[np.float64]]] = {}
         self.saying_it = self._verbatim_matches(verbatim)
         if verbatim and self.saying_it.any():
             self.asides.append(Concept((verbatim,)))
@@ -160,8 +161,10 @@ class ConceptMatcher:
         return scores
 
     def _scored_token(self, token: str, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        posting_list = self.columns.postings.of(token)
-        return self._of_rows(posting_list.rows, self.columns.postings.scores(posting_list, self.documents), rows)
+        if token not in self._token_scores:
+            posting_list = self.columns.postings.of(token)
+            self._token_scores[token] = posting_list.rows, self.columns.postings.scores(posting_list, self.documents)
+        return self._of_rows(*self._token_scores[token], rows)
 
     def _of_rows(
         self, holding: NDArray[np.integer], scores: NDArray[np.float64], rows: NDArray[np.int64]
@@ -194,6 +197,9 @@ class ConceptMatcher:
     def _having_phrase(self, variant: Variant, naming: bool) -> Bits:
         if not np.count_nonzero(having_all(self.columns, variant.tokens, naming=naming)):
             return self.columns.nobody
+        # A phrase that is in no field is not in the naming fields.
+        if (anywhere := self._having.get((variant, False))) is not None and not np.count_nonzero(anywhere):
+            return anywhere
         query = f"{_NAMING} : ({_phrase(variant)})" if naming else _phrase(variant)
         # Fetching one long string is much faster than fetching many rows.
         rows = self.db.execute("SELECT group_concat(rowid) FROM text WHERE text MATCH ?", (query,)).fetchone()[0]

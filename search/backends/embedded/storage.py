@@ -50,7 +50,6 @@ CREATE TABLE token (number INTEGER PRIMARY KEY, token TEXT NOT NULL UNIQUE);
 CREATE INDEX document_changed ON document (changed);
 CREATE INDEX document_alphabetical ON document (sort_title, id);
 CREATE VIRTUAL TABLE text USING fts5 (title, other_names, terms, body, tokenize = 'ascii');
-CREATE VIRTUAL TABLE vocabulary USING fts5vocab (text, row);
 CREATE VIRTUAL TABLE name USING fts5 (words, tokenize = 'ascii', prefix = '2 3');
 CREATE TABLE word (number INTEGER PRIMARY KEY, word TEXT NOT NULL UNIQUE, token TEXT NOT NULL, only_named INTEGER NOT NULL);
 """
@@ -65,7 +64,7 @@ _UPSERT = (
     " RETURNING row"
 )
 
-# Words outlive their documents. Document frequencies come from `vocabulary`.
+# Words outlive their documents. Document frequencies come from the postings.
 _UPSERT_WORD = (
     "INSERT INTO word (word, token, only_named) VALUES (?, ?, ?)"
     " ON CONFLICT (word) DO UPDATE SET only_named = 0 WHERE only_named AND NOT excluded.only_named"
@@ -344,6 +343,7 @@ def _has_schema(db: sqlite3.Connection) -> bool:
 
 
 def _make_tables(db: sqlite3.Connection) -> None:
+    # Only older files have `vocabulary`.
     for table in ("state", "settled", "document", "token", "vocabulary", "text", "name", "word"):
         db.execute(f"DROP TABLE IF EXISTS {table}")
     for statement in filter(str.strip, _TABLES.split(";\n")):

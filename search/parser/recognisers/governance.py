@@ -3,6 +3,7 @@
 import re
 
 from search.lib.analysis import plain
+from search.lib.request_cache import cache_per_request
 
 _COUNCIL = r"(?:the )?(?:council|local authority|la)"
 _GOVERNANCE_TERMS = re.compile(
@@ -24,6 +25,7 @@ _OTHER_SENSES = re.compile(
 )
 
 
+@cache_per_request
 def asks_about_decisions(text: str) -> bool:
     """Return whether `text` is about council decisions. Never raises."""
     return bool(_GOVERNANCE_TERMS.search(_OTHER_SENSES.sub("", " ".join(plain(text)))))

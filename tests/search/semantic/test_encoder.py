@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 
 from search.crisis import long_text
+from search.lib.request_cache import request_cache_scope
 from search.semantic import long_query_topics, shared_layers
 from search.semantic.onnx_model import OnnxModel
 
@@ -52,6 +53,11 @@ def test_a_window_scores_the_same_beside_another():
     together = long_text.MODEL.run(np.concatenate([first, second]))
 
     assert together[0] == pytest.approx(long_text.MODEL.run(first)[0], abs=1e-4)
+
+
+def test_texts_with_the_same_tokens_are_encoded_once_per_request():
+    with request_cache_scope():
+        assert shared_layers.encode_shared(MESSAGE) is shared_layers.encode_shared(MESSAGE.lower())
 
 
 def test_threads_share_a_model_from_its_first_use():
