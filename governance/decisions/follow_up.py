@@ -63,21 +63,46 @@ class FollowUp:
         return not self.decision.is_settled
 
 
-def for_decision(decision: Decision, *, on: date | None = None) -> FollowUp:
-    notice = DecisionNotice.objects.filter(decision=decision).first()
-    holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
-    item, later = decision.agenda_item, _later_decisions(decision)
+@dataclass(frozen=True, slots=True)
+class RelatedRows:
+    """The parts of a `FollowUp` that no other decision changes."""
+
+    published_at: datetime | None
+    call_ins: tuple[CallIn, ...]
+    overrides: tuple[Override, ...]
+
+
+def load_related_rows(decision_id: int, item_id: int | None) -> RelatedRows:
+    call_ins = CallIn.objects.filter(decision=decision_id).select_related("heard_at__body").order_by("received_at")
+    overrides = Override.objects.filter(agenda_item=item_id).select_related("person", "asked_by", "agreed_by")
+    return RelatedRows(
+        published_at=DecisionNotice.objects.filter(decision=decision_id).values_list("published_at", flat=True).first(),
+        call_ins=tuple(call_ins),
+        overrides=tuple(overrides) if item_id else (),
+    )
+
+
+def for_decision(
+    decision: Decision, *, on: date | None = None, rows: RelatedRows | None = None, holds: bool | None = None
+) -> FollowUp:
+    """Pass `rows`, and whether the decision is still valid as `holds`, if they are already loaded."""
+    rows = rows or load_related_rows(decision.pk, decision.agenda_item_id)
+    if holds is None:
+        holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
+    later = _later_decisions(decision)
+    # A correction shares the notice of the decision that it corrects.
+    may_have_window = rows.published_at or decision.kind == Decision.Kind.CORRECTION
     return FollowUp(
         decision=decision,
-        published_at=notice.published_at if notice else None,
+        published_at=rows.published_at,
         effective_on=effective_dates.starts_on(decision) if holds and decision.decided_on else None,
-        window=effective_dates.window(decision),
-        call_ins=tuple(decision.call_ins.select_related("heard_at__body").order_by("received_at")),
+        window=effective_dates.window(decision) if may_have_window else None,
+        call_ins=rows.call_ins,
         conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
-        overrides=tuple(item.overrides.select_related("person", "asked_by", "agreed_by")) if item else (),
+        overrides=rows.overrides,
         rescinded_by=_rescinded_by(later),
         corrected_by=_first_of_kind(later, Decision.Kind.CORRECTION),
-        decided_again_by=_decided_again_by(decision) if later else None,
+        decided_again_by=_decided_again_by(decision) if _first_of_kind(later, Decision.Kind.RESOLUTION) else None,
         days_late=days_late(decision),
     )
 

@@ -6,15 +6,17 @@ The answers come from decisions and snapshots, never from the page or from the e
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
+from typing import Any
 
-from django.db.models import Max, QuerySet
+from django.db.models import Exists, Max, Model, OuterRef, QuerySet, prefetch_related_objects
 from django.utils import timezone
 from wagtail.models import Page, Revision
 
 from governance.documents import amendments
 from governance.ledger import chain
 from governance.ledger.canonical_json import canonical
-from governance.models import CLOSED, OPEN_STATES, Decision, Edition, Passage, Pin, Submission, redacted
+from governance.models import CLOSED, OPEN_STATES, CallIn, Condition, Decision, Edition, Passage, Pin, redacted
 from governance.rules import approval_routes
 from governance.states import HAS_MET, ConditionState, EditionState
 from signpost.errors import ErrorDetail
@@ -72,12 +74,13 @@ class AcceptanceIndex:
     def __init__(self, editions: Iterable[Edition]) -> None:
         by_pk = {edition.pk: edition for edition in editions}
         self._passages: dict[int, list[Passage]] = {pk: [] for pk in by_pk}
-        passages = Passage.objects.filter(edition__in=by_pk).order_by("-number").prefetch_related("submissions")
+        passages = list(Passage.objects.filter(edition__in=by_pk).order_by("-number"))
+        prefetch_related_objects([passage for passage in passages if passage.change in CONTINUING], "submissions")
         for passage in passages:
             passage.edition = by_pk[passage.edition_id]
             self._passages[passage.edition_id].append(passage)
         self._resolved: dict[int, list[Decision]] = {}
-        for decision in _iter_resolutions(by_pk.values()):
+        for decision in _iter_resolutions(edition for pk, edition in by_pk.items() if self._passages[pk]):
             assert decision.submission is not None  # the query filters on its passage
             self._resolved.setdefault(decision.submission.passage_id, []).append(decision)
         resolved = [decision for decisions in self._resolved.values() for decision in decisions]
@@ -143,21 +146,43 @@ def _iter_resolutions(editions: Iterable[Edition]) -> Iterator[Decision]:
     others: list[Edition] = []
     for edition in editions:
         (ended if edition.state in amendments.ENDED and edition.effective_on else others).append(edition)
-    kinds = [Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION]
-    for get_decisions, group in (
-        (Decision.objects.still_valid, others),
-        (amendments.get_decisions_effective_at_start, ended),
-    ):
-        filters = {"kind__in": kinds, "submission__passage__edition__in": group}
-        # Finding the effective decisions is slow, and usually there are none.
-        if group and Decision.objects.settled().filter(**filters).exists():
-            yield from (
-                get_decisions()
-                .filter(**filters)
-                .select_related("submission__passage", "pin", "confirmation", "concerns__concerns")
-                .prefetch_related("conditions", "call_ins", "pin__amended_by")
-                .order_by("pk")
-            )
+    for has_ended, group in ((False, others), (True, ended)):
+        if not group:
+            continue
+        decisions = list(_get_resolutions(has_ended).filter(submission__passage__edition__in=group))
+        corrections = [decision for decision in decisions if decision.kind == Decision.Kind.CORRECTION]
+        prefetch_related_objects(corrections, "concerns__concerns")
+        pins = {decision: decision.pin for decision in decisions if decision.pin}
+        _prefetch_rare("conditions", [(decision, decision.has_conditions) for decision in decisions])
+        _prefetch_rare("call_ins", [(decision, decision.has_call_ins) for decision in decisions])
+        _prefetch_rare("amended_by", [(pin, decision.has_amendments) for decision, pin in pins.items()])
+        yield from decisions
+
+
+def _prefetch_rare(relation: str, rows: list[tuple[Model, bool]]) -> None:
+    """Prefetch a relation, with no query unless a row is paired with True to say that it has related rows."""
+    prefetch_related_objects([row for row, has_any in rows if has_any], relation)
+    for row, has_any in rows:
+        if not has_any:
+            empty = getattr(row, relation).all()
+            empty._result_cache = []
+            vars(row).setdefault("_prefetched_objects_cache", {})[relation] = empty
+
+
+@cache
+def _get_resolutions(has_ended: bool) -> QuerySet[Any]:
+    """Return a queryset to filter. It is built once, because building it takes longer than running it."""
+    effective = amendments.get_decisions_effective_at_start() if has_ended else Decision.objects.still_valid()
+    return (
+        effective.filter(kind__in=[Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION])
+        .select_related("submission__passage", "pin", "confirmation")
+        .annotate(
+            has_conditions=Exists(Condition.objects.filter(decision=OuterRef("pk"))),
+            has_call_ins=Exists(CallIn.objects.filter(decision=OuterRef("pk"))),
+            has_amendments=Exists(Pin.objects.filter(amends=OuterRef("pin"))),
+        )
+        .order_by("pk")
+    )
 
 
 def _filter_matching_ledger(resolved: list[Decision]) -> list[Decision]:
@@ -229,8 +254,10 @@ def get_public_access_by_edition(editions: Collection[Edition], on: date | None 
     if not adopted:
         return access
     accepted = AcceptanceIndex(adopted)
-    private = set(_get_edition_ids(Submission.objects.filter(passage__edition__in=adopted, access__in=CLOSED)))
-    pinned = set(Pin.objects.filter(edition__in=adopted).values_list("edition", flat=True))
+    # An edition without a snapshot has no text to keep private.
+    pins = Pin.objects.filter(edition__in=adopted).order_by().distinct()
+    levels = list(pins.values_list("edition", "edition__passages__submissions__access"))
+    pinned, private = {pk for pk, _ in levels}, {pk for pk, level in levels if level in CLOSED}
     with chain.prefetch_payloads(adopted):
         for edition in adopted:
             text, begun = accepted.text_of(edition), has_begun(edition, on)
@@ -238,10 +265,6 @@ def get_public_access_by_edition(editions: Collection[Edition], on: date | None 
             is_public = begun and (pin is not None or edition.pk not in pinned)
             access[edition.pk] = PublicAccess(edition, redacted(pin) if pin else None, is_public, text)
     return access
-
-
-def _get_edition_ids(submissions: QuerySet[Submission]) -> QuerySet:
-    return submissions.values_list("passage__edition", flat=True)
 
 
 def public_pin(edition: Edition, on: date | None = None) -> Pin | None:

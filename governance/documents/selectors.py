@@ -1,6 +1,6 @@
 """Queries for the public pages of documents and editions. They never read Wagtail pages."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 
@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.documents import approval_status
 from governance.documents.amendments import ENDED
 from governance.ledger import chain, visibility
-from governance.models import Decision, Document, Edition, Pin
+from governance.models import CLOSED, Decision, Document, Edition, Pin, Submission
 from governance.states import EditionState
 
 
@@ -93,6 +93,21 @@ def get_document_overview(document: Document, on: date | None = None) -> Documen
         on=on,
         readings=readings,
     )
+
+
+def list_adopted_editions(document_id: int) -> list[Edition]:
+    """Return the document's publicly known editions that have ever been adopted."""
+    adopted = Edition.objects.filter(document=document_id, state__in=approval_status.BEGUN).select_related("document")
+    if Submission.objects.filter(passage__edition__document=document_id, access__in=CLOSED).exists():
+        adopted = adopted.exclude(pk__in=visibility.private_editions())
+    return list(adopted)
+
+
+def get_in_force(editions: Collection[Edition], on: date) -> approval_status.PublicAccess | None:
+    """Return the `PublicAccess` of the edition in force, given the result of `list_adopted_editions`."""
+    with chain.prefetch_payloads(editions):
+        begun = [edition for edition in editions if approval_status.has_begun(edition, on)]
+        return find_in_force(begun, approval_status.get_public_access_by_edition(begun, on), on)
 
 
 def find_in_force(

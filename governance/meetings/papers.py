@@ -93,14 +93,16 @@ def public(meeting: Meeting) -> PaperQuerySet:
 
 
 def for_decision(decision: Decision) -> list[Paper]:
-    """Return the public supporting papers for a decision.
+    return for_decided_item(decision.agenda_item) if decision.agenda_item else []
+
+
+def for_decided_item(item: AgendaItem) -> list[Paper]:
+    """Return the public supporting papers for a decision on the item.
 
     For a corrected paper, return the version available when the meeting began, or the latest if none was.
     """
-    if decision.agenda_item is None:
-        return []
-    began = decision.agenda_item.meeting.starts_at
-    public = Paper.objects.public().filter(agenda_item=decision.agenda_item, pin=None)
+    began = item.meeting.starts_at
+    public = Paper.objects.public().filter(agenda_item=item, pin=None)
     papers = list(public.select_related("file").order_by("number"))
     in_time = {candidate for candidate in papers if candidate.published_at and candidate.published_at <= began}
     original_ids: dict[int | None, int] = {}

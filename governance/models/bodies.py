@@ -114,6 +114,9 @@ class Body(Ledgered):
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
+    # All its terms of reference, if a page has loaded them for `terms_of_reference.in_force()`.
+    loaded_terms: "list[Terms] | None" = None
+
     class Meta:
         ordering = ["name"]
         verbose_name_plural = "bodies"

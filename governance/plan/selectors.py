@@ -110,9 +110,14 @@ class StatusChange:
         return STATUS_LABELS[self.previous_status]
 
 
-def approved_years(as_at: date | None = None) -> list[PlanYear]:
-    """Return the years whose edition was approved and public by `as_at`, newest first."""
-    years = list(PlanYear.objects.select_related("edition__document"))
+def list_years() -> list[PlanYear]:
+    """Return every year, approved or not, newest first."""
+    return list(PlanYear.objects.select_related("edition__document"))
+
+
+def approved_years(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> list[PlanYear]:
+    """Return the years whose edition was approved and public by `as_at`. Pass `list_years()` if it is loaded."""
+    years = list_years() if years is None else years
     readings = approval_status.get_public_access_by_edition([year.edition for year in years], as_at)
     return [year for year in years if readings[year.edition_id].is_public]
 

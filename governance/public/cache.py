@@ -2,9 +2,10 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import ParamSpec, TypeVar
+from typing import Any, ParamSpec, TypeVar
 
-from governance.models.redaction.reader import as_the_public, unredacted
+from governance.models.redaction.hidden import Hidden
+from governance.models.redaction.reader import Redactor, as_the_public, unredacted
 from signpost.caching.lookups import cache_until_changed
 
 P = ParamSpec("P")
@@ -12,12 +13,17 @@ R = TypeVar("R")
 
 
 def cache_as_public(function: Callable[P, R]) -> Callable[P, R]:
-    """Cache a function until a table that it read changes. The rules of `cache_until_changed` apply."""
+    """Apply `cache_until_changed`, and its rules, with the current redactions as an extra argument."""
+
+    @cache_until_changed
+    def load(hidden: Hidden, /, *args: Any, **kwargs: Any) -> R:
+        redactor = Redactor()
+        redactor.hidden = hidden
+        with unredacted(), as_the_public(redactor):
+            return function(*args, **kwargs)
 
     @wraps(function)
     def read(*args: P.args, **kwargs: P.kwargs) -> R:
-        # The request's redactor may have loaded the redactions already, and the cache would not notice the dependency.
-        with unredacted(), as_the_public():
-            return function(*args, **kwargs)
+        return load(Redactor().hidden, *args, **kwargs)
 
-    return cache_until_changed(read)
+    return read

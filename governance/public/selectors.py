@@ -3,9 +3,10 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import cache
 from typing import Any
 
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -72,6 +73,17 @@ class Step:
     href: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class RouteOutline:
+    """An edition's latest approval round, without its decisions. Submissions are keyed by stage, and bodies by ID."""
+
+    passage: Passage | None
+    first_steps: tuple[Step, ...]
+    submissions: dict[int, Submission]
+    bodies: dict[int, Body]
+    snapshot_count: int
+
+
 def edition_in_force(document: Document, on: date) -> InForce | None:
     """Return the edition of `document` in force on the date, if any."""
     edition = document_selectors.get_document_overview(document, on).in_force
@@ -84,12 +96,29 @@ def decisions_register() -> DecisionQuerySet:
     return Decision.objects.open().current().with_fate().select_related(*related)
 
 
-def get_route_steps(edition: Edition, public: document_selectors.PublicEdition | None = None) -> tuple[Step, ...]:
+def get_route_steps(
+    edition: Edition, public: document_selectors.PublicEdition | None = None, outline: RouteOutline | None = None
+) -> tuple[Step, ...]:
     """Return the steps of an edition's latest approval round.
 
-    They are: earlier discussions, each board in order, the date in force and the date superseded. Pass `public` if
-    it is already loaded.
+    They are: earlier discussions, each board in order, the date in force and the date superseded. Pass `public` and
+    `outline` if they are already loaded.
     """
+    outline = outline or load_route_outline(edition)
+    if (passage := outline.passage) is None:
+        return outline.first_steps
+    decided = [each.pk for each in outline.submissions.values() if each.state == SubmissionState.DECIDED]
+    latest = {decision.submission_id: decision for decision in _get_route_decisions().filter(submission__in=decided)}
+    steps = []
+    for stage in approval_routes.stages(passage):
+        submission = outline.submissions.get(stage.number)
+        decision = latest.get(submission.pk) if submission else None
+        steps.append(_step(passage, outline.bodies[stage.body], stage, submission, decision))
+    in_force = (_in_force_step(edition), *_superseded_steps(edition, public)) if outline.snapshot_count else ()
+    return (*outline.first_steps, *steps, *in_force)
+
+
+def load_route_outline(edition: Edition) -> RouteOutline:
     passage = edition.latest_passage
     workshop = approval_selectors.workshop_for(edition)
     is_draft = edition.state == EditionState.DRAFTING
@@ -97,17 +126,16 @@ def get_route_steps(edition: Edition, public: document_selectors.PublicEdition |
     if workshop and (workshop.is_completed or is_draft):
         before = (*before, _workshop_step(workshop))
     if passage is None:
-        return (*before, *_expected_steps(edition, workshop)) if is_draft else before
-    current = Decision.objects.entered().current().with_fate().select_related("confirmation", "agenda_item")
-    prefetches = Prefetch("decisions", current.order_by("-pk")), "agenda_items__meeting"
-    submissions = {
-        submission.stage: submission for submission in _round_submissions(passage).prefetch_related(*prefetches)
-    }
-    stages = approval_routes.stages(passage)
-    bodies = Body.objects.in_bulk([stage.body for stage in stages])
-    steps = [_step(passage, bodies[stage.body], stage, submissions.get(stage.number)) for stage in stages]
-    in_force = (_in_force_step(edition), *_superseded_steps(edition, public)) if edition.pins.exists() else ()
-    return (*before, *steps, *in_force)
+        return RouteOutline(None, (*before, *_expected_steps(edition, workshop)) if is_draft else before, {}, {}, 0)
+    submissions = {each.stage: each for each in _round_submissions(passage).prefetch_related("agenda_items__meeting")}
+    bodies = Body.objects.in_bulk([stage.body for stage in approval_routes.stages(passage)])
+    return RouteOutline(passage, before, submissions, bodies, edition.pins.count())
+
+
+@cache
+def _get_route_decisions() -> DecisionQuerySet:
+    """Return a queryset to filter. It is built once, because building it takes longer than running it."""
+    return Decision.objects.entered().current().with_fate().select_related("confirmation", "agenda_item").order_by("pk")
 
 
 def _workshop_step(workshop: Workshop) -> Step:
@@ -272,13 +300,14 @@ def get_entry(decision: Decision) -> LedgerEntry:
     return entry
 
 
-def _step(passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None) -> Step:
+def _step(
+    passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None, decision: Decision | None
+) -> Step:
     """Return the step for one board. An exempt submission shows only the board and whether it is still there."""
     if submission is None:
         return Step(body.name, "stopped" if passage.ended_at else "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
-    decision = _last_decision(submission)
     if decision is None:
         return _waiting_step(body, submission)
     accepted = approval_routes.can_advance(
@@ -304,13 +333,6 @@ def _waiting_step(body: Body, submission: Submission) -> Step:
     if item and submission.state in ON_AN_AGENDA:
         return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), "On the agenda")
     return Step(body.name, "here", detail="Meeting date to be confirmed")
-
-
-def _last_decision(submission: Submission) -> Decision | None:
-    """Return the latest current decision from the prefetched ones, or None if the submission awaits another meeting."""
-    if submission.state != SubmissionState.DECIDED:
-        return None
-    return next(iter(submission.decisions.all()), None)
 
 
 def _in_force_step(edition: Edition) -> Step:

@@ -292,9 +292,10 @@ def _is_disqualifying(interest: Interest) -> bool:
 
 def describe_interests(decision: Decision) -> tuple[str, ...]:
     """Return a public sentence for each interest declared in the decision's item."""
-    item = decision.agenda_item
-    if item is None:
-        return ()
+    return describe_item_interests(decision.agenda_item) if decision.agenda_item else ()
+
+
+def describe_item_interests(item: AgendaItem) -> tuple[str, ...]:
     standing = item.interests.current().select_related("membership__person").order_by("pk")
     return tuple(map(describe_interest, standing))
 

@@ -114,9 +114,10 @@ def starts_on(decision: Decision) -> date | None:
     earliest = max(filter(None, (first_day(decision), decision.effective_on)))
     if validate_can_be_called_in(decision):
         return earliest
-    if is_suspended(decision) or is_sent_back(decision):
+    call_ins = list(granted_by(decision).call_ins.select_related("heard_at"))
+    if call_ins and (is_suspended(decision) or is_sent_back(decision)):
         return None
-    upheld = granted_by(decision).call_ins.filter(state=CallInState.UPHELD).select_related("heard_at").first()
+    upheld = next((call_in for call_in in call_ins if call_in.state == CallInState.UPHELD), None)
     if upheld:
         # A call-in with no hearing ended when its outcome was recorded.
         ended = upheld.heard_at.starts_at if upheld.heard_at else upheld.history.latest("history_id").history_date

@@ -81,7 +81,10 @@ UNKNOWN = Powers("Its members. The type of body is not recorded.")
 
 def in_force(body: Body, on: date) -> Terms | None:
     """Return the body's terms of reference on this date."""
-    return body.terms.on(on).order_by("-valid_from").first()
+    if body.loaded_terms is None:
+        return body.terms.on(on).order_by("-valid_from").first()
+    valid = (terms for terms in body.loaded_terms if terms.valid_from <= on <= (terms.valid_to or on))
+    return max(valid, key=lambda terms: terms.valid_from, default=None)
 
 
 def confirmation_method(body: Body, on: date) -> Terms.Confirming:

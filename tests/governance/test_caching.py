@@ -31,6 +31,25 @@ def record_standalone(send_board) -> Decision:
     return making.record(send_board, making.item(send_board))
 
 
+def test_decision_page_takes_few_queries_after_another_decision(client, send_board, item):
+    url = making.record(send_board, item).get_absolute_url()
+    client.get(url)
+
+    record_standalone(send_board)
+
+    assert count_governance_queries(client, url) <= 8
+
+
+def test_decision_page_hides_text_withheld_after_it_was_cached(client, send_board, item):
+    decision = making.record(send_board, item, wording="That Robin’s placement be funded.")
+    assert "Robin" in client.get(decision.get_absolute_url()).text
+
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    redaction_actions.withhold(subject=decision, part="wording", ground=Withholding.Ground.PERSONAL, by=officer)
+
+    assert "Robin" not in client.get(decision.get_absolute_url()).text
+
+
 @pytest.mark.parametrize("is_standalone", [True, False])
 def test_decision_page_shows_its_confirmation(client, send_board, item, is_standalone):
     decision = record_standalone(send_board) if is_standalone else making.record(send_board, item)

@@ -10,7 +10,13 @@ from django.db.models import Q
 
 from governance.models.redaction.columns import MEMBERSHIP_KIND, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
-from governance.models.redaction.related_rows import by_kind, editions_of, related_subjects, repeat_scopes
+from governance.models.redaction.related_rows import (
+    by_kind,
+    cached_related_subjects,
+    editions_of,
+    related_subjects,
+    repeat_scopes,
+)
 from signpost.caching.lookups import cache_until_changed
 
 # Text about a document may be repeated in any of its editions. An edition's text is hidden only in that edition,
@@ -37,6 +43,9 @@ class Hidden:
     def __bool__(self) -> bool:
         return bool(self.parts or self.erased)
 
+    def __hash__(self) -> int:
+        return hash((frozenset(self.parts), frozenset(self.erased)))
+
     def repeated(self, text: str, subject: str) -> TextMatcher | None:
         """Return the first withheld text that is repeated in `text`, which belongs to `subject`."""
         return next(
@@ -53,21 +62,35 @@ def withheld(read: Callable[[Collection[str]], Collection[str]] = lambda subject
     parts = withheld_parts()
     for subject in read(list(parts)):
         del parts[subject]
-    return _build_hidden(parts)
+    return _build_hidden(parts, related_subjects(parts))
 
 
-def _build_hidden(parts: dict[str, dict[str, str]]) -> Hidden:
+def _build_hidden(parts: dict[str, dict[str, str]], related: dict[str, frozenset[str]]) -> Hidden:
     receipts = _model("Erasure")._base_manager.select_related("request").order_by("pk")
     erased = {receipt.subject: receipt.notice for receipt in receipts}
-    copies = tuple(copy for kind, rows in by_kind(parts).items() for copy in _build_matchers(kind, rows, parts))
+    copies = tuple(
+        copy for kind, rows in by_kind(parts).items() for copy in _build_matchers(kind, rows, parts, related)
+    )
     return Hidden(parts, copies, frozenset(_files(parts)), erased)
 
 
 def withheld_parts() -> dict[str, dict[str, str]]:
     """Map each subject to notices for its fields that are withheld or were made private after being public."""
+    return _collect_parts(_list_withholdings())
+
+
+def _list_withholdings() -> list[tuple[str, str, str]]:
+    takedowns = _model("Withholding")._base_manager.filter(lifted_at__isnull=True)
+    return [(takedown.subject, takedown.part, takedown.notice) for takedown in takedowns]
+
+
+_list_cached_withholdings = cache_until_changed(_list_withholdings)
+
+
+def _collect_parts(withholdings: Iterable[tuple[str, str, str]]) -> dict[str, dict[str, str]]:
     parts = {f"decision:{pk}": dict(notices) for pk, notices in _model("Decision").objects.made_private().items()}
-    for takedown in _model("Withholding")._base_manager.filter(lifted_at__isnull=True):
-        parts.setdefault(takedown.subject, {})[takedown.part] = takedown.notice
+    for subject, part, notice in withholdings:
+        parts.setdefault(subject, {})[part] = notice
     _add_edition_snapshots(parts)
     return parts
 
@@ -82,20 +105,23 @@ def _add_edition_snapshots(parts: dict[str, dict[str, str]]) -> None:
 
 @cache_until_changed
 def withheld_from_all() -> Hidden:
-    return _build_public_hidden(json.dumps(withheld_parts()))
+    parts = _collect_parts(_list_cached_withholdings())
+    return _build_public_hidden(json.dumps(parts), tuple(cached_related_subjects(parts).items()))
 
 
 @cache_until_changed
-def _build_public_hidden(parts: str) -> Hidden:
+def _build_public_hidden(parts: str, related: tuple[tuple[str, frozenset[str]], ...]) -> Hidden:
     """Take the parts as JSON, to key the cache: every new decision could change them, but few do."""
-    return _build_hidden(json.loads(parts))
+    return _build_hidden(json.loads(parts), dict(related))
 
 
 def _model(name: str) -> Any:
     return apps.get_model("governance", name)
 
 
-def _build_matchers(kind: str, numbers: list[int], parts: dict[str, dict[str, str]]) -> Iterator[TextMatcher]:
+def _build_matchers(
+    kind: str, numbers: list[int], parts: dict[str, dict[str, str]], related: dict[str, frozenset[str]]
+) -> Iterator[TextMatcher]:
     """Yield matchers for the withheld text, to find repeats of it."""
     if kind == MEMBERSHIP_KIND:
         seats = _model(kind)._base_manager.filter(pk__in=numbers)
@@ -104,8 +130,7 @@ def _build_matchers(kind: str, numbers: list[int], parts: dict[str, dict[str, st
             yield from matchers_for(seat["person__name"], notice=notice, is_name=True)
         return
     subjects = [f"{kind}:{number}" for number in numbers]
-    related = related_subjects(subjects)
-    titles = titles_of_open_texts(subjects, parts, related)
+    titles = titles_of_open_texts(subjects, parts, {subject: related[subject] for subject in subjects})
     for row in _model(kind)._base_manager.filter(pk__in=numbers).values("pk", *PUBLIC_TEXT_COLUMNS[kind]):
         subject = f"{kind}:{row['pk']}"
         hidden = parts[subject]

@@ -5,11 +5,13 @@ Text about a matter is repeated wherever the matter returns. Redaction, erasure 
 to find how far it may have spread.
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Any
 
 from django.apps import apps
 from django.db.models import Q
+
+from signpost.caching.lookups import cache_until_changed
 
 # Lookups from each model to its meeting, edition, document or body.
 _CONTAINERS: dict[str, tuple[tuple[str, str], ...]] = {
@@ -81,10 +83,26 @@ def by_kind(subjects: Iterable[str]) -> dict[str, list[int]]:
     return ids
 
 
-def related_subjects(subjects: Collection[str]) -> dict[str, frozenset[str]]:
+def _load_targets(
+    kind: str, numbers: tuple[int, ...], lookups: tuple[tuple[str, str], ...]
+) -> dict[str, frozenset[str]]:
+    rows = _rows(kind).filter(pk__in=numbers).values("pk", *(path for _, path in lookups))
+    return {f"{kind}:{row['pk']}": frozenset(_lookup_targets(lookups, row)) for row in rows}
+
+
+_load_cached_targets = cache_until_changed(_load_targets)
+_Loader = Callable[..., dict[str, frozenset[str]]]
+
+
+def cached_related_subjects(subjects: Collection[str]) -> dict[str, frozenset[str]]:
+    """Return `related_subjects` for display, repeating only the queries whose tables have changed."""
+    return related_subjects(subjects, _load_cached_targets)
+
+
+def related_subjects(subjects: Collection[str], load: _Loader = _load_targets) -> dict[str, frozenset[str]]:
     """Map each subject to itself, its containers (such as `meeting:3`) and its transitive dependencies."""
-    dependencies = _dependency_graph(subjects)
-    containers = _follow_lookups(subjects, _CONTAINERS)
+    dependencies = _dependency_graph(subjects, load)
+    containers = _follow_lookups(subjects, _CONTAINERS, load)
     return {subject: containers[subject] | _reachable(subject, dependencies) for subject in subjects}
 
 
@@ -155,12 +173,12 @@ def _business_of_meetings(meetings: Collection[int]) -> set[str]:
     return set(_dependency_graph(items | {f"decision:{pk}" for pk in decided}))
 
 
-def _dependency_graph(subjects: Iterable[str]) -> dict[str, frozenset[str]]:
+def _dependency_graph(subjects: Iterable[str], load: _Loader = _load_targets) -> dict[str, frozenset[str]]:
     """Map these subjects, and each of their transitive dependencies, to its direct dependencies."""
     graph: dict[str, frozenset[str]] = {}
     unseen = set(subjects)
     while unseen:
-        new = _follow_lookups(unseen, _DEPENDENCIES)
+        new = _follow_lookups(unseen, _DEPENDENCIES, load)
         graph |= new
         unseen = {each for above in new.values() for each in above} - graph.keys()
     return graph
@@ -176,15 +194,13 @@ def _reachable(subject: str, above: dict[str, frozenset[str]]) -> frozenset[str]
 
 
 def _follow_lookups(
-    subjects: Iterable[str], lookups: dict[str, tuple[tuple[str, str], ...]]
+    subjects: Iterable[str], lookups: dict[str, tuple[tuple[str, str], ...]], load: _Loader = _load_targets
 ) -> dict[str, frozenset[str]]:
     """Follow the lookups from each subject, with one query per model."""
     targets: dict[str, frozenset[str]] = dict.fromkeys(subjects, frozenset())
     for kind, numbers in by_kind(targets).items():
         if kind in lookups:
-            paths = [path for _, path in lookups[kind]]
-            for row in _rows(kind).filter(pk__in=numbers).values("pk", *paths):
-                targets[f"{kind}:{row['pk']}"] = frozenset(_lookup_targets(lookups[kind], row))
+            targets |= load(kind, tuple(sorted(numbers)), lookups[kind])
     return targets
 
 

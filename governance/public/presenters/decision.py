@@ -4,8 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import Enum
+from functools import cache
 from typing import Any
 
+from django.db.models import CharField, Exists, OuterRef, Subquery, Value
+from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 
 from governance.decisions import follow_up, shortfalls
@@ -13,15 +16,28 @@ from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
-from governance.documents.selectors import DocumentOverview
+from governance.documents.approval_status import PublicAccess
 from governance.documents.text_diff import Difference
 from governance.ledger import checkpoints, visibility
 from governance.ledger.serializers import serialize_entry
 from governance.meetings import papers
-from governance.models import Basis, Body, Decision, Edition, LegalKind, Paper, Pin, Rectification
-from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
+from governance.models import (
+    AgendaItem,
+    Basis,
+    Body,
+    Decision,
+    Edition,
+    LedgerEntry,
+    LegalKind,
+    Paper,
+    Pin,
+    Rectification,
+    Terms,
+)
+from governance.models.decisions import OUTSIDE_A_MEETING, RECORDING_ACTIONS, DecisionQuerySet
 from governance.public import selectors as public_selectors
-from governance.public.selectors import IN_FORCE, Step
+from governance.public.cache import cache_as_public
+from governance.public.selectors import IN_FORCE, RouteOutline, Step
 from governance.rules import attendance, quorum, terms_of_reference, voting
 from governance.states import GRANTING, Outcome
 from signpost.dates import format_date
@@ -145,25 +161,87 @@ class DecisionPage:
         return self.comparison in (Comparison.SAME, Comparison.DIFFERENT)
 
 
+def find_public_decision(pk: int) -> Decision | None:
+    """Return the wholly public decision, with the related rows that its page needs."""
+    decision = _get_page_queryset().filter(pk=pk).first()
+    if decision:
+        decision.body.loaded_terms = _load_terms(decision.body_id)
+    return decision
+
+
+@cache
+def _get_page_queryset() -> DecisionQuerySet:
+    """Return the public decisions, to filter. It is built once, because building it takes longer than running it."""
+    subject = Concat(Value("decision:"), Cast(OuterRef("pk"), CharField()))
+    entries = LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS).order_by("seq")
+    related = ("body", "pin", "submission__passage__edition__document", "confirmation", "agenda_item__meeting")
+    return (
+        Decision.objects.open()
+        .current()
+        .select_related(*related)
+        .annotate(
+            record_hash=Subquery(entries.values("hash")[:1]),
+            is_still_valid=Exists(Decision.objects.still_valid().filter(pk=OuterRef("pk"))),
+        )
+    )
+
+
 def build_page(decision: Decision) -> DecisionPage:
+    """Build the page with the fewest queries if the decision is from `find_public_decision()`."""
+    today, item_id = timezone.localdate(), decision.agenda_item_id
     edition = decision.submission.passage.edition if decision.submission else None
-    listing = document_selectors.get_document_overview(edition.document) if edition else None
+    in_force = document_selectors.get_in_force(_load_adopted_editions(edition.document_id), today) if edition else None
+    outline = _load_route_outline(edition.pk) if edition else None
+    others = _list_ids_on_other_versions(decision) if outline is None or outline.snapshot_count > 1 else []
+    interests, considered = _load_item_details(item_id, today) if item_id else ((), ())
+    rows, holds = _load_related_rows(decision.pk, item_id), getattr(decision, "is_still_valid", None)
     return DecisionPage(
         decision=decision,
         edition=edition,
-        published=listing.in_force if listing else None,
-        comparison=_compare_with_published(decision.pin, listing) if decision.pin and listing else None,
-        aftermath=follow_up.for_decision(decision),
+        published=in_force.edition if in_force else None,
+        comparison=_compare_with_published(decision.pin, in_force) if decision.pin and edition else None,
+        aftermath=follow_up.for_decision(decision, rows=rows, holds=holds),
         agreed=voting.describe_vote(decision),
-        interests=attendance.describe_interests(decision),
-        difference=_changes_since_previous(decision),
-        on_a_later_text=_next_on_later_version(decision),
-        papers=tuple(papers.for_decision(decision)),
-        notes=tuple(decision.rectifications.for_the_public()),
-        assumption=document_selectors.assumption(edition) if edition else "",
+        interests=interests,
+        difference=_changes_since_previous(decision) if any(pk < decision.pk for pk in others) else None,
+        on_a_later_text=_next_on_later_version(decision) if any(pk > decision.pk for pk in others) else None,
+        papers=considered,
+        notes=_load_notes(decision.pk),
+        assumption=outline.passage.assumption if outline and outline.passage else "",
         binds_nobody=_binds_nobody(decision),
         quorums=quorum.describe_decision_quorum(decision),
     )
+
+
+def build_route(edition: Edition) -> tuple[Step, ...]:
+    return public_selectors.get_route_steps(edition, outline=_load_route_outline(edition.pk))
+
+
+# These lookups read tables that change much less often than the decisions and the ledger.
+_load_adopted_editions = cache_as_public(document_selectors.list_adopted_editions)
+_load_related_rows = cache_as_public(follow_up.load_related_rows)
+
+
+@cache_as_public
+def _load_terms(body_id: int) -> list[Terms]:
+    return list(Terms.objects.filter(body=body_id))
+
+
+@cache_as_public
+def _load_route_outline(edition_id: int) -> RouteOutline:
+    return public_selectors.load_route_outline(Edition.objects.get(pk=edition_id))
+
+
+@cache_as_public
+def _load_item_details(item_id: int, today: date) -> tuple[tuple[str, ...], tuple[Paper, ...]]:
+    """Return the item's declared interests and papers. `today` is part of the cache key."""
+    item = AgendaItem.objects.select_related("meeting").get(pk=item_id)
+    return attendance.describe_item_interests(item), tuple(papers.for_decided_item(item))
+
+
+@cache_as_public
+def _load_notes(decision_id: int) -> tuple[Rectification, ...]:
+    return tuple(Rectification.objects.filter(decision=decision_id))
 
 
 def _binds_nobody(decision: Decision) -> bool:
@@ -200,6 +278,14 @@ def _describe_route_progress(route: Sequence[Step]) -> str:
     if day and day >= timezone.localdate() and not step.href:
         return f"The {step.title} will consider the document{on_day}."
     return f"The document is now with the {step.title}."
+
+
+def _list_ids_on_other_versions(decision: Decision) -> list[int]:
+    """Return the body's decisions, public or not, on the edition's other versions. Usually there are none."""
+    if decision.pin is None:
+        return []
+    of_edition = Decision.objects.filter(body=decision.body_id, pin__edition=decision.pin.edition_id)
+    return [pk for pk, pin_id in of_edition.values_list("pk", "pin") if pin_id != decision.pin_id]
 
 
 def _changes_since_previous(decision: Decision) -> Difference | None:
@@ -240,9 +326,9 @@ def build_verifiable_record(
     return record | ({"proof": proof} if proof else {})
 
 
-def _compare_with_published(decided: Pin, listing: DocumentOverview) -> Comparison:
-    if listing.in_force is None:
+def _compare_with_published(decided: Pin, in_force: PublicAccess | None) -> Comparison:
+    if in_force is None:
         return Comparison.NOTHING_PUBLISHED
-    if listing.text is None:
+    if in_force.pin is None:
         return Comparison.TEXT_NOT_HELD
-    return Comparison.SAME if listing.text.fingerprint == decided.fingerprint else Comparison.DIFFERENT
+    return Comparison.SAME if in_force.pin.fingerprint == decided.fingerprint else Comparison.DIFFERENT

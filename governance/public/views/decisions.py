@@ -90,8 +90,7 @@ def _load_page_context(pk: int, today: date) -> dict[str, Any]:
     page = decision_presenters.build_page(_get_public_or_404(pk))
     # The notices depend on the time, so each request writes them. Load the related rows that they use now.
     follow_up.describe(page.aftermath)
-    route = public_selectors.get_route_steps(page.edition) if page.edition else ()
-    return {"page": page, "route": route, "record_hash": public_selectors.get_entry_hash(page.decision)}
+    return {"page": page, "route": decision_presenters.build_route(page.edition) if page.edition else ()}
 
 
 def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
@@ -166,7 +165,7 @@ def _get_replacement(pk: int) -> Decision | None:
 
 def _get_public_or_404(pk: int) -> Decision:
     """Return the public decision. One that has been re-recorded is no longer public."""
-    public_decision = decision_list.public_decisions().select_related("concerns", "authorised_by").filter(pk=pk).first()
+    public_decision = decision_presenters.find_public_decision(pk)
     if public_decision is None:
         raise Http404
     return public_decision

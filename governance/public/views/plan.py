@@ -35,9 +35,13 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     return render(request, "governance/plan/priority.html", context | {"progress": progress, "listings": linked})
 
 
+_load_all_years = cache_as_public(selectors.list_years)
+_load_progress = cache_as_public(selectors.priorities_with_progress)
+
+
 @cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
-    return selectors.approved_years(today)
+    return selectors.approved_years(today, years=_load_all_years())
 
 
 @cache_as_public
@@ -71,7 +75,7 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
         "is_current": year == selectors.current_year(years=years),
         "other_years": [each for each in years if each != year],
         "ambitions": _load_ambitions(year),
-        "plan": selectors.priorities_with_progress(year),
+        "plan": _load_progress(year, timezone.localdate()),
         "status_labels": selectors.STATUS_LABELS,
     }
     return render(request, "governance/plan/year.html", context)
