@@ -6,7 +6,7 @@ from datetime import date, datetime
 from functools import cache
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 
@@ -127,7 +127,10 @@ def load_route_outline(edition: Edition) -> RouteOutline:
         before = (*before, _workshop_step(workshop))
     if passage is None:
         return RouteOutline(None, (*before, *_expected_steps(edition, workshop)) if is_draft else before, {}, {}, 0)
-    submissions = {each.stage: each for each in _round_submissions(passage).prefetch_related("agenda_items__meeting")}
+    submissions = {each.stage: each for each in _round_submissions(passage)}
+    prefetch_related_objects(
+        [each for each in submissions.values() if each.state in ON_AN_AGENDA], "agenda_items__meeting"
+    )
     bodies = Body.objects.in_bulk([stage.body for stage in approval_routes.stages(passage)])
     return RouteOutline(passage, before, submissions, bodies, edition.pins.count())
 
@@ -329,8 +332,8 @@ def _step(
 def _waiting_step(body: Body, submission: Submission) -> Step:
     if submission.state == SubmissionState.WITHDRAWN:
         return Step(body.name, "stopped", detail="Withdrawn")
-    item = max(submission.agenda_items.all(), key=lambda each: each.pk, default=None)
-    if item and submission.state in ON_AN_AGENDA:
+    items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
+    if item := max(items, key=lambda each: each.pk, default=None):
         return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), "On the agenda")
     return Step(body.name, "here", detail="Meeting date to be confirmed")
 

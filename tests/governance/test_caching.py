@@ -32,10 +32,10 @@ def record_standalone(send_board) -> Decision:
 
 
 def test_decision_page_takes_few_queries_after_another_decision(client, send_board, item):
-    url = making.record(send_board, item).get_absolute_url()
+    url, other_item = making.record(send_board, item).get_absolute_url(), making.item(send_board)
     client.get(url)
 
-    record_standalone(send_board)
+    making.record(send_board, other_item)
 
     assert count_governance_queries(client, url) <= 8
 
