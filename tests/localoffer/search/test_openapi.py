@@ -36,7 +36,8 @@ CONFORMANCE_CHECKS = [
     checks.response_schema_conformance,
 ]
 # Generate cases from the description only, not from constants in the source code.
-CONFIG = {"analysis": {"constants": {"enabled": False}}}
+# Its WSGI client asks for gzip but cannot read it.
+CONFIG = {"analysis": {"constants": {"enabled": False}}, "headers": {"Accept-Encoding": "identity"}}
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from search.indexing import actions as indexing
 from tests.cms.operations.backup.sites import assert_empty, empty_site, get_error_code, run, write_archive
 
 # Restore rebuilds or resets these, and grants each role its permissions again.
-CHANGED = ("cms_jobrun", "search_note", "signpost_cache", "wagtailsearch_", "wagtailcore_group")
+CHANGED = ("cms_jobrun", "cms_tableversion", "search_note", "signpost_cache", "wagtailsearch_", "wagtailcore_group")
 
 
 def read_rows():
