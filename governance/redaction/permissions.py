@@ -200,7 +200,6 @@ def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
     return frozenset(Edition.objects.filter(hidden, page__isnull=False).values_list("page", flat=True))
 
 
-@cache_until_changed
 def _get_bodies(user_id: int, on: date) -> frozenset[int] | None:
     """Return the IDs of the bodies where the user holds a post or a seat, or None for a council-wide post."""
     posts = set(Appointment.objects.on(on).filter(person__user=user_id).values_list("body", "post"))

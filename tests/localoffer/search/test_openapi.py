@@ -36,8 +36,7 @@ CONFORMANCE_CHECKS = [
     checks.response_schema_conformance,
 ]
 # Generate cases from the description only, not from constants in the source code.
-# Its WSGI client asks for gzip but cannot read it.
-CONFIG = {"analysis": {"constants": {"enabled": False}}, "headers": {"Accept-Encoding": "identity"}}
+CONFIG = {"analysis": {"constants": {"enabled": False}}}
 
 
 @pytest.fixture
@@ -48,7 +47,13 @@ def api_schema(monkeypatch):
     # As in Django's test client: the end of a request would otherwise close the test transaction's connection.
     for signal in (request_started, request_finished):
         signal.disconnect(close_old_connections)
-    yield schemathesis.openapi.from_wsgi(OPENAPI, WSGIHandler(), config=schemathesis.Config.from_dict(CONFIG))
+    handler = WSGIHandler()
+
+    def uncompressed(environ, start_response):
+        """Schemathesis's WSGI client asks for gzip but cannot read it."""
+        return handler(environ | {"HTTP_ACCEPT_ENCODING": "identity"}, start_response)
+
+    yield schemathesis.openapi.from_wsgi(OPENAPI, uncompressed, config=schemathesis.Config.from_dict(CONFIG))
     for signal in (request_started, request_finished):
         signal.connect(close_old_connections)
 
@@ -108,6 +113,10 @@ def test_similar_listings_and_suggestions_conform(api_schema):
 def test_every_parameter_that_is_read_is_described(client):
     class RecordingQueryDict(QueryDict):
         names: set[str] = set()
+
+        def __contains__(self, name):
+            self.names.add(name)
+            return super().__contains__(name)
 
         def get(self, name, default=None):
             self.names.add(name)
