@@ -21,6 +21,7 @@ from benchmarks.search_engines import (
     generate_queries,
     timed,
 )
+from benchmarks.support.search_database import create_tables
 
 DOCUMENTS = (1_000, 10_000, 100_000)
 # Time limit for each query type at each size.
@@ -28,6 +29,7 @@ SECONDS = 60
 
 
 def main(sizes: list[int]) -> None:
+    create_tables()
     if "TEST_SEARCH_URL" not in os.environ:
         print("No search cluster found: install Java 17 and Maven, or set TEST_SEARCH_URL.")
         return

@@ -55,7 +55,8 @@ def list_rows(runs: int) -> Iterable[Row]:
         yield Row(f"{name}: cold", [url] * runs, [url], scenarios.change_every_table)
     for name, is_long, max_units in (("short", False, 2), ("long", True, 3)):
         urls = scenarios.list_searches(is_long=is_long)
-        yield Row(f"search, {name}: new", urls[many:][:many], urls[:many], max_units=max_units)
+        count = min(many, len(urls) // 2)
+        yield Row(f"search, {name}: new", urls[count:][:count], urls[:count], max_units=max_units)
     for role in ("editor", "clerk"):
         cookie = scenarios.sign_in(f"{role}@example.org")
         yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie, max_queries=29)

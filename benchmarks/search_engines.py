@@ -56,7 +56,7 @@ if sys.argv[3:4] == ["postgresql"]:
     database = environ.Env.db_url_config(os.environ["TEST_DATABASE_URL"]) | {"NAME": f"benchmark_{os.getpid()}"}
 settings.configure(
     INSTALLED_APPS=["django.contrib.contenttypes", "django.contrib.auth", "django.contrib.postgres", "modelsearch", "search"],
-    DATABASES={"default": database},
+    DATABASES={"default": database | {"CONN_MAX_AGE": None}},
     DEFAULT_AUTO_FIELD="django.db.models.BigAutoField",
     MODELSEARCH_BACKENDS={"default": {"BACKEND": "modelsearch.backends.database", "AUTO_UPDATE": False}},
     SEARCH_URL=[],
@@ -67,13 +67,14 @@ settings.configure(
 )  # fmt: skip
 django.setup()
 
-from django.core.management import call_command  # noqa: E402 models need the settings above
+from django.core.signals import request_finished, request_started  # noqa: E402
 from django.db import OperationalError, connection, models  # noqa: E402
 from django.http import QueryDict  # noqa: E402
 from modelsearch import index  # noqa: E402
 from modelsearch.abstract_models import TextIDGenericRelation  # noqa: E402
 from modelsearch.backends import get_search_backend  # noqa: E402
 
+from benchmarks.support.search_database import create_tables  # noqa: E402
 from search import bootstrap  # noqa: E402
 from search.areas.actions import replace_area, replace_place_names  # noqa: E402
 from search.areas.place_names import read_place_names  # noqa: E402
@@ -174,10 +175,12 @@ def build_full_pipeline() -> Engine:
     replace_place_names(read_place_names(Path(__file__).parents[1] / "cms" / "demo" / "data" / "places.csv"))
 
     def ask(query: Query) -> int:
+        request_started.send(None)
         with request_cache_scope():
             parsed = read_parameters(QueryDict(urlencode({"q": query.words, **query.filters})))
             result = execute_search(parsed.request).result
             relaxations(parsed, result)
+        request_finished.send(None)
         return result.total
 
     return Engine("ours, full pipeline", ask)
@@ -384,7 +387,7 @@ def resident_memory() -> tuple[float, float]:
 
 
 def measure(documents: int, database: str) -> None:
-    call_command("migrate", verbosity=0)
+    create_tables()
     listings, words = generate_listings(documents)
     ours = [build_embedded(listings), build_full_pipeline(), *([build_cluster(listings)] if CLUSTER else [])]
     raw = [build_raw_fts5(listings), build_raw_tantivy(listings)] if database == "sqlite" else []

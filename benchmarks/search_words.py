@@ -35,6 +35,7 @@ settings.configure(
 )
 django.setup()
 
+from benchmarks.support.search_database import create_tables
 from search.backends import engine
 from search.crisis import detection as crisis_detection
 from search.documents import SearchDocument
@@ -53,6 +54,7 @@ def vocabulary() -> list[str]:
 
 
 def main(documents: int) -> None:
+    create_tables()
     rng = random.Random(SEED)
     english = vocabulary()
     weights = [1 / rank for rank in range(20, len(english) + 20)]
