@@ -130,6 +130,7 @@ def test_query_count_is_constant() -> None:
             get_checklist()
         return len(captured)
 
+    get_checklist()  # fills the cached lookups
     create_listing_for("LO44")
     few = queries()
     for number in range(20):
