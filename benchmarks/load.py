@@ -8,7 +8,9 @@ on. Half of the writers edit organisations, and half record progress on the plan
 pauses between requests, and the visitors share the machine with the site.
 
 nginx sends the killed worker's GET requests to another worker. Its POSTs get a 502 error, because repeating one might
-save it twice. Both are counted and reported. Exits with status 1 if any other request fails, an acknowledged write is
+save it twice, and a response that it had begun is cut off. All are counted and reported.
+
+Exits with status 1 if any other request fails, an acknowledged write is
 missing or saved twice, the ledger does not verify or the worker is not replaced.
 """
 
@@ -69,9 +71,9 @@ def _print_result(result: "Result") -> None:
     print(f"  writes: {_summarise(result.writes, result.seconds)}")
     print(f"  killed worker: {'replaced' if result.worker_was_replaced else 'NOT REPLACED'}")
     print(f"  GET requests that nginx sent again: {result.retried_by_nginx}")
-    print(
-        f"  POSTs interrupted by the kill (502): {len(result.interrupted)}, of which saved: {result.interrupted_but_saved}"
-    )
+    posts = sum(bool(request.text) for request in result.interrupted)
+    print(f"  POSTs interrupted by the kill: {posts}, of which saved: {result.interrupted_but_saved}")
+    print(f"  GET responses cut off by the kill: {len(result.interrupted) - posts}")
     print(f"  other failed requests: {len(result.failed)}")
     failures = Counter(f"{each.status} {'POST' if each.text else 'GET'} {each.path}" for each in result.failed)
     for failure, count in failures.most_common(10):

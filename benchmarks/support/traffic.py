@@ -69,7 +69,7 @@ class Result:
     seconds: float
     reads: list[Request]
     writes: list[Request]
-    # POSTs that the killed worker had accepted. Their users were shown an error, so they are not acknowledged.
+    # The killed worker's POSTs and half-sent responses. Their users were shown an error, so none is acknowledged.
     interrupted: list[Request]
     interrupted_but_saved: int
     retried_by_nginx: int
@@ -198,7 +198,9 @@ def _sign_in_writers(site: ServedSite, forms: list[Form]) -> dict[Visitor, Form]
 
 def _was_interrupted(request: Request, killed_at: float) -> bool:
     was_in_flight = request.started < killed_at + SECONDS_TO_DIE and request.finished > killed_at
-    return bool(request.text) and request.status == HTTPStatus.BAD_GATEWAY and was_in_flight
+    # nginx cannot repeat a request once the response has begun, so it closes the connection.
+    was_cut_off = request.status in ("ChunkedEncodingError", "ConnectionError")
+    return was_in_flight and (was_cut_off or (bool(request.text) and request.status == HTTPStatus.BAD_GATEWAY))
 
 
 def _count_saved_texts() -> dict[str, int]:
