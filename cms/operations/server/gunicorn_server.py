@@ -1,7 +1,9 @@
 """Serve with gunicorn: several processes, each with several threads."""
 
+import ctypes
 import gc
 import logging
+import platform
 import socket
 from typing import Any
 from wsgiref.types import WSGIApplication
@@ -14,6 +16,9 @@ from cms.operations.server.supervisor import Supervisor
 
 # A Referer header repeats the URL of the previous search, which may be a long crisis message.
 MAX_HEADER_BYTES = 256 * 1024
+# Lower than the threshold that speeds up start-up, so that finished requests are freed sooner.
+GC_THRESHOLD = 2000
+M_ARENA_MAX = -8  # from malloc.h
 
 
 def serve(
@@ -33,8 +38,16 @@ def serve(
         "logger_class": _Logger,
         "on_exit": lambda arbiter: supervisor.stop() if supervisor else None,  # only the master runs this
     }
-    gc.freeze()  # otherwise garbage collection makes each process copy the memory that it shares with the master
+    _limit_memory()
     _Arbiter(_Application(application, options), supervisor).run()
+
+
+def _limit_memory() -> None:
+    gc.freeze()  # otherwise garbage collection makes each process copy the memory that it shares with the master
+    gc.set_threshold(GC_THRESHOLD)
+    if platform.libc_ver()[0] == "glibc":
+        # By default each thread gets its own heap, and memory freed in one cannot be reused by another.
+        ctypes.CDLL(None).mallopt(M_ARENA_MAX, 1)
 
 
 class _Application(BaseApplication):
