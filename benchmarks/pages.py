@@ -47,6 +47,10 @@ def list_rows(runs: int) -> Iterable[Row]:
     from benchmarks.support import page_scenarios as scenarios
 
     many, pages = runs * REQUESTS_PER_RUN, scenarios.list_pages()
+    # These come first, because each decision that is recorded below adds a task to the clerk's list.
+    for role in ("editor", "clerk"):
+        cookie = scenarios.sign_in(f"{role}@example.org")
+        yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie, max_queries=29)
     for url, name in {page.url: page.name.partition(",")[0] for page in pages}.items():
         yield Row(f"{name}: cached", [url] * many, [url], max_units=0.5)
     for page in pages:
@@ -57,9 +61,6 @@ def list_rows(runs: int) -> Iterable[Row]:
         urls = scenarios.list_searches(is_long=is_long)
         count = min(many, len(urls) // 2)
         yield Row(f"search, {name}: new", urls[count:][:count], urls[:count], max_units=max_units)
-    for role in ("editor", "clerk"):
-        cookie = scenarios.sign_in(f"{role}@example.org")
-        yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie, max_queries=29)
     url = "/api/oruk/v3/services"
     yield Row("Open Referral UK list", [url] * runs, [url], max_queries=19)
 
