@@ -26,7 +26,7 @@ DEPLOY = ROOT / "ops" / "deploy"
 INSTALLED_COMMAND = "/opt/signpost/venv/bin/signpost"
 NGINX = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")
 SECONDS_TO_WAIT = 180
-# Stands in for Debian's /etc/nginx/nginx.conf, and has the same default logs.
+# Replaces Debian's /etc/nginx/nginx.conf, and has the same default logs.
 MAIN_NGINX_CONF = """
 daemon off;
 {user}

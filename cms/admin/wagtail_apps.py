@@ -1,6 +1,6 @@
 """Wagtail's apps, without the REST API that each one builds at start-up.
 
-Signpost does not serve that API, and generating its schemas takes about a quarter of every command's start-up time.
+Signpost does not serve that API, and generating its schemas takes about a fifth of every command's start-up time.
 Wagtail has no setting for this.
 """
 

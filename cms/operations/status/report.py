@@ -11,6 +11,7 @@ from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from cms.models import JobRun
+from cms.operations import backup
 from cms.operations.jobs import heartbeats
 from cms.operations.jobs.queue import FAILED_RETENTION
 from cms.operations.jobs.schedule import Job, get_schedule
@@ -101,7 +102,7 @@ def _describe_queue() -> Status:
 
 
 def _describe_backup() -> Status:
-    run = JobRun.objects.filter(name="backup").first() or JobRun()
+    run = JobRun.objects.filter(name=backup.JOB_NAME).first() or JobRun()
     warning = ""
     if run.failures:
         warning = "The last backup failed."
