@@ -1,6 +1,6 @@
-"""Format dates in GOV.UK style. Convert a datetime to local time before passing it in."""
+"""Format dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
 
-from datetime import date
+from datetime import date, time
 
 
 def format_date(value: date | None) -> str:
@@ -21,3 +21,11 @@ def format_day_month(value: date) -> str:
 def format_weekday_day_month(value: date) -> str:
     """Return "Sunday 4 October"."""
     return f"{value:%A} {format_day_month(value)}"
+
+
+def format_time(value: time) -> str:
+    """Return "10am", "2:30pm", "midday" or "midnight"."""
+    if (value.hour, value.minute) in ((0, 0), (12, 0)):
+        return "midday" if value.hour else "midnight"
+    minutes = f":{value.minute:02}" if value.minute else ""
+    return f"{value.hour % 12 or 12}{minutes}{'am' if value.hour < 12 else 'pm'}"

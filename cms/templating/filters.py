@@ -1,7 +1,4 @@
-"""Template filters that format dates, times, distances and numbers.
-
-Times of day and money use `localoffer.lib.formatting`, and distances use the search app's formatting.
-"""
+"""Template filters that format dates, times, distances and numbers."""
 
 import re
 from collections.abc import Callable
@@ -10,10 +7,10 @@ from typing import Any, TypeVar
 
 from django.utils import timezone
 
-from localoffer.lib import formatting as directory_wording
+from localoffer.lib.formatting import format_price
 from localoffer.lib.phone_numbers import to_dial_string
 from search.lib.formatting import miles
-from signpost.dates import format_date, format_weekday_day_month
+from signpost.dates import format_date, format_time, format_weekday_day_month
 
 Moment = TypeVar("Moment", date, datetime)
 
@@ -43,7 +40,7 @@ def clock(value: time | datetime | None) -> str:
     """Format in local time as `10am`, `2:30pm`, `midday` or `midnight`."""
     if value is None:
         return ""
-    return directory_wording.format_time(_local(value).time() if isinstance(value, datetime) else value)
+    return format_time(_local(value).time() if isinstance(value, datetime) else value)
 
 
 def when(value: datetime | None) -> str:
@@ -92,7 +89,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "when": when,
     "ago": ago,
     "miles": miles,
-    "pounds": directory_wording.format_price,
+    "pounds": format_price,
     "dial_string": to_dial_string,
     "text_number": text_number,
     "plural": plural,

@@ -47,6 +47,7 @@ from governance.models import (
 from governance.models.redaction.reader import redacted_rows_filter
 from governance.rules import quorum
 from governance.states import Outcome
+from signpost.dates import format_date
 
 
 class RegisterPermissions(PermissionHelper):
@@ -399,7 +400,7 @@ class DecisionAdmin(GovernanceModelAdmin):
         return super().get_queryset(request).with_fate()
 
     def decided(self, decision: Decision) -> str:
-        return f"{decision.decided_on:%-d %B %Y}" if decision.decided_on else decision.date_stated or "not stated"
+        return format_date(decision.decided_on) if decision.decided_on else decision.date_stated or "not stated"
 
     decided.admin_order_field = "decided_on"  # type: ignore[attr-defined]
 

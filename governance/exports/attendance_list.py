@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from governance.data_protection import retention
-from governance.exports import formatting
 from governance.exports.outline import Heading, Paragraph, Part, Table
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
 from governance.models.redaction.columns import ERASED
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
+from signpost.dates import format_time
 
 # In order of precedence.
 ROLES = {Post.CHAIR: "Chair", Post.VICE_CHAIR: "Vice-Chair"}
@@ -77,14 +77,14 @@ def _withdrawals(meeting: Meeting) -> dict[int, list[int]]:
 
 
 def _presence(attendance: Attendance, left_for_items: list[int]) -> str:
-    """Return, for example, “In person, until 2pm; online, from 2.30pm”.
+    """Return, for example, “In person, until 2pm; online, from 2:30pm”.
 
     It never says "throughout", because a member may have left for an interest that is not attributed to them.
     """
     periods = [
         ("online" if period.online else "in person")
-        + (f", from {formatting.format_time(period.arrived)}" if period.arrived else "")
-        + (f", until {formatting.format_time(period.left)}" if period.left else "")
+        + (f", from {format_time(period.arrived)}" if period.arrived else "")
+        + (f", until {format_time(period.left)}" if period.left else "")
         for period in attendance_rules.attendance_periods(attendance)
     ]
     withdrawals = [f"left the room for item {number}" for number in dict.fromkeys(left_for_items)]

@@ -1,18 +1,12 @@
 """Format dates, times, conditions and papers for printed documents."""
 
-from datetime import datetime, time
+from datetime import datetime
 
 from django.utils import timezone
-from django.utils.formats import time_format
 
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Meeting, Paper
-from signpost.dates import format_date, format_weekday_date
-
-
-def format_time(value: time) -> str:
-    """Return, for example, “2pm” or “2.30pm”."""
-    return time_format(value, "g.iA" if value.minute else "gA").lower()
+from signpost.dates import format_date, format_time, format_weekday_date
 
 
 def format_datetime(at: datetime) -> str:

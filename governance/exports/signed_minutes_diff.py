@@ -1,5 +1,6 @@
 """Compare signed minutes with the recorded text. Clerks download the draft in Word, amend it and upload the result."""
 
+import re
 from collections.abc import Iterable, Iterator
 from io import BytesIO
 
@@ -23,6 +24,9 @@ _FORMER_LABELS = {
     "The record": "Verification",
     "Checkpoint of the ledger": "Audit trail checkpoint",
 }
+# Releases 1 and 2 printed the start, arrival and leaving times as "2.30pm" and "12pm". That is no amendment either.
+_FORMER_TIME = re.compile(r"(?P<before>, (?:from |until )?)(?P<time>\d\d?\.\d\d[ap]m|12[ap]m)")
+_FORMER_TIME_NAMES = {"12pm": "midday", "12am": "midnight"}
 
 
 def can_be_compared(minutes: Minutes) -> bool:
@@ -44,12 +48,16 @@ def _extract_lines(docx: bytes) -> list[str]:
     """Return the paragraphs and table rows of a Word file, without the status and checkpoint lines."""
     body = Document(BytesIO(docx)).element.body
     lines = (" ".join(line.split()) for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/w:p")))
-    return [line for line in map(_with_current_label, lines) if line and not is_generated_line(line)]
+    return [line for line in map(_in_current_style, lines) if line and not is_generated_line(line)]
 
 
-def _with_current_label(line: str) -> str:
-    label, colon, rest = line.partition(": ")
+def _in_current_style(line: str) -> str:
+    label, colon, rest = _FORMER_TIME.sub(_restyle_time, line).partition(": ")
     return f"{_FORMER_LABELS.get(label, label)}{colon}{rest}"
+
+
+def _restyle_time(match: re.Match[str]) -> str:
+    return match["before"] + _FORMER_TIME_NAMES.get(match["time"], match["time"].replace(".", ":"))
 
 
 def _lines(blocks: Iterable[BaseOxmlElement]) -> Iterator[str]:

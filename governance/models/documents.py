@@ -12,6 +12,7 @@ from simple_history.models import HistoricalRecords
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.bodies import Body
 from governance.states import EditionState
+from signpost.dates import format_date
 
 
 class Document(Ledgered):
@@ -136,9 +137,9 @@ class Edition(Ledgered):
         if self.period_ends and self.is_past_its_end(on):
             parts.append(f"its end date passed in {self.period_ends.year}")
         if self.under_review_since:
-            parts.append(f"under review since {self.under_review_since:%-d %B %Y}")
+            parts.append(f"under review since {format_date(self.under_review_since)}")
         elif self.review_by and self.review_by < on:
-            parts.append(f"its review was due on {self.review_by:%-d %B %Y}")
+            parts.append(f"its review was due on {format_date(self.review_by)}")
         return f"{', '.join(parts)}."
 
 

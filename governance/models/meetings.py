@@ -16,6 +16,7 @@ from governance.models.files import KeptFile
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Submission
 from governance.states import TO_COME, ItemState, MeetingState, Outcome, SubmissionState
+from signpost.dates import format_date
 
 # How long after its start a meeting may still be in progress.
 MAX_MEETING_LENGTH = timedelta(hours=12)
@@ -66,7 +67,7 @@ class Meeting(Ledgered):
         return self.body.name_on(timezone.localdate(self.starts_at))
 
     def __str__(self) -> str:
-        return f"{self.body_name}, {self.date_stated or format(timezone.localtime(self.starts_at), '%-d %B %Y')}"
+        return f"{self.body_name}, {self.date_stated or format_date(timezone.localdate(self.starts_at))}"
 
 
 class Attendance(Ledgered):

@@ -6,6 +6,7 @@ from django.utils import timezone
 from governance.models.base import AppendOnly
 from governance.models.bodies import Person
 from governance.models.documents import Edition
+from signpost.dates import format_date
 
 
 class Pin(AppendOnly):
@@ -33,7 +34,8 @@ class Pin(AppendOnly):
         ordering = ["-pinned_at"]
 
     def __str__(self) -> str:
-        return f"{self.title}, version of {timezone.localtime(self.pinned_at):%-d %B %Y at %H:%M}"
+        pinned = timezone.localtime(self.pinned_at)
+        return f"{self.title}, version of {format_date(pinned)} at {pinned:%H:%M}"
 
 
 class PinAuthor(AppendOnly):

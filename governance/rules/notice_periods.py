@@ -8,6 +8,7 @@ from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from governance.lib.dates import ENGLAND, EVERY_DAY, Days
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 LONDON = ZoneInfo("Europe/London")
@@ -114,7 +115,7 @@ def _validate_notice_length(
     return [
         ErrorDetail(
             f"Only {given} clear days’ notice was given and {needed} are needed. The earliest date is "
-            f"{first:%-d %B %Y}.",
+            f"{format_date(first)}.",
             code="notice_too_short",
         )
     ]

@@ -1,17 +1,9 @@
-"""Format times, prices and ages for public pages."""
+"""Format prices and ages for public pages."""
 
-from datetime import date, time
+from datetime import date
 from decimal import Decimal
 
 from signpost.dates import format_date
-
-
-def format_time(at: time) -> str:
-    """Format a time: `10am`, `2:30pm`, `midday`, `midnight`."""
-    if (at.hour, at.minute) in ((0, 0), (12, 0)):
-        return "midday" if at.hour else "midnight"
-    minutes = f":{at.minute:02}" if at.minute else ""
-    return f"{at.hour % 12 or 12}{minutes}{'am' if at.hour < 12 else 'pm'}"
 
 
 def format_price(amount: float | Decimal | None) -> str:

@@ -5,7 +5,7 @@ from datetime import date
 
 from django.template.defaultfilters import pluralize
 
-from localoffer.lib.formatting import format_age_range, format_price, format_time
+from localoffer.lib.formatting import format_age_range, format_price
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import (
     AccessFact,
@@ -25,7 +25,7 @@ from localoffer.schedules.timetable import get_cancellations
 from search import geography
 from search.areas.current import area
 from search.documents import PARTLY_PREFIX
-from signpost.dates import format_weekday_day_month
+from signpost.dates import format_date, format_time, format_weekday_day_month
 
 MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
@@ -150,7 +150,7 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     If all have ended, return "Last day: 28 August 2026".
     """
     if ended := last_day(timetable, on):
-        return f"Last day: {ended:%-d %B %Y}"
+        return f"Last day: {format_date(ended)}"
     in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
     labels = [_format_schedule(schedule) for schedule in in_order if is_upcoming(schedule, on)]
     shown = list(dict.fromkeys(filter(None, labels)))

@@ -9,6 +9,7 @@ from django.utils import timezone
 from localoffer.models.base import History, Tracked
 from localoffer.models.organisations import Organization
 from localoffer.models.services import Kind, Service, Status
+from signpost.dates import format_date
 
 
 class Trust(models.TextChoices):
@@ -122,7 +123,7 @@ class SignInLink(models.Model):
         default_permissions = ()
 
     def __str__(self) -> str:
-        return f"Sign-in link sent on {self.sent_at:%-d %B %Y}"
+        return f"Sign-in link sent on {format_date(self.sent_at)}"
 
     def is_usable(self, now: datetime) -> bool:
         return self.used_at is None and now < self.expires_at

@@ -17,6 +17,7 @@ from localoffer.models.locations import AccessFact
 from localoffer.models.organisations import Organization
 from localoffer.models.services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
 from search.lib import dates
+from signpost.dates import format_date
 
 # A single failure may be temporary.
 FAILURES_TO_BE_BROKEN = 2
@@ -97,7 +98,7 @@ class Confirmation(models.Model):
 
     def __str__(self) -> str:
         role = f" ({self.role})" if self.role else ""
-        return f"Confirmed by {self.get_by_display()}{role} {self.get_way_display()} on {self.on:%-d %B %Y}"
+        return f"Confirmed by {self.get_by_display()}{role} {self.get_way_display()} on {format_date(self.on)}"
 
 
 class ReviewRule(Tracked):
@@ -401,4 +402,4 @@ class Suspension(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.service}, suspended on {self.suspended_at:%-d %B %Y}"
+        return f"{self.service}, suspended on {format_date(self.suspended_at)}"

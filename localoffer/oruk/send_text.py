@@ -17,7 +17,7 @@ def describe_schedule(season: str, cancelled: Iterable[str]) -> str:
     """Return text such as `In term time only. Not on 9 January 2027.`, or an empty string if there are no
     exceptions.
     """
-    days = [f"{day:%-d %B %Y}" for day in map(date.fromisoformat, sorted(cancelled))]
+    days = [format_date(day) for day in map(date.fromisoformat, sorted(cancelled))]
     return " ".join(filter(None, (SEASONS.get(Season(season), ""), f"Not on {join_with_and(days)}." if days else "")))
 
 

@@ -18,6 +18,7 @@ from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import ShortBreaks, build_statement_paper, get_short_breaks
 from search.lib import dates
 from search.lib.dates import AcademicYear
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 # Values of governance's `Document.Kind`.
@@ -33,7 +34,7 @@ def validate_freeze(year: AcademicYear) -> list[str]:
     if dates.today() <= year.last:
         errors.append(
             ErrorDetail(
-                f"The school year {year} ends on {year.last:%-d %B %Y}. You can publish its report after that date.",
+                f"The school year {year} ends on {format_date(year.last)}. You can publish its report after that date.",
                 code="year_not_ended",
             )
         )

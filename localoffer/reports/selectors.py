@@ -7,6 +7,7 @@ from localoffer.models import AnnualReport, Comment
 from localoffer.privacy.masking import masked_comment
 from localoffer.reports.annual_report import YOU_SAID
 from localoffer.reports.governance_port import ApprovalStatus, get_boards
+from signpost.dates import format_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,14 +25,14 @@ class PublicReport:
     @property
     def status_note(self) -> str:
         """A status note shown above the report: publication date, corrections, omissions and approval status."""
-        sentences = [f"Published {self.report.frozen_on:%-d %B %Y}."]
+        sentences = [f"Published {format_date(self.report.frozen_on)}."]
         if self.before:
             sentences.append(
-                f"It corrects the version of {self.before.frozen_on:%-d %B %Y}. {_describe_correction(self.report)}"
+                f"It corrects the version of {format_date(self.before.frozen_on)}. {_describe_correction(self.report)}"
             )
         if self.after:
             sentences.append(
-                f"It was replaced by a corrected version on {self.after.frozen_on:%-d %B %Y}. {_describe_correction(self.after)}"
+                f"It was replaced by a corrected version on {format_date(self.after.frozen_on)}. {_describe_correction(self.after)}"
             )
         if self.report.is_withheld:
             sentences.append("This version is no longer available.")

@@ -17,6 +17,7 @@ from localoffer.lib.outline import Bullets, Heading, Paragraph, Part, Report
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from search.lib import dates
+from signpost.dates import format_date
 
 BREAKS_SHOWN = 20  # for each type and tier
 EVENING_BEGINS = time(17)
@@ -163,7 +164,7 @@ def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
 def build_statement_paper(short_breaks: ShortBreaks) -> Report:
     """Return the statement as a document for approval or printing."""
     statement = short_breaks.statement
-    day = f"{statement.reviewed_on:%-d %B %Y}" if statement.reviewed_on else ""
+    day = format_date(statement.reviewed_on)
     return Report(
         title="Short breaks statement",
         subtitle=f"Reviewed on {day}" if day else "",

@@ -4,10 +4,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, time
 
-from localoffer.lib.formatting import format_time
 from localoffer.models import Location, LocationType, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.occurrences import weekdays
-from signpost.dates import format_weekday_day_month
+from signpost.dates import format_time, format_weekday_day_month
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 CONFIRMATION_PERIOD = timedelta(days=183)
@@ -29,6 +30,6 @@ def validate_contacts(contacts: Iterable[CrisisContact], *, on: date) -> Iterato
             yield ErrorDetail(f"{contact.name}: nobody has confirmed this number yet.", code="unconfirmed")
         elif on - contact.confirmed_on > CONFIRMATION_PERIOD:
             yield ErrorDetail(
-                f"{contact.name}: nobody has confirmed this number since {contact.confirmed_on:%-d %B %Y}.",
+                f"{contact.name}: nobody has confirmed this number since {format_date(contact.confirmed_on)}.",
                 code="expired",
             )

@@ -11,6 +11,7 @@ from tqdm import tqdm
 
 from cms.operations.backup.exceptions import BackupError
 from cms.operations.backup.restore import restore
+from signpost.dates import format_date
 
 
 class Command(BaseCommand):
@@ -27,7 +28,7 @@ class Command(BaseCommand):
         except (BackupError, DatabaseError, sqlite3.Error, OSError) as error:
             raise CommandError(f"Nothing was restored. {error}", returncode=2) from error
         made = timezone.localtime(result.manifest.created_at)
-        self.stdout.write(f"Restored the backup of {made.day} {made:%B %Y at %H:%M}.")
+        self.stdout.write(f"Restored the backup of {format_date(made)} at {made:%H:%M}.")
         for message in (*result.warnings, *result.ledger.problems):
             self.stderr.write(message)
         if not result.ledger.is_whole:

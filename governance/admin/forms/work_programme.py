@@ -16,6 +16,7 @@ from governance.models import (
     WorkItem,
 )
 from governance.states import MeetingState
+from signpost.dates import format_date
 
 
 class PlanItemForm(BaseActionForm):
@@ -39,7 +40,7 @@ class ListPlannedForm(BaseActionForm):
 
 class WorkItemsField(forms.ModelMultipleChoiceField):
     def label_from_instance(self, planned: Any) -> str:
-        wanted = f", target date {planned.wanted_by:%-d %B %Y}" if planned.wanted_by else ""
+        wanted = f", target date {format_date(planned.wanted_by)}" if planned.wanted_by else ""
         return f"{planned} ({planned.get_purpose_display().lower()}{wanted})"
 
 

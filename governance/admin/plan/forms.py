@@ -21,6 +21,7 @@ from governance.models.delivery.plan import academic_year_of
 from governance.plan import listings, selectors, validators
 from governance.plan.actions import content, years
 from governance.plan.permissions import has_active_account
+from signpost.dates import format_date
 
 
 def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
@@ -162,7 +163,7 @@ class MilestoneChoiceField(forms.ModelMultipleChoiceField):
     widget = forms.CheckboxSelectMultiple
 
     def label_from_instance(self, milestone: Milestone) -> str:
-        return f"{milestone.title} (due {milestone.due_on:%-d %B %Y})"
+        return f"{milestone.title} (due {format_date(milestone.due_on)})"
 
 
 class ProgressUpdateForm(forms.Form):

@@ -17,6 +17,7 @@ from governance.models import Decision, Edition, LedgerEntry, Passage
 from governance.rules import approval_routes, effective_dates
 from governance.signals import record_changed
 from governance.states import EditionState
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 
@@ -231,7 +232,7 @@ def validate_bring_into_force(*, edition: Edition) -> list[str]:
     if edition.effective_on > timezone.localdate():
         return [
             ErrorDetail(
-                f"{edition} has been adopted and comes into force on {edition.effective_on:%-d %B %Y}.",
+                f"{edition} has been adopted and comes into force on {format_date(edition.effective_on)}.",
                 code="effective_date_in_future",
             )
         ]

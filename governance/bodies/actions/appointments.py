@@ -35,6 +35,7 @@ from governance.models.decisions import DecisionQuerySet
 from governance.rules import effective_dates, quorum, terms_of_reference
 from governance.signals import access_granted, record_changed
 from governance.states import CallInState
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 
@@ -479,17 +480,18 @@ def validate_end_date(dated: Dated, *, on: date) -> list[str]:
     """
     today = timezone.localdate()
     if dated.valid_to and dated.valid_to < today:
-        return [ErrorDetail(f"This already ended on {dated.valid_to:%-d %B %Y}.", code="already_ended")]
+        return [ErrorDetail(f"This already ended on {format_date(dated.valid_to)}.", code="already_ended")]
     if on < dated.valid_from:
         return [
             ErrorDetail(
-                f"The end date cannot be before the start date, {dated.valid_from:%-d %B %Y}.", code="end_before_start"
+                f"The end date cannot be before the start date, {format_date(dated.valid_from)}.",
+                code="end_before_start",
             )
         ]
     if isinstance(dated, Terms) and (decided := _confirmed_under(dated).filter(decided_on__gt=on).first()):
         return [
             ErrorDetail(
-                f"The {dated.body} has a confirmed decision under these terms dated {decided.decided_on:%-d %B %Y}. "
+                f"The {dated.body} has a confirmed decision under these terms dated {format_date(decided.decided_on)}. "
                 "Enter that date or a later one. If the new terms were agreed from an earlier date, note this in "
                 "their clause.",
                 code="end_before_decision",
@@ -501,7 +503,8 @@ def validate_end_date(dated: Dated, *, on: date) -> list[str]:
             day = timezone.localdate(last.meeting.starts_at)
             return [
                 ErrorDetail(
-                    f"{dated.person} attended a meeting in this seat on {day:%-d %B %Y}. Enter that date or a later one.",
+                    f"{dated.person} attended a meeting in this seat on {format_date(day)}. "
+                    "Enter that date or a later one.",
                     code="end_before_attendance",
                 )
             ]

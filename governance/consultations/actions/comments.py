@@ -17,6 +17,7 @@ from governance.ledger.actors import Actor, System
 from governance.ledger.serializers import subject_of
 from governance.models import Consultation, ConsultationComment, FeedbackTheme, LegalHold, Person
 from governance.models.redaction.related_rows import related_subjects
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status
@@ -127,7 +128,7 @@ def validate_open(*, consultation: Consultation) -> list[str]:
     if consultation.status in (Consultation.Status.CLOSED, Consultation.Status.RESULTS):
         return [
             ErrorDetail(
-                f"This consultation closed on {consultation.closes_on:%-d %B %Y}, so we cannot accept your comment.",
+                f"This consultation closed on {format_date(consultation.closes_on)}, so we cannot accept your comment.",
                 code="consultation_closed",
             )
         ]

@@ -11,6 +11,7 @@ from governance.ledger import chain
 from governance.models import Consultation, Edition, Person, Post
 from governance.models.submissions import CLOSED
 from governance.states import EditionState
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 Status = Consultation.Status
@@ -107,7 +108,7 @@ def validate_publish_results(*, consultation: Consultation, by: Person) -> list[
     if consultation.status in (Status.SCHEDULED, Status.OPEN):
         return [
             ErrorDetail(
-                f"You can publish the results after the consultation closes on {consultation.closes_on:%-d %B %Y}.",
+                f"You can publish the results after the consultation closes on {format_date(consultation.closes_on)}.",
                 code="consultation_not_closed",
             )
         ]

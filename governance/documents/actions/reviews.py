@@ -12,6 +12,7 @@ from governance.ledger.actors import Actor
 from governance.models import Edition, Person, Post
 from governance.signals import record_changed
 from governance.states import EditionState
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 
@@ -93,7 +94,7 @@ def validate_begin_review(*, edition: Edition, by: Person) -> list[str]:
     if edition.under_review_since:
         errors.append(
             ErrorDetail(
-                f"This edition has been under review since {edition.under_review_since:%-d %B %Y}.",
+                f"This edition has been under review since {format_date(edition.under_review_since)}.",
                 code="already_under_review",
             )
         )

@@ -12,6 +12,7 @@ from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import Command as ByCommand
 from signpost.cli.base import QuickStartCommand
+from signpost.dates import format_date
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
@@ -49,7 +50,7 @@ class Command(QuickStartCommand):
         for line in result.agenda:
             self.stdout.write(line)
         self.stdout.write(
-            f"{'Would import' if dry_run else 'Imported'} the meeting of {result.meeting.starts_at:%-d %B %Y}: {result}."
+            f"{'Would import' if dry_run else 'Imported'} the meeting of {format_date(result.meeting.starts_at)}: {result}."
         )
 
 

@@ -11,6 +11,7 @@ from governance.models.base import Ledgered
 from governance.models.bodies import Person
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
+from signpost.dates import format_date
 
 FIRST_MONTH = 9
 
@@ -176,7 +177,7 @@ class ProgressUpdate(Ledgered):
         ordering = ["-dated", "-pk"]
 
     def __str__(self) -> str:
-        return f"Progress update of {self.dated:%-d %B %Y}"
+        return f"Progress update of {format_date(self.dated)}"
 
 
 class Measure(Ledgered):

@@ -11,6 +11,7 @@ from localoffer.feedback.subjects import Subject
 from localoffer.models import Comment, CommentState, OfferSettings
 from localoffer.permissions import has_active_permission
 from search.lib import dates
+from signpost.dates import format_date
 
 COMMENT_ADMIN_PATH = "/admin/comment/"
 RESPOND_PERMISSION = "change_comment"
@@ -79,7 +80,7 @@ def erase(comment: Comment) -> None:
 
 
 def notify_owner(comment: Comment) -> None:
-    message = f"A family has commented on the Local Offer. Please respond by {comment.due_on:%-d %B %Y}:"
+    message = f"A family has commented on the Local Offer. Please respond by {format_date(comment.due_on)}:"
     notify_staff(
         comment.owner,
         RESPOND_PERMISSION,

@@ -11,11 +11,11 @@ from typing import cast
 
 from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
-from localoffer.lib.formatting import format_time
 from localoffer.lib.parsers import parse_days
 from localoffer.models import Frequency
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
+from signpost.dates import format_date, format_time
 
 WEEKLY, MONTHLY = Frequency.WEEKLY.value, Frequency.MONTHLY.value
 UNITS = {"DAILY": "day", "WEEKLY": "week", "MONTHLY": "month", "YEARLY": "year"}
@@ -89,8 +89,8 @@ def describe_hours(opens: time | None, closes: time | None) -> str:
 
 def describe_period(first: date | None, last: date | None) -> str:
     if first and first == last:
-        return f"on {first:%-d %B %Y}"
-    return " ".join(f"{word} {day:%-d %B %Y}" for word, day in (("from", first), ("until", last)) if day)
+        return f"on {format_date(first)}"
+    return " ".join(f"{word} {format_date(day)}" for word, day in (("from", first), ("until", last)) if day)
 
 
 def _read_list(row: Row, key: str) -> str:

@@ -36,6 +36,7 @@ from localoffer.models import (
 )
 from localoffer.privacy.actions import redact_former_contacts, would_reveal_address
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
+from signpost.dates import format_date
 
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
@@ -142,7 +143,8 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     version = version_at(locked, at)
     _check_related_records_exist(version)
     _preserve_cancellations(version)
-    reason = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
+    local = timezone.localtime(at)
+    reason = f"{RESTORED}{format_date(local)}, {local:%H:%M}"
     current_places = ServiceAtLocation.objects.filter(service=locked)
     if would_reveal_address(
         now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]

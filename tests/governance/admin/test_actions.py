@@ -37,6 +37,7 @@ from governance.models import (
 )
 from governance.redaction import actions as redaction_actions
 from governance.states import CallInState, ConditionState, EditionState, Outcome
+from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.governance.support import officers
@@ -260,7 +261,7 @@ def test_earlier_decisions_are_labelled_with_date_and_item(send_board):
 
     shown = _get_item_form(making.item(send_board), send_board.clerk)
 
-    assert all(f"{each.decided_on:%-d %B %Y}, item 1: approved, The strategy" in shown for each in decided)
+    assert all(f"{format_date(each.decided_on)}, item 1: approved, The strategy" in shown for each in decided)
 
 
 def _get_item_form(agenda_item, clerk):

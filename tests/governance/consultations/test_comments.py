@@ -15,6 +15,7 @@ from governance.models import ConsultationComment
 from localoffer.feedback import safeguarding
 from localoffer.lib import antispam
 from localoffer.models import SafeguardingAlert
+from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.governance.support import officers
 
@@ -78,7 +79,7 @@ def test_comment_is_accepted_on_the_closing_date_and_returned_after_it(client, c
 
     response = post(client, consultation)
 
-    assert f"closed on {consultation.closes_on:%-d %B %Y}" in select(response, ".govuk-error-summary").text
+    assert f"closed on {format_date(consultation.closes_on)}" in select(response, ".govuk-error-summary").text
     assert select(response, "textarea").text.strip() == TEXT
     assert consultation.comments.get().text == "Just in time."
 

@@ -11,6 +11,7 @@ from governance.data_protection.actions import rectify
 from governance.exceptions import ActionError
 from governance.ledger import chain, visibility
 from governance.models import Access, Decision, Post
+from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.governance import board, council_officer, item, record, settle
 from tests.governance.support import officers
@@ -34,7 +35,7 @@ def test_note_is_shown_with_unchanged_decision(client, protection, decision):
     add(decision, protection)
 
     shown = officers.text(client.get(decision.get_absolute_url()))
-    assert f"Note added on {timezone.localdate():%-d %B %Y}: {NOTE}" in shown
+    assert f"Note added on {format_date(timezone.localdate())}: {NOTE}" in shown
     assert decision.wording in shown
     assert NOTE in client.get(reverse("governance:decision-json", args=[decision.pk])).json()["rectifications"][0]
     assert Decision.objects.filter(pk=decision.pk).values().get() == before

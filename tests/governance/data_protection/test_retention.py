@@ -15,6 +15,7 @@ from governance.exports import minutes as printed
 from governance.exports.outline import Paragraph
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Person, RetentionRule, Seat
+from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -88,7 +89,7 @@ def test_disposed_attendance_is_not_shown_as_unrecorded(client, send_board, prot
     requests = dispose.request_disposal(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
     dispose.dispose(requests=requests, by=monitoring)
 
-    notice = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
+    notice = f"{format_date(timezone.localdate())}, at the end of its retention period."
     assert notice in printed.generate_draft(listed.meeting)
     assert "not recorded" not in printed.generate_draft(listed.meeting)
     assert notice in client.get(f"/meetings/{listed.meeting_id}/").content.decode()

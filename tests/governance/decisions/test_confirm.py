@@ -32,6 +32,7 @@ from governance.models import (
 from governance.public import selectors as public_selectors
 from governance.rules.types import Votes
 from governance.states import Outcome
+from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.files import pdf
 from tests.factories.governance import (
@@ -154,7 +155,9 @@ class TestByLink:
         shown = officers.text(client.post(*last_mail()))
 
         assert "Correction of the minutes." in shown
-        assert f"This relates to the decision taken on {first.decided_on:%-d %B %Y}: {first.title}, approved." in shown
+        assert (
+            f"This relates to the decision taken on {format_date(first.decided_on)}: {first.title}, approved." in shown
+        )
 
     @pytest.mark.parametrize("code", ["", "ABCD-EFGH-JKLM-NPQR", "\x00"])
     def test_wrong_code_shows_and_confirms_nothing(self, client, sent, code):
@@ -463,9 +466,9 @@ class TestConfirmationSummary:
         parts = [
             "Approved with conditions",
             "That the finance officer agrees to the costs. Owner: Director of Education, by "
-            f"{today + timedelta(days=30):%-d %B %Y}. Signed off by: The body. "
+            f"{format_date(today + timedelta(days=30))}. Signed off by: The body. "
             "The document cannot proceed until it is met.",
-            f"Effective date {today + timedelta(days=3):%-d %B %Y}",
+            f"Effective date {format_date(today + timedelta(days=3))}",
             "Delegated authority Chair’s action between meetings, until revoked",
             "It cannot be changed afterwards",
         ]

@@ -29,6 +29,7 @@ from governance.models import (
 )
 from governance.rules.types import Mandate, Privacy, Votes
 from governance.states import EditionState, Outcome, SubmissionState
+from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.factories.governance import (
     BY,
@@ -203,7 +204,7 @@ class TestDelegatingResolution:
         decision = record(send_board, listed, delegates_until=until, **power)
 
         page = client.get(decision.get_absolute_url()).content.decode()
-        assert f"(chair’s action between meetings), until {until:%-d %B %Y}." in page
+        assert f"(chair’s action between meetings), until {format_date(until)}." in page
 
     def test_must_delegate_a_power(self, send_board):
         delegation = settle(send_board, record(send_board, item(send_board)))
@@ -491,7 +492,7 @@ class TestInPrivate:
         lead = officers.signed_in(executive.lead, role="Lead officer")
         shown = officers.words(lead.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm"])))
 
-        assert f"Date {day:%-d %B %Y}" in shown
+        assert f"Date {format_date(day)}" in shown
         assert "(paragraph 3 of Schedule 12A). It is a bid." in shown
 
     @pytest.mark.slow

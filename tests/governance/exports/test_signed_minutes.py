@@ -8,6 +8,7 @@ from django.urls import reverse
 from docx import Document
 from docx.oxml import OxmlElement
 
+from governance.exports import formatting
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.meetings.actions import minutes as minutes_actions
@@ -69,6 +70,17 @@ def test_release_1_labels_in_signed_minutes_are_not_reported_as_amendments(cast,
     sign(cast, minutes, file.getvalue())
 
     assert b"2 paragraphs differ." in clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content
+
+
+@pytest.mark.parametrize(("printed", "differences"), [("2.30pm", 2), ("2.45pm", 3)])
+def test_former_time_style_is_not_reported_as_an_amendment(cast, clerk, minutes, monkeypatch, printed, differences):
+    monkeypatch.setattr(formatting, "format_time", lambda value: printed)
+    sign(cast, minutes, amended_in_word(clerk, minutes))
+    monkeypatch.setattr(formatting, "format_time", lambda value: "2:30pm")
+
+    shown = clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content.decode()
+
+    assert f"{differences} paragraphs differ." in shown
 
 
 def test_missing_signed_file_returns_404(cast, clerk, minutes):

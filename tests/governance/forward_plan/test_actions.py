@@ -10,6 +10,7 @@ from governance.forward_plan import actions as forward_plan_actions
 from governance.models import CallIn, Decision, PlannedDecision
 from governance.rules.types import Formalities
 from governance.states import CallInState, Outcome
+from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.factories.governance import (
     cabinet,
@@ -160,7 +161,7 @@ def test_public_plan_shows_actual_and_planned_dates(client, executive):
 
     plan = officers.words(client.get("/forward-plan/"))
 
-    assert f"Decided on {decision.decided_on:%-d %B %Y} Planned for {entry.decide_from:%-d %B %Y}" in plan
+    assert f"Decided on {format_date(decision.decided_on)} Planned for {format_date(entry.decide_from)}" in plan
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "Conflicts of interest: None." in page
     assert "Dispensations: None." in page

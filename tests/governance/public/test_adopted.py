@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from governance.models import Decision, Membership, Pin
 from governance.states import Outcome
+from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.governance.support.approval_rounds import adopt, boards, document, draft
 from tests.governance.support.public_pages import text_at
@@ -60,7 +61,7 @@ def test_old_approval_links_to_replacement_edition(client, cast, adopted):
         text = text_at(client, approval.get_absolute_url())
 
     assert '/strategies/send-strategy/2030/">Replaced by a later edition</a>' in text
-    assert f"Completed: {newer.effective_on:%-d %B %Y}" in text
+    assert f"Completed: {format_date(newer.effective_on)}" in text
 
 
 def test_a_file_is_served_as_it_was_pinned(client, adopted):

@@ -12,6 +12,7 @@ from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, Meeting, Paper, PlannedDecision, Seat
 from governance.public.presenters import meeting_list
 from governance.states import MeetingState
+from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.governance.support import officers
@@ -185,7 +186,7 @@ def test_past_meeting_not_marked_held_shows_not_recorded(client, upcoming_meetin
         board = officers.words(client.get("/bodies/send-board/"))
         meeting = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
-    assert f"Past meetings {timezone.localdate(upcoming_meeting.starts_at):%-d %B %Y} Not recorded yet" in board
+    assert f"Past meetings {format_date(timezone.localdate(upcoming_meeting.starts_at))} Not recorded yet" in board
     assert "The outcome has not been recorded yet." in meeting
 
 

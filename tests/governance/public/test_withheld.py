@@ -28,6 +28,7 @@ from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
 from governance.models.redaction.matching import matchers_for
 from governance.models.redaction.reader import as_the_public
 from governance.redaction import actions as redaction_actions
+from signpost.dates import format_date
 from tests import answers
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
@@ -86,7 +87,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     # The fact of the decision, its body and its date stay public.
     decision = Decision.objects.get()
     assert decision.body.name in after[f"/decisions/{decision.pk}/"]
-    assert timezone.localdate().strftime("%-d %B %Y") in after[f"/decisions/{decision.pk}/"]
+    assert format_date(timezone.localdate()) in after[f"/decisions/{decision.pk}/"]
 
 
 @pytest.mark.slow

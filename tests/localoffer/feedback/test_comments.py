@@ -26,6 +26,7 @@ from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
 from search.lib.dates import AcademicYear
 from signpost import throttling
+from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
@@ -712,7 +713,7 @@ def test_overdue_action_is_a_task_until_a_change_is_recorded(editor: User, setti
     staff = signed_in(editor)
     promise = "1 comment with an overdue action"
 
-    assert f"By {comment.act_by:%-d %B %Y}." in text(parse_html(staff.get(comment.get_own_url())))
+    assert f"By {format_date(comment.act_by)}." in text(parse_html(staff.get(comment.get_own_url())))
     assert promise not in text(parse_html(staff.get("/admin/")))
     settings.TODAY = TODAY + timedelta(days=8)
     assert promise in text(parse_html(staff.get("/admin/")))

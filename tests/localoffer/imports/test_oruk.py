@@ -34,7 +34,7 @@ def sessions(on=date(2027, 1, 1), days=30, schedules=None):
 
 
 def dates(**period):
-    return " ".join(f"{starts:%-d/%-m}" for starts in sessions(**period))
+    return " ".join(f"{starts.day}/{starts.month}" for starts in sessions(**period))
 
 
 def get_api(client):

@@ -20,6 +20,7 @@ from localoffer.reviews.actions.confirm import (
     get_latest_confirmations,
 )
 from localoffer.reviews.actions.flag import flag, resolve_flags
+from signpost.dates import format_date
 from tests.localoffer.support.council import TODAY, at, key, page, text
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service
@@ -115,7 +116,7 @@ def test_accessibility_is_confirmed_separately(client: Client, council: None) ->
     club.refresh_from_db()
     assert club.checked_on is None
     shown = text(page(client, club.get_absolute_url()).select_one(".listing__access"))
-    assert f"Asked on {TODAY:%-d %B %Y}, confirmed by the provider (Pool manager)" in shown
+    assert f"Asked on {format_date(TODAY)}, confirmed by the provider (Pool manager)" in shown
 
 
 def test_confirmation_has_exactly_one_target(swimming: Service) -> None:

@@ -15,6 +15,7 @@ from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_c
 from search.lib import dates
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact, LoadedTable
+from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
@@ -82,7 +83,7 @@ def test_editor_is_prompted_and_can_confirm_contacts():
 
     assert not [says for says in dashboard_links(editor) if "crisis contact" in says]
     shown = BeautifulSoup(editor.get(INDEX).content, "html.parser").get_text(" ", strip=True)
-    assert f"{dates.today():%-d %B %Y} by editor@example.org" in shown
+    assert f"{format_date(dates.today())} by editor@example.org" in shown
 
 
 @pytest.mark.usefixtures("contacts")
