@@ -14,7 +14,7 @@ from typing import Any
 from django.db.models import Max, Model
 from wagtail.models import Page
 
-from governance.documents import approval_status
+from governance.documents import approval_status, snapshot_format
 from governance.documents.actions import snapshots
 from governance.documents.pages import GovernedPage
 from governance.files import storage
@@ -234,7 +234,7 @@ def _check_adopted_pages() -> Iterator[str]:
     editions = Edition.objects.filter(page__isnull=False, state__in=approval_status.BEGUN).select_related("page")
     for edition in editions.order_by("pk"):
         pin = approval_status.adopted_pin(edition)
-        if pin and edition.page and canonical(edition.page.specific.pinned_content()).decode() != pin.content:
+        if pin and edition.page and not snapshot_format.matches(pin, edition.page.specific.pinned_content()):
             yield f"Page {edition.page_id} differs from the adopted version of {edition}. The public sees the adopted version."
 
 

@@ -13,9 +13,8 @@ from django.db.models import Exists, Max, Model, OuterRef, QuerySet, prefetch_re
 from django.utils import timezone
 from wagtail.models import Page, Revision
 
-from governance.documents import amendments
+from governance.documents import amendments, snapshot_format
 from governance.ledger import chain
-from governance.ledger.canonical_json import canonical
 from governance.models import CLOSED, OPEN_STATES, CallIn, Condition, Decision, Edition, Passage, Pin, redacted
 from governance.rules import approval_routes
 from governance.states import HAS_MET, ConditionState, EditionState
@@ -297,6 +296,6 @@ def validate_publish(revision: Revision, on: date | None = None) -> list[str]:
     reasons: list[str] = []
     if not has_begun(edition, on):
         reasons.append(ErrorDetail("This edition has not come into force yet.", code="not_yet_in_force"))
-    if canonical(revision.as_object().pinned_content()).decode() != pin.content:
+    if not snapshot_format.matches(pin, revision.as_object().pinned_content()):
         reasons.append(ErrorDetail("This is not the version that was adopted.", code="not_adopted_version"))
     return reasons

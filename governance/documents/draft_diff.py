@@ -7,6 +7,7 @@ from html.parser import HTMLParser
 
 from wagtail.models import Page, Revision
 
+from governance.documents import snapshot_format
 from governance.ledger.canonical_json import canonical
 from governance.models import Edition, Pin
 from governance.models.redaction.reader import stored_value
@@ -66,13 +67,14 @@ def matches_draft(pin: Pin) -> bool:
     return draft is None or is_same_text(pin, draft)
 
 
-def is_same_text(first: Pin, second: Pin) -> bool:
+def is_same_text(earlier: Pin, later: Pin) -> bool:
     """Return whether two snapshots differ only in live figures, or in markup that the editor rewrites on saving."""
-    return _get_content(first) == _get_content(second) or _get_wording(first) == _get_wording(second)
+    has_same_content = snapshot_format.has_same_content(_without_block_keys(earlier), _without_block_keys(later))
+    return has_same_content or _get_wording(earlier) == _get_wording(later)
 
 
-def _get_content(pin: Pin) -> str:
-    return _BLOCK_KEY.sub("", pin.content)
+def _without_block_keys(pin: Pin) -> Pin:
+    return Pin(schema=pin.schema, content=_BLOCK_KEY.sub("", pin.content))
 
 
 def _get_wording(pin: Pin) -> tuple[str, str]:

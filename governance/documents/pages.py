@@ -117,8 +117,8 @@ class EditionPanel(Panel):
 class GovernedPage(Page):
     """The draft of one edition.
 
-    `pinned_fields` lists the fields that a body approves, in reading order. Increase `pinned_schema` when that list
-    or a field's format changes.
+    `pinned_fields` lists the fields that a body approves, in reading order. `pinned_schema` is the first version of
+    the snapshot format that can hold the page. Later versions are in `snapshot_format`.
     """
 
     pinned_fields: tuple[str, ...] = ()

@@ -10,6 +10,7 @@ from enum import Enum
 
 from bs4 import BeautifulSoup
 
+from governance.documents import snapshot_format
 from governance.models import Body, Decision, Pin
 from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
@@ -74,7 +75,7 @@ class Difference:
 
     @property
     def is_none(self) -> bool:
-        return not self.changed and self.before.fingerprint == self.after.fingerprint
+        return not self.changed and snapshot_format.is_same_snapshot(self.before, self.after)
 
     @property
     def sentence(self) -> str:

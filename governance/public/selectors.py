@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from governance.approvals import selectors as approval_selectors
 from governance.decisions import follow_up
-from governance.documents import approval_status
+from governance.documents import approval_status, snapshot_format
 from governance.documents import selectors as document_selectors
 from governance.documents.approval_status import PublicAccess
 from governance.imports.actions.historic import NOT_STATED
@@ -386,7 +386,7 @@ def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
         return False
     if decision.pin is None:
         return True
-    return reading.adopted is not None and reading.adopted.fingerprint == decision.pin.fingerprint
+    return reading.adopted is not None and snapshot_format.is_same_snapshot(reading.adopted, decision.pin)
 
 
 def _sentence(text: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from governance import emails
 from governance.decisions import text_changes
 from governance.decisions.actions import amend
+from governance.documents import snapshot_format
 from governance.documents.actions import implications
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
@@ -56,9 +57,8 @@ def validate_plan_unchanged(version: Pin | None) -> list[str]:
 
     Its public pages read the plan's own rows, so they would otherwise show edits that nobody signed off.
     """
-    if version is None or json.loads(version.content).get("plan") == plan_snapshot.plan_content(
-        version.edition.page_id
-    ):
+    plan = plan_snapshot.plan_content(version.edition.page_id) if version else None
+    if version is None or snapshot_format.matches(version, json.loads(version.content) | {"plan": plan}):
         return []
     return [
         ErrorDetail(

@@ -11,6 +11,7 @@ from django.contrib.auth import get_user_model
 from django.utils import timezone
 from wagtail.models import Page, Revision
 
+from governance.documents import snapshot_format
 from governance.documents.pages import GovernedPage
 from governance.documents.serializers import Attachment
 from governance.exceptions import raise_if_errors
@@ -47,7 +48,7 @@ def pin_edition(
         pin = Pin(
             edition=edition,
             revision=_copy_revision(page, source),
-            schema=page.pinned_schema,
+            schema=snapshot_format.current_version(page.pinned_schema),
             title=page.title,
             content=content,
             html=html,

@@ -14,7 +14,7 @@ from django.utils import timezone
 from governance.decisions import follow_up, shortfalls, text_changes
 from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
-from governance.documents import text_diff
+from governance.documents import snapshot_format, text_diff
 from governance.documents.actions import snapshots
 from governance.documents.approval_status import PublicAccess
 from governance.documents.text_diff import Difference
@@ -338,4 +338,4 @@ def _compare_with_published(decided: Pin, in_force: PublicAccess | None) -> Comp
         return Comparison.NOTHING_PUBLISHED
     if in_force.pin is None:
         return Comparison.TEXT_NOT_HELD
-    return Comparison.SAME if in_force.pin.fingerprint == decided.fingerprint else Comparison.DIFFERENT
+    return Comparison.SAME if snapshot_format.is_same_snapshot(in_force.pin, decided) else Comparison.DIFFERENT
