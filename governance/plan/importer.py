@@ -8,7 +8,9 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import IO, Any
 
-from django.utils.text import Truncator
+from django.core.exceptions import ValidationError
+from django.db.models import DateField, Field, TextField
+from django.utils.text import Truncator, capfirst
 
 from governance.models import Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors, validators
@@ -20,6 +22,7 @@ from signpost.tables.dates import MONTH_FIRST_WARNING, DateParser, date_parser
 from signpost.tables.headings import normalise_heading
 from signpost.tables.reader import Row, Table, open_table
 
+FIELDS = {field.name: field for field in PlanAction._meta.fields}
 # The first heading of each column is the one in the template.
 HEADINGS = {
     "priority": ("Priority", "Priority number", "Priority no"),
@@ -28,6 +31,7 @@ HEADINGS = {
     "owner": ("Owner", "Action owner", "Lead"),
     "owner_title": ("Responsible post or team", "Responsible post", "Post", "Team", "Owner title"),
     "due_on": ("Due date", "Due", "Due on", "Deadline", "Target date"),
+    **{name: (str(capfirst(FIELDS[name].verbose_name)),) for name in PlanAction.DETAIL_FIELDS},
 }
 REQUIRED = ("priority", "title", "due_on")
 FIELD_BY_COLUMN = {
@@ -51,6 +55,10 @@ class ImportedAction:
     @property
     def changes(self) -> dict[str, Any]:
         return {name: value for name, value in self.values.items() if getattr(self.existing, name, None) != value}
+
+    @property
+    def details(self) -> list[tuple[str, str]]:
+        return PlanAction(**self.values).details
 
     @property
     def outcome(self) -> str:
@@ -177,7 +185,7 @@ class _RowReader:
     def _parse(self, name: str, cell: str, line: int) -> Any:
         """Return the cell's value, or None to leave the field alone. Raises ValueError."""
         lines = [" ".join(each.split()) for each in unicodedata.normalize("NFC", cell).splitlines()]
-        text = "\n".join(lines) if name == "description" else " ".join(filter(None, lines))
+        text = "\n".join(lines) if isinstance(FIELDS[name], TextField) else " ".join(filter(None, lines))
         if not text:
             if name in REQUIRED:
                 raise ValueError("Enter a value.")
@@ -196,10 +204,23 @@ class _RowReader:
                 if errors := validators.validate_due_date(due_on, self.year):
                     raise ValueError(f"{_quote(text)} is outside the plan’s year. {errors[0]}")
                 return due_on
-        max_length = getattr(PlanAction._meta.get_field(name), "max_length", None)
-        if max_length and len(text) > max_length:
-            raise ValueError(f"Use {max_length} characters or fewer.")
-        return text
+        return self._clean(FIELDS[name], text)
+
+    def _clean(self, column: Field, text: str) -> Any:
+        """Return the value for a model field. A choice is given by its label. Raises ValueError."""
+        if isinstance(column, DateField):
+            return self.parse_date(text)
+        if column.choices:
+            for value, label in column.flatchoices:
+                if _match_key(str(label)) == _match_key(text):
+                    return value
+            raise ValueError(f"Use one of these: {', '.join(str(label) for _, label in column.flatchoices)}.")
+        if column.max_length and len(text) > column.max_length:
+            raise ValueError(f"Use {column.max_length} characters or fewer.")
+        try:
+            return column.clean(text, None)
+        except ValidationError as error:
+            raise ValueError(" ".join(error.messages)) from error
 
     def _find_priority(self, text: str) -> Priority:
         numbered = PRIORITY_NUMBER.fullmatch(text.casefold())

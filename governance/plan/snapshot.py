@@ -3,11 +3,12 @@
 The content is the same whoever is signed in. The HTML is redacted for the reader, because previews show it.
 """
 
+import json
 from collections import defaultdict
-from datetime import date
 from operator import attrgetter
 from typing import Any
 
+from django.core.serializers.json import DjangoJSONEncoder
 from django.db.models import QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
@@ -23,7 +24,7 @@ Row = dict[str, Any]
 def plan_content(page_id: int | None) -> Row | None:
     """Return the plan of the edition on this page as JSON values, or None if the edition has no plan."""
     with unredacted():
-        return _read(page_id, for_display=False)
+        return json.loads(json.dumps(_read(page_id, for_display=False), cls=DjangoJSONEncoder))
 
 
 def plan_html(page_id: int | None) -> SafeString:
@@ -50,7 +51,8 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
     actions = _group(
         PlanAction.objects.filter(priority__year=year),
         "priority",
-        *("pk", "number", "title", "description", "owner_title", "due_on"),
+        *("pk", "number", *PlanAction.APPROVED_FIELDS),
+        *(["details"] if for_display else []),
     )
     # An indicator can be renamed after approval, so only its slug is compared.
     indicator_fields = ("indicator__title", "indicator__unit") if for_display else ("indicator__slug",)
@@ -72,10 +74,6 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
         for measure in measures[pk] if for_display else ():
             for name in ("baseline", "target"):
                 measure[name] = format_figure(measure[name], measure["indicator__unit"])
-    if not for_display:
-        for rows in (*actions.values(), *milestones.values()):
-            for row in rows:
-                row["due_on"] = date.isoformat(row["due_on"])
     ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
     return {"start_year": plan.start_year, "summary": plan.summary, "ambitions": ambitions, "priorities": priorities}
 

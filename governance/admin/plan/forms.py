@@ -122,6 +122,8 @@ class OwnerChoiceField(forms.ModelChoiceField):
 
 
 class ActionForm(ItemForm):
+    field_order = ["title", "description", "owner"]
+
     class Meta:
         model = PlanAction
         fields = content.EDITABLE_FIELDS[PlanAction]

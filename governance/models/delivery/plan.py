@@ -5,6 +5,7 @@ from datetime import date
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
+from django.utils.text import capfirst
 from simple_history.models import HistoricalRecords
 
 from governance.models.base import Ledgered
@@ -104,6 +105,11 @@ class Priority(Ledgered):
 class PlanAction(Ledgered):
     """A piece of work under a priority. Its status is that of its latest progress update."""
 
+    # Optional fields that every page shows as a label and a value. `docs/contributing.md` says how to add one.
+    DETAIL_FIELDS: tuple[str, ...] = ()
+    # The fields that the boards approve. The form, the importer, the snapshot and next year's copy all read this.
+    APPROVED_FIELDS = ("title", "description", "owner_title", "due_on", *DETAIL_FIELDS)
+
     priority = models.ForeignKey(Priority, on_delete=models.PROTECT, related_name="actions")
     number = models.PositiveSmallIntegerField()
     title = models.CharField(max_length=255)
@@ -138,6 +144,16 @@ class PlanAction(Ledgered):
     def reference(self) -> str:
         """The priority's number and the action's: "6.1"."""
         return f"{self.priority.number}.{self.number}"
+
+    @property
+    def details(self) -> list[tuple[str, str]]:
+        """The label and text of each of the `DETAIL_FIELDS` that is filled in."""
+        details = []
+        for field in self._meta.fields:
+            if field.name in self.DETAIL_FIELDS and (value := getattr(self, field.name)) not in (None, ""):
+                text = format_date(value) if isinstance(value, date) else dict(field.flatchoices).get(value, value)
+                details.append((str(capfirst(field.verbose_name)), str(text)))
+        return details
 
 
 class Milestone(Ledgered):

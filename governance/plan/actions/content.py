@@ -20,7 +20,7 @@ Item = TypeVar("Item", bound=PlanItem)
 EDITABLE_FIELDS: dict[type, tuple[str, ...]] = {
     Ambition: ("text",),
     Priority: ("number", "title", "description", "origin"),
-    PlanAction: ("title", "description", "owner", "owner_title", "due_on"),
+    PlanAction: (*PlanAction.APPROVED_FIELDS, "owner"),
     Milestone: ("title", "due_on"),
     Measure: ("indicator", "baseline", "target"),
 }
@@ -49,7 +49,10 @@ def add_action(
     description: str = "",
     owner: Person | None = None,
     owner_title: str = "",
+    **details: Any,
 ) -> PlanAction:
+    """Add an action with the next number. `details` are values for `PlanAction.DETAIL_FIELDS`."""
+    _require_editable(PlanAction, details)
     with chain.write_transaction():
         action = PlanAction(
             priority=priority,
@@ -59,6 +62,7 @@ def add_action(
             owner=owner,
             owner_title=owner_title,
             due_on=due_on,
+            **details,
         )
         return _save(action, "created", by)
 
@@ -73,8 +77,7 @@ def add_measure(*, priority: Priority, indicator: Indicator, baseline: float, ta
 
 def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
     """Set some of an item's `EDITABLE_FIELDS`. Raises ValueError for any other field."""
-    if unknown := changes.keys() - EDITABLE_FIELDS[type(item)]:
-        raise ValueError(f"These fields cannot be edited: {', '.join(sorted(unknown))}")
+    _require_editable(type(item), changes)
     with chain.write_transaction():
         item = _reload(item)
         for name, value in changes.items():
@@ -129,6 +132,11 @@ def year_of(item: PlanItem | PlanYear) -> PlanYear:
 
 def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
     return (siblings.filter(is_removed=False).aggregate(last=Max("number"))["last"] or 0) + 1
+
+
+def _require_editable(model: type, values: Mapping[str, Any]) -> None:
+    if unknown := values.keys() - EDITABLE_FIELDS[model]:
+        raise ValueError(f"These fields cannot be edited: {', '.join(sorted(unknown))}")
 
 
 def _save(item: Item, event: str, by: Actor) -> Item:

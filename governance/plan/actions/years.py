@@ -6,7 +6,7 @@ from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Document, Edition, Person, PlanYear
+from governance.models import Document, Edition, Person, PlanAction, PlanYear
 from governance.plan import selectors
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_editor
@@ -102,15 +102,9 @@ def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
         for progress in source.actions:
             if progress.is_complete:
                 continue
-            action = content.add_action(
-                priority=priority,
-                title=progress.action.title,
-                description=progress.action.description,
-                owner=progress.action.owner,
-                owner_title=progress.action.owner_title,
-                due_on=_same_day_in(year, progress.action.due_on),
-                by=by,
-            )
+            values = {name: getattr(progress.action, name) for name in content.EDITABLE_FIELDS[PlanAction]}
+            values["due_on"] = _same_day_in(year, progress.action.due_on)
+            action = content.add_action(priority=priority, by=by, **values)
             for milestone in progress.milestones:
                 if milestone.completed_on is None:
                     due_on = _same_day_in(year, milestone.due_on)
