@@ -7,7 +7,8 @@ from itertools import groupby
 from bs4 import BeautifulSoup, PageElement, Tag
 from wagtail.rich_text import expand_db_html
 
-from localoffer.lib.markdown_blocks import BLOCK_TAGS, MarkdownConverter
+from localoffer.lib.markdown_blocks import BLOCK_TAGS
+from localoffer.lib.safe_markdown import STRICT_PARSER, to_html
 
 MARKS = {"strong": "**", "b": "**", "em": "*", "i": "*"}
 _SPECIAL = re.compile(r"[\\`*_\[\]<]|&(?=#?\w+;)|!$")
@@ -24,7 +25,7 @@ def html_to_markdown(source: str) -> str:
     for tag in soup.find_all():
         tag.attrs.pop("data-block-key", None)
     markdown = _blocks(soup.children, "\n\n")
-    reread = BeautifulSoup(MarkdownConverter().rich_text(markdown), "html.parser")
+    reread = BeautifulSoup(to_html(markdown, STRICT_PARSER), "html.parser")  # as any other program would read it
     if _outline(reread) == _outline(soup):
         return markdown
     return "\n\n".join(" ".join(str(node).split("\n")) for node in soup.children if str(node).strip())

@@ -1,13 +1,14 @@
-"""Convert Markdown into the raw data of StreamField blocks. Uses no models, so that migrations can call it."""
+"""Convert Markdown into the raw data of StreamField blocks."""
 
 import json
 import uuid
 from collections import Counter
 from collections.abc import Iterator
-from html import escape
+from html import escape, unescape
 from typing import Any
 
 from bs4 import BeautifulSoup, Tag
+from django.utils.html import strip_tags
 
 from localoffer.lib.safe_markdown import to_html, validate_markdown
 
@@ -128,13 +129,18 @@ def _simplify(root: Tag) -> None:
 def _text_block(element: Tag) -> RawBlock:
     if element.name == "h2":
         if not element.a:
-            return {"type": "heading", "value": " ".join(element.get_text().split())}
+            return {"type": "heading", "value": _plain_text(element)}
         element.name = "h3"  # a heading block is plain text, but a subheading keeps the link
     if element.name == "blockquote":
         return {"type": "quote", "value": {"text": element.decode_contents().strip(), "attribution": ""}}
     if element.name == "table" and not element.table:
         return {"type": "table", "value": _table(element)}
     return {"type": "paragraph", "value": str(element)}
+
+
+def _plain_text(tag: Tag) -> str:
+    """Return the text on one line, with a space for each line break."""
+    return " ".join(unescape(strip_tags(str(tag).replace("<br/>", " "))).split())
 
 
 def _table(table: Tag) -> dict[str, Any]:
@@ -153,11 +159,11 @@ def _table(table: Tag) -> dict[str, Any]:
 
     return {
         "columns": [
-            {"type": "rich" if rich else "text", "heading": cell.get_text().strip()}
+            {"type": "rich" if rich else "text", "heading": _plain_text(cell)}
             for cell, rich in zip(headings, is_rich, strict=True)
         ],
         "rows": [{"values": list(map(value, row, is_rich))} for row in body],
-        "caption": "",
+        "caption": _plain_text(table.caption) if table.caption else "",
     }
 
 

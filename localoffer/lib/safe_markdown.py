@@ -1,13 +1,15 @@
-"""Parse Markdown (CommonMark with tables) into sanitised HTML."""
+"""Parse Markdown (CommonMark with tables, read leniently) into sanitised HTML."""
 
 import re
 
 import nh3
 from markdown_it import MarkdownIt
 
+from localoffer.lib.lenient_markdown import lenient_markdown
+
 TAGS = {
     "p", "br", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "li", "strong", "em", "b", "i", "a", "blockquote",
-    "code", "pre", "hr", "table", "thead", "tbody", "tr", "th", "td", "img",
+    "code", "pre", "hr", "table", "caption", "thead", "tbody", "tr", "th", "td", "img",
 }  # fmt: skip
 ATTRIBUTES = {"a": {"href", "title"}, "ol": {"start"}, "img": {"src", "alt", "title"}, "code": {"class"}}
 SCHEMES = {"http", "https", "mailto", "tel"}
@@ -20,12 +22,14 @@ MAX_HTML_DEPTH = 120
 _TAG = re.compile(r"<(/?)(\w+)")
 
 # The parser drops anything nested deeper than `maxNesting`, so it must be above what `validate_markdown()` allows.
-PARSER = MarkdownIt("commonmark", {"maxNesting": 2 * MAX_LIST_DEPTH + MAX_QUOTE_DEPTH + 5}).enable("table")
+MAX_NESTING = 2 * MAX_LIST_DEPTH + MAX_QUOTE_DEPTH + 5
+PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("table").use(lenient_markdown)
+STRICT_PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("table")
 
 
-def to_html(text: str) -> str:
+def to_html(text: str, parser: MarkdownIt = PARSER) -> str:
     """Return `text` as HTML with only the tags above. Images still have their original `src`."""
-    return nh3.clean(PARSER.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
+    return nh3.clean(parser.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
 
 
 def validate_markdown(text: str) -> list[str]:

@@ -1,24 +1,29 @@
 """Convert the Markdown of guides and of their revisions into StreamField data.
 
-The conversion is a frozen copy of `localoffer.lib.markdown_blocks`, so later changes there cannot alter it.
+The text is parsed as release 1 parsed it, with Python-Markdown, so that each guide looks as it did. The rest is a frozen
+copy of `localoffer.lib.markdown_blocks`, so later changes there cannot alter it.
 """
 
 import json
+import re
 import uuid
 from collections import Counter
-from html import escape
+from html import escape, unescape
 from typing import Any
 
 import nh3
 from bs4 import BeautifulSoup, Tag
 from django.db import migrations
-from markdown_it import MarkdownIt
+from django.utils.html import strip_tags
+from django.utils.text import slugify
+from markdown import Markdown
+from markdown.inlinepatterns import DoubleTagInlineProcessor, SimpleTagInlineProcessor
 
 TAGS = {
     "p", "br", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "li", "strong", "em", "b", "i", "a", "blockquote",
-    "code", "pre", "hr", "table", "thead", "tbody", "tr", "th", "td", "img",
+    "code", "pre", "hr", "table", "caption", "thead", "tbody", "tr", "th", "td", "img",
 }  # fmt: skip
-ATTRIBUTES = {"a": {"href", "title"}, "ol": {"start"}, "img": {"src", "alt", "title"}, "code": {"class"}}
+ATTRIBUTES = {"a": {"href", "title"}, "ol": {"start"}, "img": {"src", "alt", "title"}, "*": {"id"}}
 SCHEMES = {"http", "https", "mailto", "tel"}
 
 RawBlock = dict[str, Any]
@@ -26,21 +31,32 @@ RawBlock = dict[str, Any]
 # The page title is the only h1, and the rich text editor stops at h4.
 RENAMED_TAGS = {"h1": "h2", "h5": "h4", "h6": "h4", "b": "strong", "i": "em"}
 BLOCK_TAGS = {"p", "h2", "h3", "h4", "ul", "ol", "blockquote", "pre", "hr", "table"}
-MAX_NESTING = 105
-PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("table")
+# Release 1's version of Python-Markdown allowed a space before the closing asterisks. The current one does not.
+EMPHASIS = (
+    DoubleTagInlineProcessor(r"(?<![\w*])(\*{3})(?!\s)([^*]+)\1(?!\*)", "strong,em"),
+    SimpleTagInlineProcessor(r"(?<!\*)(\*{2})(?![\s*])((?:[^*]|\*[^*]+\*)+?)\1(?!\*)", "strong"),
+    SimpleTagInlineProcessor(r"(?<![\w*])(\*)(?!\s)([^*]+)(?:(?<!\s)\1|\1(?=\S))(?!\*)", "em"),
+)
 
 
 def as_stream(text):
-    # The parser drops anything nested too deeply, so such a guide is kept as plain text.
-    if any(token.level >= MAX_NESTING - 1 for token in PARSER.parse(text)):
-        lines = "<br/>".join(escape(line) for line in text.splitlines())
-        return json.dumps(_with_ids([{"type": "paragraph", "value": f"<p>{lines}</p>"}]))
-    html = nh3.clean(PARSER.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
+    # Release 1 showed "# Title" as an h2, and "#Title" as ordinary text.
+    source = re.sub(r"^#(?=\s)", "##", text, flags=re.MULTILINE)
+    source = re.sub(r"^#([^#\s].*)", r"\n\1\n", source, flags=re.MULTILINE)
+    parser = Markdown(extensions=["tables", "sane_lists", "toc"], output_format="html")
+    for number, pattern in enumerate(EMPHASIS):
+        parser.inlinePatterns.register(pattern, f"emphasis_{number}", 65 - number)  # just before the built-in one
+    try:
+        html = parser.convert(source)
+    except RecursionError:
+        html = f"<p>{'<br>'.join(map(escape, text.splitlines()))}</p>"
+    html = nh3.clean(html, tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
     soup = BeautifulSoup(html, "html.parser")
     for tag in soup.find_all(list(RENAMED_TAGS)):
         tag.name = RENAMED_TAGS[tag.name]
     for image in soup.find_all("img"):
         _keep_reference(image)
+    _update_anchors(soup)
     result = []
     for element in _top_level(soup):
         _simplify(element)
@@ -52,6 +68,24 @@ def as_stream(text):
         else:
             result.append(block)
     return json.dumps(_with_ids(result))
+
+
+def _update_anchors(soup: BeautifulSoup) -> None:
+    """Point links within the guide at the anchors that their headings get as blocks, where h2s are numbered first."""
+    anchors, taken = {}, set()
+    headings = soup.find_all(["h2", "h3"])
+    for heading in sorted(headings, key=lambda heading: heading.name == "h3" or bool(heading.a)):
+        anchor = slug = slugify(heading.get_text()) or "section"
+        number = 1
+        while anchor in taken:
+            number += 1
+            anchor = f"{slug}-{number}"
+        taken.add(anchor)
+        anchors[f"#{heading.get('id')}"] = f"#{anchor}"
+    for link in soup.find_all("a", href=True):
+        link["href"] = anchors.get(link["href"], link["href"])
+    for tag in soup.find_all(id=True):
+        del tag["id"]
 
 
 def _top_level(soup: BeautifulSoup) -> list[Tag]:
@@ -96,20 +130,23 @@ def _simplify(root: Tag) -> None:
         if paragraph.find_next_sibling("p"):
             paragraph.append(_tag("br"))
         paragraph.unwrap()
-    for code in root.find_all("code"):
-        code.attrs.clear()
 
 
 def _text_block(element: Tag) -> RawBlock:
     if element.name == "h2":
         if not element.a:
-            return {"type": "heading", "value": " ".join(element.get_text().split())}
+            return {"type": "heading", "value": _plain_text(element)}
         element.name = "h3"  # a heading block is plain text, but a subheading keeps the link
     if element.name == "blockquote":
         return {"type": "quote", "value": {"text": element.decode_contents().strip(), "attribution": ""}}
     if element.name == "table" and not element.table:
         return {"type": "table", "value": _table(element)}
     return {"type": "paragraph", "value": str(element)}
+
+
+def _plain_text(tag: Tag) -> str:
+    """Return the text on one line, with a space for each line break."""
+    return " ".join(unescape(strip_tags(str(tag).replace("<br/>", " "))).split())
 
 
 def _table(table: Tag) -> dict[str, Any]:
@@ -128,11 +165,11 @@ def _table(table: Tag) -> dict[str, Any]:
 
     return {
         "columns": [
-            {"type": "rich" if rich else "text", "heading": cell.get_text().strip()}
+            {"type": "rich" if rich else "text", "heading": _plain_text(cell)}
             for cell, rich in zip(headings, is_rich, strict=True)
         ],
         "rows": [{"values": list(map(value, row, is_rich))} for row in body],
-        "caption": "",
+        "caption": _plain_text(table.caption) if table.caption else "",
     }
 
 
