@@ -61,6 +61,7 @@ INSTALLED_APPS = [
     "localoffer",
     "governance",
     "search",
+    "signpost",  # for its templates
     "wagtail.contrib.forms",
     "cms.admin.wagtail_apps.RedirectsConfig",
     "wagtail.contrib.settings",

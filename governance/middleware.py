@@ -59,7 +59,7 @@ def session_expired(request: HttpRequest) -> HttpResponse:
     ]
     # Only free text is displayed. The form carries every field.
     text_fields = [(_label(name), value) for name, value in fields if " " in value.strip()]
-    context = {"sent": fields, "typed": text_fields, "files": bool(request.FILES), "address": request.path}
+    context = {"sent": fields, "typed": text_fields, "files": bool(request.FILES), "address": request.get_full_path()}
     return render(request, "governance/admin/session_expired.html", context, status=HTTPStatus.FORBIDDEN)
 
 

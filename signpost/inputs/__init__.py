@@ -1,1 +1,1 @@
-"""Limits on uploads and imports, and the readers that enforce them."""
+"""Limits on uploads and imports, the readers that enforce them, and the admin view that previews an import."""

@@ -13,8 +13,8 @@ from django.urls import reverse
 from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 
-from governance.admin.forms.imports import ImportForm
 from governance.admin.forms.meeting_actions import build_file_field
+from governance.admin.import_view import UploadForm
 from governance.bodies.actions import registers
 from governance.files import actions as file_actions
 from governance.imports import decisions_table, moderngov
@@ -183,7 +183,7 @@ def test_a_word_file_that_unpacks_to_too_much_xml_is_not_parsed(monkeypatch):
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(("form", "size"), [(NewImportForm, 50 * MB), (ImportForm, MB), (None, 50 * MB)])
+@pytest.mark.parametrize(("form", "size"), [(NewImportForm, 50 * MB), (UploadForm, MB), (None, 50 * MB)])
 def test_upload_forms_reject_an_oversized_file_with_one_error(form, size):
     form = form or get_document_form(get_document_model())
 

@@ -6,6 +6,8 @@ from pathlib import Path
 
 from django.conf import settings
 
+from signpost.inputs import pending_uploads
+
 SECRET_KEY = "secret_key"  # noqa: S105 (a file name)
 CHECKPOINT_KEY = "checkpoint_key"
 CHECKPOINTS = "checkpoints"
@@ -51,5 +53,7 @@ def _raise_unless_missing(error: OSError) -> None:
 
 
 def _is_temporary(name: str) -> bool:
+    if name.startswith(f"{pending_uploads.FOLDER}/"):
+        return True
     file_name = name.rpartition("/")[2]
     return name.startswith((CHECKPOINTS, SNAPSHOTS)) and (file_name.startswith("tmp") or file_name.endswith(".making"))

@@ -14,6 +14,7 @@ from cms.operations.backup.nightly import back_up_and_prune
 from cms.operations.jobs import heartbeats, queue
 from cms.operations.jobs.timing import Daily, Every, Monthly
 from search.indexing import actions as indexing_actions
+from signpost.inputs import pending_uploads
 
 NIGHTLY = "nightly"
 
@@ -70,6 +71,10 @@ def prune_tasks() -> str:
     return f"{queue.delete_finished()} old tasks deleted"
 
 
+def prune_uploads() -> str:
+    return f"{pending_uploads.delete_expired()} uploads deleted"
+
+
 # No job is due between 01:00 and 02:00, when the clocks change.
 JOBS = (
     Job("publish_scheduled", "Publish scheduled pages", Every(1), Command("publish_scheduled")),
@@ -81,6 +86,7 @@ JOBS = (
     Job("ledger_checkpoint", "Create a checkpoint", Daily(time(2, 30)), Command("ledger", "checkpoint"), NIGHTLY),
     Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
     Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
+    Job("prune_uploads", "Delete unconfirmed uploads", Daily(time(3, 0)), prune_uploads, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
     Job(
         "look_after_listings", "Maintain listings", Daily(time(5, 0)), Command("look_after_listings", summary=slice(3))

@@ -121,8 +121,6 @@ class DeleteReadingForm(forms.Form):
 
 
 class UploadForm(forms.Form):
-    intro = "Upload a table from Explore Education Statistics as published. You will see a preview before importing."
-
     file = forms.FileField(
         help_text=f"CSV or Excel, up to {limits.format_size(limits.MAX_INDICATOR_UPLOAD_BYTES)}.",
         validators=[
@@ -141,6 +139,8 @@ class UploadForm(forms.Form):
 
 class ImportForm(forms.Form):
     """Choose the column and filters, starting from those of the last import, or else the table's totals."""
+
+    intro = "Set the filters so that one row is left for each area and period. Rows are never added up."
 
     def __init__(self, *args: Any, layout: dfe.Layout, indicator: Indicator, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

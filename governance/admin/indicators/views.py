@@ -129,12 +129,6 @@ def get_crumbs(indicator: Indicator | None = None) -> list[Crumb]:
     return crumbs
 
 
-def get_status(request: HttpRequest, bound_form: BaseForm, errors: list[str]) -> HTTPStatus:
-    if errors and request.method == "POST":
-        return HTTPStatus.FORBIDDEN
-    return HTTPStatus.UNPROCESSABLE_ENTITY if bound_form.errors else HTTPStatus.OK
-
-
 def _handle_form(
     request: HttpRequest,
     by: Person | None,

@@ -6,6 +6,6 @@ from governance.admin.plan_import import views
 
 app_name = "plan_import_admin"
 urlpatterns = [
-    path("<int:pk>/", views.upload, name="upload"),
+    path("<int:pk>/", views.ActionsImportView.as_view(), name="upload"),
     path("template/", views.template, name="template"),
 ]

@@ -1,41 +1,61 @@
-"""Upload, preview and import plan actions."""
+"""Import plan actions from a spreadsheet."""
 
 import csv
-from http import HTTPStatus
-from io import BytesIO
-from typing import Any
+from functools import cached_property
+from typing import IO
 
+from django import forms
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from wagtail.admin import messages
 
-from governance.admin.base import form_view, get_blocking_errors, read_only_view, render_admin
-from governance.admin.plan_import.forms import ConfirmForm, UploadForm
-from governance.exceptions import ActionError
-from governance.models import Person, PlanYear
+from governance.admin.base import Crumb, read_only_view
+from governance.admin.import_view import GovernanceImportView
+from governance.exceptions import raise_if_errors
+from governance.models import PlanYear
 from governance.plan import importer
 from governance.plan.actions import imports
-from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs import limits
+from signpost.inputs.import_view import ImportResult
+from signpost.inputs.uploads import FileSizeValidator
 
 
-@form_view
-def upload(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    year = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
-    year_url = reverse("plan_admin:year", args=[year.pk])
-    blocking_errors = get_blocking_errors(imports.validate_import, year=year, by=by)
-    context: dict[str, Any] = {"form": UploadForm(), "year": year, "blocking_errors": blocking_errors}
-    if request.method == "POST" and not blocking_errors:
-        if "confirm" not in request.POST:
-            context |= _preview(UploadForm(request.POST, request.FILES), year)
-        elif errors := _import(request, year, by):
-            context["errors"] = errors
-        else:
-            return redirect(year_url)
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" and "confirm" not in context else HTTPStatus.OK
-    return render_admin(
-        request, "plan_import/upload", "Import actions", (str(year), year_url), status=status, **context
+class UploadForm(forms.Form):
+    file = forms.FileField(
+        label="CSV or Excel file",
+        widget=forms.FileInput({"accept": ".csv,.tsv,.txt,.xlsx"}),
+        validators=[FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES)],
     )
+
+
+class ActionsImportView(GovernanceImportView):
+    page_title = confirm_label = "Import actions"
+    template_name = "governance/admin/plan_import/upload.html"
+    form_class = UploadForm
+    success_message = "Actions imported: {summary}."
+
+    @cached_property
+    def year(self) -> PlanYear:
+        return get_object_or_404(PlanYear, pk=self.kwargs["pk"])
+
+    @property
+    def year_url(self) -> str:
+        return reverse("plan_admin:year", args=[self.year.pk])
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(str(self.year), self.year_url)]
+
+    def validate(self) -> list[str]:
+        return imports.validate_import(year=self.year, by=self.by)
+
+    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+        if dry_run:
+            preview = importer.read_actions(file, self.year)
+            self.warnings += preview.warnings
+            raise_if_errors(preview.errors)
+        else:
+            preview = imports.import_actions(year=self.year, file=file, by=self.by)
+        return ImportResult(preview.summary, self.year_url, preview.actions)
 
 
 @read_only_view
@@ -48,32 +68,3 @@ def template(request: HttpRequest) -> HttpResponse:
     response.write("\ufeff")
     csv.writer(response).writerow(headings[0] for headings in importer.HEADINGS.values())
     return response
-
-
-def _preview(upload_form: UploadForm, year: PlanYear) -> dict[str, Any]:
-    context: dict[str, Any] = {"form": upload_form}
-    if not upload_form.is_valid():
-        return context
-    content = upload_form.cleaned_data["file"].read()
-    try:
-        preview = importer.read_actions(BytesIO(content), year)
-    except UnreadableInputError as error:
-        upload_form.add_error("file", str(error))
-        return context
-    context |= {"preview": preview, "errors": preview.errors}
-    return context if preview.errors else context | {"confirm": ConfirmForm.for_content(content)}
-
-
-def _import(request: HttpRequest, year: PlanYear, by: Person) -> list[str]:
-    """Import the previewed file, and return any errors."""
-    confirmation = ConfirmForm(request.POST)
-    if not confirmation.is_valid():
-        return [str(error) for error in confirmation.errors["file"]]
-    try:
-        result = imports.import_actions(year=year, file=confirmation.cleaned_data["file"], by=by)
-    except ActionError as exc:
-        return exc.reasons
-    except UnreadableInputError as error:
-        return [str(error)]
-    messages.success(request, f"Actions imported: {result.summary}.")
-    return []

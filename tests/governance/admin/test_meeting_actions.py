@@ -527,8 +527,7 @@ def test_moderngov_import_is_previewed_first(elsewhere, clerk):
     assert "<li>1. Self-evaluation &amp; next steps: noted</li>" in officers.text(tried)
     assert (Meeting.objects.count(), officers.entries()) == (0, before)
 
-    form = tried.context["form"]
-    taken = clerk.post(url, {"body": elsewhere.pk, "take-in": "yes", "text": form["text"].value()})
+    taken = officers.confirm_import(clerk, tried)
     assert "Import complete" in officers.text(taken)
     meeting = Meeting.objects.get()
     assert meeting.source == "Modern.gov, meeting 345"
@@ -570,8 +569,7 @@ def test_decision_import_preview_lists_rejected_rows(cast, clerk):
     assert "<li>SEND Board, date not stated: approved, The plan</li>" in officers.text(tried)
     assert not Decision.objects.exists()
 
-    form = tried.context["form"]
-    clerk.post(url, {"take-in": "yes", "text": form["text"].value()})
+    officers.confirm_import(clerk, tried)
     assert Decision.objects.get().title == "The plan"
 
 

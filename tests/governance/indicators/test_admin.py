@@ -90,7 +90,7 @@ def test_an_upload_is_previewed_then_imported_and_its_choices_are_remembered(lea
     lead.post(url, data)
 
     assert indicator.readings.get(area_code="E08000026", period="2024/25").value == 3477
-    assert not list((tmp_path / "indicator_uploads").iterdir())
+    assert not list((tmp_path / "imports" / "pending").iterdir())
     assert lead.get(upload()).context["form"]["column"].initial == "ehcplans"
 
 

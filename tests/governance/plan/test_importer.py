@@ -138,7 +138,7 @@ def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(s
     assert "1 February 2027" in preview.text
     assert not PlanAction.objects.exists()
 
-    lead.post(url, {"confirm": "yes", **preview.context["confirm"].initial})
+    officers.confirm_import(lead, preview)
     action, under_the_merged_priority = PlanAction.objects.order_by("pk")
     assert (action.reference, action.owner, action.owner_title) == ("2.1", send_board.chair, "Head of SEND")
     assert under_the_merged_priority.reference == "2.2"

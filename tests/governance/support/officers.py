@@ -77,3 +77,8 @@ def text(response) -> str:
 def words(response) -> str:
     """Return the response's text without tags."""
     return " ".join(re.sub("<[^>]+>", " ", response.content.decode()).split())
+
+
+def confirm_import(client, preview):
+    """Press the confirm button on an import's preview."""
+    return client.post(preview.context["view"].action_url, {"confirm": preview.context["choices"]})

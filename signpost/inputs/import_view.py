@@ -1,0 +1,132 @@
+"""The admin view for importing a file in three steps: upload, preview and confirm."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import IO, Any
+from uuid import uuid4
+
+from django import forms
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.utils.http import urlencode
+from django.views.generic import View
+from wagtail.admin import messages
+from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
+
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.pending_uploads import PendingUpload, UploadGoneError
+
+
+@dataclass(frozen=True, slots=True)
+class ImportResult:
+    """The outcome of an import or its dry run. The preview lists `rows`, and `url` shows the imported records."""
+
+    summary: str
+    url: str
+    rows: Sequence[object] = ()
+
+
+class ImportView(WagtailAdminTemplateMixin, View):
+    """Import a file after previewing a dry run. A subclass sets `form_class`, implements `run` and checks permissions.
+
+    The steps after the upload have `?upload=TOKEN` in their URL. A token works only for its user and path, and only
+    until the file is imported. A template that extends this one can replace the `intro` and `preview` blocks.
+    """
+
+    template_name = "signpost/import.html"
+    header_icon = "upload"
+    # The upload form, which must have a field called `file`.
+    form_class: type[forms.Form]
+    intro = ""
+    confirm_label = "Confirm import"
+    success_message = "Imported. {summary}."
+    # The exceptions from `run` that are shown to the user.
+    error_classes: tuple[type[Exception], ...] = (UnreadableInputError,)
+
+    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+        """Import the file, or with `dry_run` only check it. Add anything that needs attention to `self.warnings`."""
+        raise NotImplementedError
+
+    def get_blocking_errors(self) -> list[str]:
+        """Return the reasons why this user cannot import now."""
+        return []
+
+    def get_form(self, *data: Any) -> forms.Form:
+        return self.form_class(*data)
+
+    def get_details(self, form: Any) -> dict[str, Any]:
+        """Return the JSON values from the upload form that later steps need. They become `self.details`."""
+        return {}
+
+    def get_options_form(self, data: Any) -> forms.Form:
+        """Return the form for choices that depend on the file. If it has fields, it is shown before the preview."""
+        return forms.Form(data)
+
+    def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        is_post = request.method == "POST"
+        self.token, self.warnings = request.GET.get("upload", ""), list[str]()
+        if errors := self.get_blocking_errors():
+            return self.render(HTTPStatus.FORBIDDEN if is_post else HTTPStatus.OK, blocking_errors=errors)
+        try:
+            return self._continue_import(is_post) if self.token else self._start_import(is_post)
+        except UploadGoneError:
+            messages.warning(
+                request, "That upload has been imported or has expired. Upload the file again if you need to."
+            )
+            return redirect(request.path)
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        return self.get(request, **kwargs)
+
+    def render(self, status: HTTPStatus = HTTPStatus.OK, **context: Any) -> HttpResponse:
+        if "form" in context and context["form"].errors:
+            status = HTTPStatus.UNPROCESSABLE_ENTITY
+        return self.render_to_response(self.get_context_data(**context), status=status)
+
+    @property
+    def action_url(self) -> str:
+        return f"{self.request.path}?{urlencode({'upload': self.token})}" if self.token else self.request.path
+
+    @property
+    def upload(self) -> PendingUpload:
+        return PendingUpload(f"{self.request.user.pk} {self.action_url}")
+
+    def _start_import(self, is_post: bool) -> HttpResponse:
+        form = self.get_form(self.request.POST, self.request.FILES) if is_post else self.get_form()
+        if form.is_valid():
+            file = form.cleaned_data["file"]
+            self.token, self.details = uuid4().hex, {"file_name": file.name, **self.get_details(form)}
+            self.upload.save(file, self.details)
+            options = self.get_options_form({})
+            if options.fields:
+                return redirect(self.action_url)
+            options.full_clean()
+            if result := self._try_import(options, errors_to=form, dry_run=True):
+                return self.render(form=options, preview=result, choices=repr(options.cleaned_data))
+            self.upload.delete()
+            self.token = ""
+        return self.render(form=form)
+
+    def _continue_import(self, is_post: bool) -> HttpResponse:
+        self.details = self.upload.read_details()
+        options = self.get_options_form(self.request.POST if is_post else None)
+        if not options.is_valid():
+            return self.render(form=options)
+        # Import only what was previewed. Changed choices get a new preview.
+        choices = repr(options.cleaned_data)
+        is_confirmed = self.request.POST.get("confirm") == choices
+        result = self._try_import(options, errors_to=options, dry_run=not is_confirmed)
+        if not (result and is_confirmed):
+            return self.render(form=options, preview=result, choices=choices)
+        messages.success(self.request, self.success_message.format(summary=result.summary))
+        return self.render(imported=result) if self.warnings else redirect(result.url)
+
+    def _try_import(self, options: forms.Form, *, errors_to: forms.Form, dry_run: bool) -> ImportResult | None:
+        try:
+            with self.upload.open() if dry_run else self.upload.consume() as file:
+                return self.run(file, options, dry_run=dry_run)
+        except self.error_classes as error:
+            for message in getattr(error, "reasons", None) or str(error).splitlines():
+                errors_to.add_error(None, message)
+            return None
