@@ -7,6 +7,7 @@ from django.http import HttpRequest
 from django.urls import URLResolver, include, path
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
+from wagtail.admin.viewsets.base import ViewSet
 from wagtail.documents import get_document_model
 from wagtail.log_actions import LogActionRegistry
 from wagtail.models import Page
@@ -15,9 +16,13 @@ from wagtail_modeladmin.options import modeladmin_register
 
 from governance.admin import menu
 from governance.admin import urls as admin_urls
+from governance.admin.consultations import viewsets as consultations
+from governance.admin.coproduction import viewsets as coproduction
 from governance.admin.plan import owner_views
+from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.views import dashboard, editions
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.admin.workshops import viewsets as workshops
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.documents import attachments, permissions
 from governance.redaction import permissions as redaction_permissions
@@ -56,6 +61,20 @@ def register_log_actions(actions: LogActionRegistry) -> None:
     actions.register_action(RELEASE_LOG_ACTION, "Release consultation comment", "Released for moderation")
 
 
+@hooks.register("register_admin_viewset")
+def governance_viewsets() -> list[ViewSet]:
+    return [
+        consultations.ConsultationViewSet(),
+        consultations.CommentViewSet(),
+        coproduction.RecordViewSet(),
+        coproduction.EngagementViewSet(),
+        coproduction.ThemeViewSet(),
+        coproduction.StakeholderGroupViewSet(),
+        scrutiny.ScrutinyViewSet(),
+        workshops.WorkshopViewSet(),
+    ]
+
+
 @hooks.register("register_admin_urls")
 def governance_urls() -> list[URLResolver]:
     return [
@@ -63,13 +82,9 @@ def governance_urls() -> list[URLResolver]:
         path("board-reports/", include("governance.admin.reports.urls")),
         path("evidence/", include("governance.admin.evidence.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
-        path("scrutiny/", include("governance.admin.scrutiny.urls")),
         path("plan/", include("governance.admin.plan.urls")),
         path("indicators/", include("governance.admin.indicators.urls")),
-        path("coproduction/", include("governance.admin.coproduction.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
-        path("workshops/", include("governance.admin.workshops.urls")),
-        path("consultations/", include("governance.admin.consultations.urls")),
     ]
 
 

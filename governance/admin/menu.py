@@ -37,7 +37,7 @@ COPRODUCTION: tuple[tuple[str, str, str], ...] = (
     ("Workshops", "workshops_admin:index", "group"),
     ("Consultations", "consultations_admin:index", "comment"),
     ("Engagement and feedback", "coproduction_admin:index", "comment"),
-    ("Stakeholder groups", "coproduction_admin:groups", "group"),
+    ("Stakeholder groups", "groups_admin:index", "group"),
 )
 INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
     ("Audit trail", "governance_admin:ledger", "history"),

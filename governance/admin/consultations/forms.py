@@ -4,34 +4,40 @@ from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
+from django.utils import timezone
 
-from governance.admin.forms.fields import DayInput, textarea
+from governance.admin.base import get_current_person
+from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm, ReasonForm
+from governance.admin.forms.fields import set_queryset, textarea
 from governance.consultations.actions import comments, consultations
-from governance.models import Consultation, ConsultationComment, Edition, FeedbackTheme
+from governance.models import Appointment, Consultation, ConsultationComment, Edition, FeedbackTheme, Person, Post
 
 Status = ConsultationComment.Status
 
 
-class ConsultationForm(forms.Form):
-    title = forms.CharField(max_length=200)
-    introduction = forms.CharField(widget=textarea(5), help_text="Tell the public what you are asking about and why.")
-    opens_on = forms.DateField(label="Opening date", widget=DayInput())
-    closes_on = forms.DateField(
-        label="Closing date", widget=DayInput(), help_text="People can comment until the end of this day."
+def get_drafts_led_by(person: Person | None) -> QuerySet[Edition]:
+    posts = Appointment.objects.on(timezone.localdate()).filter(person=person, post=Post.LEAD_OFFICER)
+    return Edition.objects.filter(
+        state__in=consultations.DRAFT_STATES, page__isnull=False, document__overseen_by__in=posts.values("body")
     )
 
-    def __init__(self, *args: Any, consultation: Consultation | None = None, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.consultation = consultation
-        if consultation:
-            self.initial = {name: getattr(consultation, name) for name in self.fields}
+
+class ConsultationForm(ActionModelForm):
+    class Meta(ActionModelForm.Meta):
+        model = Consultation
+        fields = ["title", "introduction", "opens_on", "closes_on"]
+        widgets = {"introduction": textarea(5)}
+        help_texts = {
+            "introduction": "Tell the public what you are asking about and why.",
+            "closes_on": "People can comment until the end of this day.",
+        }
 
     def clean(self) -> dict[str, Any]:
-        data = self.cleaned_data
-        edition = self.consultation.edition if self.consultation else data.get("edition")
+        data, saved = super().clean(), self.about if self.about.pk else None
+        edition = saved.edition if saved else data.get("edition")
         if edition and "opens_on" in data and "closes_on" in data:
             errors = consultations.validate_dates(
-                edition=edition, opens_on=data["opens_on"], closes_on=data["closes_on"], consultation=self.consultation
+                edition=edition, opens_on=data["opens_on"], closes_on=data["closes_on"], consultation=saved
             )
             for name, error in errors.items():
                 self.add_error(name, error)
@@ -46,17 +52,16 @@ class NewConsultationForm(ConsultationForm):
     field_order = ["edition"]
     edition = forms.ModelChoiceField(Edition.objects.none(), label="Draft", empty_label="Select a draft")
 
-    def __init__(self, *args: Any, editions: QuerySet[Edition], **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["edition"].queryset = editions  # type: ignore[attr-defined]  # a ModelChoiceField
+    def configure(self, about: Consultation) -> None:
+        set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
+        self.initial["opens_on"] = timezone.localdate()
 
 
-class CancelForm(forms.Form):
+class CancelForm(ReasonForm):
     intro = "The consultation and its copy of the draft will be removed from the public site. You cannot undo this."
-    reason = forms.CharField(widget=textarea(3))
 
 
-class ResultsForm(forms.Form):
+class ResultsForm(PrefilledForm):
     intro = (
         "The results page shows this summary, the number of comments, the approved comments, "
         "and each tagged theme that has a response."
@@ -66,14 +71,14 @@ class ResultsForm(forms.Form):
     )
 
 
-class ReferForm(forms.Form):
+class ReferForm(BaseActionForm):
     intro = (
         "Do this if someone may be in danger. The moderators get a safeguarding alert. "
         "Officers and the public cannot read the comment until a moderator releases it."
     )
 
 
-class ModerationForm(forms.Form):
+class ModerationForm(BaseActionForm):
     status = forms.ChoiceField(
         label="Decision",
         widget=forms.RadioSelect,
@@ -95,17 +100,16 @@ class ModerationForm(forms.Form):
         FeedbackTheme.objects.none(), required=False, widget=forms.CheckboxSelectMultiple
     )
 
-    def __init__(self, *args: Any, comment: ConsultationComment, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        themes = comment.consultation.edition.feedback_themes.filter(is_removed=False)
-        self.fields["themes"].queryset = themes  # type: ignore[attr-defined]  # a ModelMultipleChoiceField
+    def configure(self, about: ConsultationComment) -> None:
+        themes = about.consultation.edition.feedback_themes.filter(is_removed=False)
+        set_queryset(self, "themes", themes)
         if not themes:
             self.fields["themes"].widget = forms.MultipleHiddenInput()
         self.initial = {
-            "status": comment.status,
-            "public_text": comment.text if comment.status == Status.PENDING else comment.public_text,
-            "rejection_reason": comment.rejection_reason,
-            "themes": list(comment.themes.all()),
+            "status": about.status,
+            "public_text": about.text if about.status == Status.PENDING else about.public_text,
+            "rejection_reason": about.rejection_reason,
+            "themes": list(about.themes.all()),
         }
 
     def clean(self) -> dict[str, Any]:

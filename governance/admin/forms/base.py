@@ -1,13 +1,13 @@
 """Base classes for the forms that collect the input for an action."""
 
 import hashlib
+from copy import copy
 from typing import Any
 
 from django import forms
+from django.db import models
 
-from governance.admin.forms.fields import (
-    textarea,
-)
+from governance.admin.forms.fields import DayInput, textarea
 
 
 class BaseActionForm(forms.Form):
@@ -16,9 +16,9 @@ class BaseActionForm(forms.Form):
     # Introductory text shown above the form.
     intro = ""
 
-    def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.about = about
+        self.about, self.request = about, request
         self.configure(about)
 
     def configure(self, about: Any) -> None:
@@ -57,6 +57,26 @@ class PrefilledForm(OptimisticLockForm):
 
     def configure(self, about: Any) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
+
+
+def _build_field(column: models.Field, **options: Any) -> forms.Field | None:
+    """Return a model field's form field, with the admin's date picker or text area unless the form names a widget."""
+    if isinstance(column, models.TextField):
+        options.setdefault("widget", textarea(3))
+    elif type(column) is models.DateField:
+        options.setdefault("widget", DayInput())
+    return column.formfield(**options)
+
+
+class ActionModelForm(OptimisticLockForm, forms.ModelForm):
+    """A model form for the row `about`, whose cleaned data goes to an action. Its `Meta` must extend this one's."""
+
+    class Meta:
+        formfield_callback = _build_field
+
+    def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
+        # Django writes the input to the instance. The action needs the row as it was.
+        super().__init__(*args, about=about, instance=copy(about), **kwargs)
 
 
 class ReasonForm(BaseActionForm):

@@ -74,6 +74,12 @@ class DecisionChoiceField(forms.ModelChoiceField):
         return f"{where}: {decision.get_outcome_display().lower()}, {decision.title}"
 
 
+def raise_errors(errors: list[str], *, code: str) -> None:
+    """Raise a validator's errors, if it returned any, from a form's `clean_<field>()`."""
+    if errors:
+        raise forms.ValidationError([forms.ValidationError(error, code=code) for error in errors])
+
+
 def textarea(rows: int) -> forms.Textarea:
     return forms.Textarea({"rows": rows})
 

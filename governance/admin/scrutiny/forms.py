@@ -5,30 +5,28 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import DayInput, set_queryset, textarea
+from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm
+from governance.admin.forms.fields import DayInput, raise_errors, set_queryset, textarea
 from governance.models import MeetingAction, PlanAction
 from governance.scrutiny.actions import questions
 
 
-class QuestionForm(BaseActionForm):
+class QuestionForm(ActionModelForm):
     intro = "The question and response will be public, unless the agenda item is exempt."
 
-    text = forms.CharField(widget=textarea(3), label="Question")
     put_to = forms.CharField(max_length=200, help_text="A post or organisation, such as Head of SEND.")
     response = forms.CharField(required=False, widget=textarea(4), label="Response given at the meeting")
-    due_on = forms.DateField(
-        required=False,
-        widget=DayInput(),
-        label="Deadline for a written response",
-        help_text="Leave this empty if the question was answered at the meeting.",
-    )
+
+    class Meta(ActionModelForm.Meta):
+        model = MeetingAction
+        fields = ["text", "put_to", "response", "due_on"]
+        labels = {"text": "Question", "due_on": "Deadline for a written response"}
+        help_texts = {"due_on": "Leave this empty if the question was answered at the meeting."}
 
     def clean_due_on(self) -> date | None:
         due_on: date | None = self.cleaned_data["due_on"]
-        response = self.cleaned_data.get("response", "")
-        if errors := questions.validate_deadline(agenda_item=self.about, due_on=due_on, response=response):
-            raise forms.ValidationError(errors[0], code="deadline")
+        item, response = self.about.agenda_item, self.cleaned_data.get("response", "")
+        raise_errors(questions.validate_deadline(agenda_item=item, due_on=due_on, response=response), code="deadline")
         return due_on
 
 
@@ -38,8 +36,9 @@ class ResponseForm(PrefilledForm):
 
     def clean_answered_on(self) -> date:
         answered_on: date = self.cleaned_data["answered_on"]
-        if errors := questions.validate_response_date(question=self.about, answered_on=answered_on):
-            raise forms.ValidationError(errors[0], code="out_of_range")
+        raise_errors(
+            questions.validate_response_date(question=self.about, answered_on=answered_on), code="out_of_range"
+        )
         return answered_on
 
 

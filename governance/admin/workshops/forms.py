@@ -4,31 +4,28 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import PrefilledForm
-from governance.admin.forms.fields import DayInput, set_queryset, textarea
+from governance.admin.forms.base import ActionModelForm, BaseActionForm
+from governance.admin.forms.fields import set_queryset, textarea
 from governance.approvals import selectors
 from governance.approvals.actions import workshops
 from governance.models import Body, Route, Workshop
 
 
-class PlanWorkshopForm(PrefilledForm):
+class PlanWorkshopForm(ActionModelForm):
     intro = "These details and the draft’s title are published on the document’s public page. The draft’s text is not."
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
-    held_on = forms.DateField(widget=DayInput(), label="Date of workshop")
-    venue = forms.CharField(max_length=200, required=False)
-    draft_due_on = forms.DateField(
-        required=False,
-        widget=DayInput(),
-        label="Draft due by",
-        help_text="When the draft should be ready for approval.",
-    )
+
+    class Meta(ActionModelForm.Meta):
+        model = Workshop
+        fields = ["route", "held_on", "venue", "draft_due_on"]
+        labels = {"held_on": "Date of workshop"}
+        help_texts = {"draft_due_on": "When the draft should be ready for approval."}
 
     def configure(self, about: Workshop) -> None:
         set_queryset(self, "route", selectors.workshop_routes())
         if about.pk or selectors.workshop_routes().count() < 2:
             del self.fields["route"]
-        super().configure(about)
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
@@ -60,10 +57,11 @@ class CompleteWorkshopForm(PlanWorkshopForm):
         error_messages={"required": "Enter at least one shared priority."},
     )
 
-    field_order = ("route", "held_on", "venue", "organisations", "shared_priorities", "draft_due_on")
+    class Meta(PlanWorkshopForm.Meta):
+        fields = ["route", "held_on", "venue", "organisations", "shared_priorities", "draft_due_on"]
 
 
-class CancelWorkshopForm(forms.Form):
+class CancelWorkshopForm(BaseActionForm):
     intro = "The workshop will be removed from the route and from public pages. It stays in the audit trail."
 
     reason = forms.CharField(max_length=1000, widget=textarea(3))

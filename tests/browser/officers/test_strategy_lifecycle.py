@@ -118,8 +118,8 @@ def open_consultation(lead: Page) -> None:
     lead.get_by_label("Title").fill(CONSULTATION)
     lead.get_by_label("Introduction").fill("Tell us whether these are the right priorities.")
     lead.get_by_label("Closing date").fill(timezone.localdate().isoformat())
-    click_button(lead, "Create consultation")
-    expect(lead.get_by_text("The consultation has been created.")).to_be_visible()
+    click_button(lead, "Save consultation")
+    expect(lead.get_by_text("Consultation saved.")).to_be_visible()
 
 
 def send_comment(resident: Page) -> None:

@@ -204,7 +204,7 @@ def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edit
     lead.post("/admin/consultations/new/", details(8, 9) | {"edition": edition.pk})
     consultation = Consultation.objects.get(title="Second round")
     comment = add_comment(consultation)
-    assert "1 awaiting moderation" in lead.get("/admin/consultations/").text
+    assert [row.pending for row in lead.get("/admin/consultations/").context["object_list"] if row.received] == [1]
     assert comment.text in lead.get(f"/admin/consultations/comments/{comment.pk}/").text
     moderation = {"status": "approved", "public_text": "More clubs.", "themes": [theme.pk]}
     assert "Themes: Clubs" in lead.post(f"/admin/consultations/comments/{comment.pk}/", moderation, follow=True).text
@@ -219,10 +219,10 @@ def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edit
 
 def test_moderation_asks_for_themes_only_when_there_are_some(cast, edition, consultation):
     comment = add_comment(consultation)
-    assert ModerationForm(comment=comment)["themes"].is_hidden
+    assert ModerationForm(about=comment)["themes"].is_hidden
 
     coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
-    assert not ModerationForm(comment=comment)["themes"].is_hidden
+    assert not ModerationForm(about=comment)["themes"].is_hidden
 
 
 def test_an_invented_draft_is_marked_once(client, edition, consultation):

@@ -16,7 +16,8 @@ from tests.governance.support import approval_rounds, officers
 
 
 def admin_url(name, *args):
-    return reverse(f"coproduction_admin:{name}", args=args)
+    noun, _, screen = name.rpartition("-")
+    return reverse(f"{noun}s_admin:{screen}" if noun else f"coproduction_admin:{name}", args=args)
 
 
 def test_set_up_creates_the_six_groups_and_keeps_later_edits(cast):
@@ -117,7 +118,7 @@ def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     lead.post(admin_url("engagement-edit", source.pk), engagement | {"number_reached": 13})
     lead.post(admin_url("theme-add", edition.pk), {"title": "Waits", "you_said": "Long.", "engagements": source.pk})
     theme = edition.feedback_themes.get()
-    assert "1 awaiting a response" in officers.words(lead.get(admin_url("index")))
+    assert [row.unanswered_count for row in lead.get(admin_url("index")).context["object_list"]] == [1]
 
     answer = {"response_type": "did", "response": "Added a target.", "section": "What we will do"}
     shown = officers.words(lead.post(admin_url("theme-respond", theme.pk), answer, follow=True))

@@ -67,7 +67,7 @@ def add_plan_action(board, *, approved):
 @pytest.mark.slow
 def test_a_question_is_overdue_until_the_clerk_records_the_response(clerk, client, committee, item):
     data = {"text": "How long is the wait?", "put_to": "Head of SEND", "due_on": days_ago(1)}
-    assert data["text"] in clerk.post(reverse("scrutiny_admin:question", args=[item.pk]), data, follow=True).text
+    assert data["text"] in clerk.post(reverse("scrutiny_admin:add", args=[item.pk]), data, follow=True).text
     assert statuses(item) == ["Overdue"]
 
     url = reverse("scrutiny_admin:response", args=[work_programme.overdue(committee.body).get().pk])

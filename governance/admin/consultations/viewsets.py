@@ -1,0 +1,201 @@
+"""Officers' views: run a consultation, and moderate, tag and export its comments."""
+
+from typing import Any
+
+from django.core.paginator import Paginator
+from django.db import transaction
+from django.db.models import Count, Q, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.urls import URLPattern, path, reverse
+from django.utils.http import content_disposition_header
+
+from governance.admin.base import Crumb, get_blocking_errors, get_current_person, read_only_view, render_admin
+from governance.admin.consultations import forms, held_comments
+from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.audit import timeline
+from governance.consultations import selectors
+from governance.consultations.actions import comments, consultations
+from governance.consultations.sections import section_headings
+from governance.models import Consultation, ConsultationComment, Person
+from governance.redaction.permissions import redactor_for
+from signpost.errors import ErrorDetail
+
+Status = ConsultationComment.Status
+COMMENTS_PER_PAGE = 50
+HISTORY_LENGTH = 30
+NO_DRAFTS = ErrorDetail("You are not the lead officer for any draft.", code="no_drafts")
+
+
+class ConsultationViewSet(LedgerViewSet):
+    model = Consultation
+    name = "consultations_admin"
+    url_prefix = "consultations"
+    intro = "The lead officer for a draft can ask the public for comments on it."
+    add_title = "New consultation"
+    edit_path = "<int:pk>/edit/"
+    list_display = list_export = ["title", "status", "opens_on", "closes_on", "received", "pending"]
+    export_headings = {"received": "Comments", "pending": "Awaiting moderation"}
+    search_fields = ["title"]
+    screens = [
+        FormScreen(
+            "cancel",
+            "<int:pk>/cancel/",
+            forms.CancelForm,
+            consultations.cancel_consultation,
+            title="Cancel consultation",
+            button="Cancel consultation",
+            success="The consultation has been cancelled.",
+        ),
+        FormScreen(
+            "results",
+            "<int:pk>/results/",
+            forms.ResultsForm,
+            consultations.publish_results,
+            validate=consultations.validate_publish_results,
+            title="Publish results",
+            button="Publish results",
+            success="The results have been published.",
+        ),
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
+        return _get_consultations(request)
+
+    def get_list_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
+        counted = self.get_queryset(request).annotate(
+            received=Count("comments", filter=~Q(comments__status=Status.WITHDRAWN)),
+            pending=Count("comments", filter=Q(comments__status=Status.PENDING)),
+        )
+        return counted.order_by("-closes_on", "-pk")
+
+    def get_form_class(self, for_update: bool = False) -> type[forms.ConsultationForm]:
+        return forms.ConsultationForm if for_update else forms.NewConsultationForm
+
+    def validate(self, row: Consultation, by: Person) -> list[str]:
+        if row.pk:
+            return consultations.validate_update(consultation=row, by=by)
+        return [] if forms.get_drafts_led_by(by).exists() else [NO_DRAFTS]
+
+    def save(self, row: Consultation | None, **values: Any) -> Consultation:
+        if row:
+            return consultations.update_consultation(consultation=row, **values)
+        return consultations.create_consultation(**values)
+
+    def get_crumbs(self, row: Consultation) -> list[Crumb]:
+        return _get_crumbs(row)
+
+    def get_row_url(self, row: Consultation, by: Person | None) -> str:
+        return self.get_url("detail", row.pk)
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            *super().get_urlpatterns(),
+            path("<int:pk>/", read_only_view(self.detail), name="detail"),
+            path("<int:pk>/comments.csv", read_only_view(self.export_comments), name="export"),
+            path("held/", held_comments.index, name="held"),
+            path("held/<int:pk>/release/", held_comments.release, name="release"),
+        ]
+
+    def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
+        consultation, by = self.get_row(request, pk), get_current_person(request)
+        listed, status = selectors.comments_for_officers(consultation), request.GET.get("status", "")
+        if status in Status.values:
+            listed = listed.filter(status=status)
+        page = Paginator(listed, COMMENTS_PER_PAGE).get_page(request.GET.get("p"))
+        headings = section_headings(consultation.pin)
+        return render_admin(
+            request,
+            "consultations/detail",
+            consultation.title,
+            *super().get_crumbs(consultation),
+            consultation=consultation,
+            is_public=Consultation.objects.public().filter(pk=pk).exists(),
+            can_edit=not get_blocking_errors(consultations.validate_update, by=by, consultation=consultation),
+            results_errors=get_blocking_errors(
+                consultations.validate_publish_results, by=by, consultation=consultation
+            ),
+            counts=selectors.count_comments(consultation),
+            themes=selectors.tagged_themes(consultation),
+            status_filter=status,
+            page=page,
+            comments=[(comment, headings.get(comment.section, "")) for comment in page],
+            history=timeline.sentences(timeline.entries(subject=f"consultation:{pk}")[:HISTORY_LENGTH]),
+        )
+
+    def export_comments(self, request: HttpRequest, pk: int) -> HttpResponse:
+        content = selectors.export_comments(self.get_row(request, pk))
+        headers = {"Content-Disposition": content_disposition_header(True, f"consultation-{pk}-comments.csv")}
+        return HttpResponse(content, "text/csv; charset=utf-8", headers=headers)
+
+
+@transaction.atomic
+def _moderate(
+    *, comment: ConsultationComment, by: Person, status: str, public_text: str, rejection_reason: str, themes: Any
+) -> bool:
+    """Save the decision and the themes. Return whether the comment was awaiting moderation."""
+    was_pending = comment.status == Status.PENDING
+    if status == Status.APPROVED and public_text != comment.public_text:
+        comments.approve_comment(comment=comment, public_text=public_text, by=by)
+    elif status == Status.REJECTED and rejection_reason != comment.rejection_reason:
+        comments.reject_comment(comment=comment, reason=rejection_reason, by=by)
+    comments.tag_comment(comment=comment, themes=themes, by=by)
+    return was_pending
+
+
+class CommentViewSet(LedgerViewSet):
+    model = ConsultationComment
+    name = "consultation_comments_admin"
+    url_prefix = "consultations/comments"
+    row_argument = "comment"
+    index_path = add_path = edit_path = None
+    screens = [
+        FormScreen(
+            "moderate",
+            "<int:pk>/",
+            forms.ModerationForm,
+            _moderate,
+            template="consultations/comment",
+            title="Comment {row.pk}",
+            button="Save comment",
+            success="Comment {row.pk} has been saved.",
+        ),
+        FormScreen(
+            "refer",
+            "<int:pk>/refer/",
+            forms.ReferForm,
+            comments.refer_comment,
+            title="Refer comment {row.pk} to safeguarding",
+            button="Refer to safeguarding",
+            success="The comment has been referred to the safeguarding team.",
+        ),
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[ConsultationComment]:
+        return ConsultationComment.objects.for_officers().filter(consultation__in=_get_consultations(request))
+
+    def validate(self, row: ConsultationComment, by: Person) -> list[str]:
+        return comments.validate_moderate(comment=row, by=by)
+
+    def get_crumbs(self, row: ConsultationComment) -> list[Crumb]:
+        return _get_crumbs(row.consultation)
+
+    def get_form_context(self, row: ConsultationComment) -> dict[str, Any]:
+        return {"comment": row, "section": section_headings(row.consultation.pin).get(row.section, "")}
+
+    def get_success_url(self, row: ConsultationComment, result: bool | None) -> str:
+        """Go on to the next comment while the officer is working through the queue."""
+        following = result and row.consultation.comments.pending().first()
+        return self.get_url("moderate", following.pk) if following else super().get_success_url(row, result)
+
+
+def _get_consultations(request: HttpRequest) -> QuerySet[Consultation]:
+    """Return all consultations, except those on exempt drafts that this user may not read."""
+    hidden_pages = redactor_for(request.user).rights.pages
+    return Consultation.objects.exclude(edition__page__in=hidden_pages).select_related("edition")
+
+
+def _get_crumbs(consultation: Consultation) -> list[Crumb]:
+    crumbs = [("Consultations", reverse("consultations_admin:index"))]
+    if consultation.pk:
+        crumbs.append((consultation.title, reverse("consultations_admin:detail", args=[consultation.pk])))
+    return crumbs

@@ -1,0 +1,92 @@
+"""List scrutiny's questions and recommendations, and record what followed."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.urls import reverse
+
+from governance.admin.base import get_blocking_errors, get_current_person
+from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.scrutiny import forms
+from governance.admin.views.agenda_item_panel import get_item_url
+from governance.models import AgendaItem, LegalKind, Meeting, MeetingAction, Person, Terms
+from governance.permissions import validate_partnership_officer
+from governance.scrutiny import selectors
+from governance.scrutiny.actions import questions
+from governance.states import HAS_MET
+
+RECENT_MEETINGS = 5
+
+
+class ScrutinyViewSet(LedgerViewSet):
+    model = MeetingAction
+    name = "scrutiny_admin"
+    url_prefix = "scrutiny"
+    menu_label = "Scrutiny"
+    noun = row_argument = "question"
+    add_title = "Record question"
+    parent_field = "agenda_item"
+    add_path = "items/<int:parent_pk>/question/"
+    edit_path = None
+    form_class = forms.QuestionForm
+    index_template_name = "governance/admin/scrutiny/index.html"
+    index_results_template_name = "governance/admin/scrutiny/results.html"
+    list_per_page = 25
+    list_display = list_export = ["text", "type", "status", "meeting", "owner_title", "due_on", "answer", "answered_on"]
+    export_headings = {"owner_title": "Put to", "due_on": "Deadline"}
+    search_fields = ["text", "answer", "owner_title"]
+    screens = [
+        FormScreen(
+            "response",
+            "<int:pk>/response/",
+            forms.ResponseForm,
+            questions.record_response,
+            validate=questions.validate_response,
+            title="Record response",
+            success="Response recorded.",
+        ),
+        FormScreen(
+            "plan_action",
+            "<int:pk>/plan-action/",
+            forms.PlanActionForm,
+            questions.link_plan_action,
+            validate=questions.validate_link,
+            row_argument="action",
+            title="Link plan action",
+            success="Plan action saved.",
+        ),
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[MeetingAction]:
+        return selectors.list_actions(public=False)
+
+    def type_column(self, row: MeetingAction) -> str:
+        return selectors.ScrutinyItem(row, None).kind
+
+    def status_column(self, row: MeetingAction) -> str:
+        return selectors.ScrutinyItem(row, None).status
+
+    def meeting_column(self, row: MeetingAction) -> str:
+        return str(row.agenda_item.meeting) if row.agenda_item else ""
+
+    def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
+        boards = Terms.objects.filter(legal_kind=LegalKind.SCRUTINY).values("body")
+        meetings = Meeting.objects.filter(body__in=boards, state__in=HAS_MET).order_by("-starts_at")[:RECENT_MEETINGS]
+        agenda_items = AgendaItem.objects.listed().filter(meeting__in=meetings).select_related("meeting__body")
+        return {
+            "items": selectors.build_items(context["object_list"], public=False),
+            "agenda_items": agenda_items.order_by("-meeting__starts_at", "meeting", "number"),
+            "can_edit": not get_blocking_errors(validate_partnership_officer, by=get_current_person(request)),
+        }
+
+    def get_form_context(self, row: Any) -> dict[str, Any]:
+        if row.pk:
+            return {"about": (row.text, reverse("governance_admin:record", args=[self.model_name, row.pk]))}
+        return {"about": (row.agenda_item.title, get_item_url(row.agenda_item))}
+
+    def validate(self, row: Any, by: Person) -> list[str]:
+        return questions.validate_question(agenda_item=row.agenda_item, by=by)
+
+    def save(self, row: None, **values: Any) -> MeetingAction:
+        return questions.record_question(**values)
