@@ -46,6 +46,7 @@ nav:
       - reference/import-formats.md
       - reference/ledger.md
       - reference/performance.md
+      - reference/renamed.md
   - Explanation:
       - explanation/architecture.md
       - explanation/audit-trail.md

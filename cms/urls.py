@@ -16,6 +16,7 @@ handler404 = views.page_not_found
 handler500 = views.server_error
 
 urlpatterns = [
+    path("", include("cms.renamed_urls")),
     # Wagtail's two sign-in views would skip the second factor and the lock-out.
     path("_util/login/", RedirectView.as_view(pattern_name="account_login", query_string=True, permanent=True)),
     path("admin/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),

@@ -18,7 +18,7 @@ from localoffer.admin.viewsets import (
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
-from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTS
+from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTIONS
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
 for action in BULK_ACTIONS:
@@ -42,8 +42,9 @@ def register_log_actions(actions: LogActionRegistry) -> None:
     for code, action in ACTIONS.items():
         actions.register_action(f"localoffer.comment.{code}", action.label, action.label)
     actions.register_action("localoffer.safeguarding_alert.acknowledge", "Mark alert as read", "Marked as read")
-    for code, report_action in REPORT_ACTS.items():
-        actions.register_action(f"localoffer.report.{code}", report_action.label, report_action.label)
+    for code, name in (("freeze", "publish"), ("place", "create-draft"), ("correct", "correct")):
+        label = REPORT_ACTIONS[name].label
+        actions.register_action(f"localoffer.report.{code}", label, label)
 
 
 @hooks.register("register_admin_urls")

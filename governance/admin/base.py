@@ -30,8 +30,8 @@ Crumb = tuple[str, str]
 # Registry names of the corrections, overrides and information governance actions that go under "More actions".
 RARE_ACTIONS = frozenset(
     {
-        *("put-right", "anew", "correct-anew", "strike-out", "not-held", "note", "amend"),
-        *("override", "withhold", "erase", "hold", "open", "submit-privately", "take-back", "withdraw"),
+        *("edit", "re-record", "re-record-correction", "void", "not-held", "note", "amend"),
+        *("override", "withhold", "erase", "hold", "make-public", "submit-privately", "return-to-draft", "withdraw"),
     }
 )
 

@@ -425,7 +425,7 @@ class RouteInspect(Inspect):
             (
                 each,
                 _join_outcomes(each.accepts),
-                action_registry.get_available("route-stage", each, by, names=("take-off",)),
+                action_registry.get_available("route-stage", each, by, names=("remove",)),
             )
             for each in self.instance.stages.current()
         ]

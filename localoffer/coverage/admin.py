@@ -52,6 +52,7 @@ class RowForm(WagtailAdminModelForm):
 class CoverageViewSet(ModelViewSet):
     model = CoverageRow
     name = "coverage_rows"
+    url_prefix = "coverage"
     icon = "tasks"
     menu_label = "Coverage checklist"
     copy_view_enabled = False
@@ -85,4 +86,4 @@ class CoverageViewSet(ModelViewSet):
         return self.construct_view(WriteNextView, rows_url_name=self.get_url_name("index"))
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("write-next/", self.write_next_view, name="write_next")]
+        return [*super().get_urlpatterns(), path("checklist/", self.write_next_view, name="write_next")]

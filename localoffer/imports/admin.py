@@ -348,12 +348,12 @@ class ImportViewSet(WorkListViewSet):
 
     def get_urlpatterns(self) -> list[URLPattern]:
         views: tuple[tuple[str, str, type[BaseImportView]], ...] = (
-            ("read/", "read", NewImportView),
+            ("new/", "read", NewImportView),
             ("<int:pk>/", "plan", PlanView),
             ("<int:pk>/columns/", "columns", ColumnsView),
             ("<int:pk>/apply/", "apply", ApplyView),
             ("<int:pk>/undo/", "undo", UndoView),
-            ("<int:pk>/ask-again/", "ask_again", AskAgainView),
+            ("<int:pk>/include-skipped/", "ask_again", AskAgainView),
             ("<int:pk>/discard/", "discard", DiscardView),
         )
         return [
@@ -432,6 +432,7 @@ class TermMappingCreateView(generic.CreateView):
 class TermMappingViewSet(ModelViewSet):
     model = TermMapping
     name = "words"
+    url_prefix = "import-mappings"
     icon = "tag"
     menu_label = "Import mappings"
     copy_view_enabled = False

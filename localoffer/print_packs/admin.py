@@ -39,6 +39,7 @@ class PaperFilterSet(WagtailFilterSet):
 class PaperRequestViewSet(ListViewSet):
     model = PaperRequest
     name = "paper"
+    url_prefix = "print-requests"
     icon = "doc-full"
     menu_label = "Print requests"
     edit_view_class = PaperEditView

@@ -58,7 +58,9 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
     concern = screen_submission(
         text=form.free_text, source=f"Reply to a listing check: {names}", contact=link.request.name
     )
-    return HttpResponseRedirect(reverse("localoffer:still-right", args=[token]) + (f"?{HELP_NOW}" if concern else ""))
+    return HttpResponseRedirect(
+        reverse("localoffer:confirm-listings", args=[token]) + (f"?{HELP_NOW}" if concern else "")
+    )
 
 
 @request_cache_scope()

@@ -25,7 +25,7 @@ def build_description(server: str) -> Values:
     references = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
     query = {"name": "q", "in": "query", "schema": TEXT, "description": "The text typed so far."}
     slug = {"name": "slug", "in": "path", "required": True, "schema": TEXT | {"pattern": "^[A-Za-z0-9_-]+$"}}
-    like = reverse("localoffer:like-json", args=["slug"]).replace("/slug/", "/{slug}/")
+    like = reverse("localoffer:similar-json", args=["slug"]).replace("/slug/", "/{slug}/")
     return {
         "openapi": "3.1.0",
         "jsonSchemaDialect": DIALECT,

@@ -75,6 +75,7 @@ class SynonymGroupViewSet(ModelViewSet):
 
 class PracticeQuestionViewSet(ModelViewSet):
     model = PracticeQuestion
+    url_prefix = "test-queries"
     icon = "help"
     menu_label = "Test queries"
     copy_view_enabled = False
@@ -149,7 +150,7 @@ class PublishingViewSet(ViewSet):
     icon = "upload"
     menu_label = "Publish synonyms"
     name = "synonym_publishing"
-    url_prefix = "search-words/publishing"
+    url_prefix = "synonyms/publishing"
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [

@@ -94,7 +94,7 @@ def test_any_query_string_is_handled(visitor, url, data):
 
 
 @pytest.mark.parametrize(
-    "url", ["/local-offer/services/{}/", "/local-offer/services/{}/like.json", "/local-offer/comments/{}/",
+    "url", ["/local-offer/services/{}/", "/local-offer/services/{}/similar.json", "/local-offer/comments/{}/",
                 "/decisions/{}/", "/decisions/{}.json", "/strategies/{}/", "/meetings/{}/", "/bodies/{}/",
                 "/api/oruk/v3/services/{}"]
 )  # fmt: skip

@@ -12,6 +12,8 @@ from django.core.management import get_commands, load_command_class
 from django.db.models import Manager
 from django.urls import URLResolver, get_resolver
 
+from tests.compat.test_renamed_urls import example_url, is_served
+
 RELEASES = sorted(Path(__file__).parent.glob("release_*"))
 
 
@@ -28,8 +30,13 @@ def url_patterns(resolver, prefix="/"):
             yield f"{prefix}{entry.pattern}"
 
 
-def test_every_route_still_exists():
-    assert set(listed("routes.txt")) - set(url_patterns(get_resolver())) == set()
+@pytest.mark.django_db
+def test_every_route_still_exists_or_redirects_to_a_view(client):
+    for route in set(listed("routes.txt")) - set(url_patterns(get_resolver())):
+        response = client.get(example_url(route))
+
+        assert response.status_code == 308, route
+        assert is_served(response.url), route
 
 
 @pytest.mark.parametrize("line", listed("commands.txt"))

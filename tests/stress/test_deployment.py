@@ -191,7 +191,7 @@ def test_no_log_holds_a_query_or_a_token(site, visitor):
         "governance:consultation-own-comment",
         "localoffer:own-comment",
         "localoffer:withdraw-comment",
-        "localoffer:still-right",
+        "localoffer:confirm-listings",
         "localoffer:send-answer",
         "localoffer:provider-link",
     )

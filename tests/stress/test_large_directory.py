@@ -47,7 +47,7 @@ MORE_PUBLIC_URLS = (
     "/local-offer/print/?kind=activity",
     "/local-offer/search/?q=club&near=CV1",
     "/local-offer/services/club-0/",
-    "/local-offer/services/club-0/like.json",
+    "/local-offer/services/club-0/similar.json",
     "/api/oruk/v3/services?search=club",
     "/api/oruk/v3/services?modified_after=2020-01-01T00:00:00Z",
     "/api/oruk/v3/organizations?search=club",

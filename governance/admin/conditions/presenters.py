@@ -41,7 +41,10 @@ def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person
     if not get_blocking_errors(confirm.validate_confirmation, decision=discharge, by=by):
         label, url = "Confirm decision", reverse("governance_admin:decision-confirm", args=[discharge.pk])
     elif not get_blocking_errors(conditions.validate_rerecord_discharge, condition=condition, by=by):
-        label, url = "Correct the sign-off", reverse("governance_admin:act", args=["condition", condition.pk, "anew"])
+        label, url = (
+            "Correct the sign-off",
+            reverse("governance_admin:act", args=["condition", condition.pk, "re-record"]),
+        )
     else:
         label, url = "View decision", reverse("governance_decisions_modeladmin_inspect", args=[discharge.pk])
     return NextStep(condition, status, label, url)

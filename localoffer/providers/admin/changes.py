@@ -314,7 +314,7 @@ class ChangeViewSet(WorkListViewSet):
             path("results/", self.index_results_view, name="index_results"),
             path("<int:pk>/", self.screen(ChangeView), name="detail"),
             path("<int:pk>/preview/", self.screen(ChangePreviewView), name="preview"),
-            path("<int:pk>/seen/", self.screen(MarkCheckedView), name="seen"),
+            path("<int:pk>/mark-checked/", self.screen(MarkCheckedView), name="seen"),
         ]
 
 

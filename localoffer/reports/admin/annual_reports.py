@@ -203,7 +203,7 @@ def _get_submitted_version(view: BaseYearView) -> AnnualReport:
 
 
 ACTIONS = {
-    "freeze": ReportAction(
+    "publish": ReportAction(
         "Publish report",
         "The report has been published.",
         lambda view, by: freeze_report(view.year, by=by),
@@ -211,7 +211,7 @@ ACTIONS = {
         is_offered=lambda view: view.report is None,
         refusals=lambda view: validate_freeze(view.year),
     ),
-    "place": ReportAction(
+    "create-draft": ReportAction(
         "Create draft for approval",
         "Draft created under Strategies. The lead officer can now submit it for approval.",
         lambda view, by: create_report_draft(_get_report(view), by=by),
@@ -333,6 +333,7 @@ class _NewReviewView(ModelViewSet.add_view_class):
 class ConsultedGroupViewSet(ModelViewSet):
     model = ConsultedGroup
     name = "consulted_groups"
+    url_prefix = "consultees"
     icon = "group"
     menu_label = "Consultees"
     copy_view_enabled = False

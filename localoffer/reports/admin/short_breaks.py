@@ -83,5 +83,5 @@ class ShortBreaksViewSet(WorkListViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             path("", self.screen(StatementView), name="index"),
-            path("place/", self.screen(CreateDraftView), name="place"),
+            path("create-draft/", self.screen(CreateDraftView), name="place"),
         ]

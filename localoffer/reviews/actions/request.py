@@ -224,7 +224,7 @@ def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
     context = {
         "name": link.request.name,
         "listings": [(service.name, f"{settings.SITE_URL}{service.get_absolute_url()}") for service in listings],
-        "address": f"{settings.SITE_URL}{reverse('localoffer:still-right', args=[make_token(link)])}",
+        "address": f"{settings.SITE_URL}{reverse('localoffer:confirm-listings', args=[make_token(link)])}",
         "expires_on": link.expires_on,
         "is_reminder": number > 1,
         "is_last": number == MAX_EMAILS,

@@ -76,9 +76,9 @@ def _correct_address(request: ReviewRequest, by: Any, address: str) -> str:
 
 CALL_ACTIONS = {
     "by-phone": AdminAction("Record phone confirmation", "", _confirm_by_phone, form=RoleForm),
-    "nobody": AdminAction("Record unanswered call", "", _record_no_answer),
-    "came-back": AdminAction("Record bounced email", "", _record_bounce),
-    "mend": AdminAction("Update address and resend", "", _correct_address, form=AddressForm),
+    "no-answer": AdminAction("Record unanswered call", "", _record_no_answer),
+    "bounced": AdminAction("Record bounced email", "", _record_bounce),
+    "correct-email": AdminAction("Update address and resend", "", _correct_address, form=AddressForm),
 }
 
 
@@ -168,8 +168,8 @@ class CallView(CallMixin, DetailView):
             address_form=AddressForm(initial={"address": self.object.address}),
             script=ReviewSettings.load().script,
             by_phone_url=action_urls["by-phone"],
-            mend_url=action_urls["mend"],
-            bare_acts=[(CALL_ACTIONS[code].label, action_urls[code]) for code in ("nobody", "came-back")],
+            mend_url=action_urls["correct-email"],
+            bare_acts=[(CALL_ACTIONS[code].label, action_urls[code]) for code in ("no-answer", "bounced")],
             **kwargs,
         )
 

@@ -100,7 +100,7 @@ def test_edit_coverage_requirement(editor: Page) -> None:
     editor.get_by_role("spinbutton", name="Guides needed").fill(str(len(line.guides)))
     looked_at(editor, "coverage-row")
     follow(editor.get_by_role("button", name="Save"))
-    editor.goto("/admin/coverage_rows/write-next/")
+    editor.goto("/admin/coverage/checklist/")
     expect(editor.get_by_role("link", name=re.compile(f"^{line.row.code}"))).to_have_count(1)  # only in the full table
     follow(editor.get_by_role("link", name="View live"))
 

@@ -37,15 +37,15 @@ SCREENS = (
     "imports/3/",
     "term/",
     "term/tree/",
-    "coverage_rows/",
-    "coverage_rows/write-next/",
+    "coverage/",
+    "coverage/checklist/",
     "claims/",
     "reviews/",
     "annual_reports/",
     "short_breaks/",
     "crisis-contacts/",
     "crisis-contacts/instructions/",
-    "search-words/publishing/versions/",
+    "synonyms/publishing/versions/",
 )
 
 

@@ -40,7 +40,7 @@ SCREENS = (
     "meetings/6/",
     "meetings/6/?item=14",
     "meetings/5/print/minutes/",
-    "acts/meeting/6/cancel/",
+    "actions/meeting/6/cancel/",
     "imports/decisions/",
     "ledger/",
     "registers/",

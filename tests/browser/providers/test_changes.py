@@ -95,9 +95,9 @@ def test_provider_pages_are_accessible(live_demonstration: str, open_page: Calla
     listing_url = f"/local-offer/providers/listings/{slug}/"
     for path in (
         "",
-        "still-right/",
+        "confirm/",
         "dates/",
-        "places/",
+        "availability/",
         "change/",
         *(f"change/{code}/" for code in ("about", "times", "access")),
     ):

@@ -15,7 +15,7 @@ from tests.browser.support.screenshots import take_screenshot
 
 
 def get_emailed_link() -> str:
-    match = re.search(r"/local-offer/still-right/\S+/", str(mail.outbox[-1].body))
+    match = re.search(r"/local-offer/confirm-listings/\S+/", str(mail.outbox[-1].body))
     assert match is not None
     return match[0]
 

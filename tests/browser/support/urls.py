@@ -93,7 +93,7 @@ ERROR_PAGES = {
     "/no-such-page/": 404,
     "/local-offer/services/no-such-service/": 404,
     "/local-offer/services/the-corner-table-youth-cafe/": 410,
-    "/local-offer/still-right/no-such-link/": 410,
+    "/local-offer/confirm-listings/no-such-link/": 410,
     "/local-offer/providers/sign-in/no-such-link/": 410,
     "/decisions/no-such-decision/": 404,
     "/strategies/no-such-document/": 404,

@@ -143,8 +143,8 @@ def test_the_auditor_reads_every_screen(admin_url_map):
         "items",
         "verify",
         "confirm",
-        "put-forward",
-        "agree",
+        "disposal-request",
+        "disposal-approve",
     )
 
     for name, url in admin_url_map.items():

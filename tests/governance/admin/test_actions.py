@@ -100,7 +100,7 @@ def test_an_edition_is_submitted_in_private_and_opened_later(lead, send_board, m
     submit_action(lead, "edition", edition, "submit-privately", **data | {"access": "not_for_publication"})
     submission = making.pending_submission(edition)
     assert (submission.access, submission.public_title) == ("not_for_publication", "A contract")
-    submit_action(signed_in(monitoring, "Monitoring officer"), "edition", edition, "open", reason="It is over.")
+    submit_action(signed_in(monitoring, "Monitoring officer"), "edition", edition, "make-public", reason="It is over.")
     submission.refresh_from_db()
     assert submission.access == "open"
 
@@ -118,7 +118,7 @@ def test_a_link_is_sent(clerk, send_board):
     client = signed_in(linked.clerk, "Governance officer")
     decision = making.record(linked, making.item(linked))
 
-    submit_action(client, "decision", decision, "link", person=linked.chair.pk)
+    submit_action(client, "decision", decision, "send-link", person=linked.chair.pk)
 
 
 def test_decision_is_confirmed_from_signed_sheet(send_board):
@@ -129,7 +129,7 @@ def test_decision_is_confirmed_from_signed_sheet(send_board):
         signed_in(board.lead, "Lead officer"),
         "decision",
         decision,
-        "sheet",
+        "confirm-from-sheet",
         sheet=SimpleUploadedFile("signed.pdf", pdf("signed")),
     )
 
@@ -162,12 +162,12 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, c
         decided_on=today(),
     )
     recorded = Decision.objects.get(kind=Decision.Kind.DISCHARGE)
-    assert "A letter." in officers.text(clerk.get(action_url("condition", owed, "anew")))
+    assert "A letter." in officers.text(clerk.get(action_url("condition", owed, "re-record")))
     submit_action(
         clerk,
         "condition",
         owed,
-        "anew",
+        "re-record",
         is_met=Outcome.APPROVED,
         wording="Met, by the letter of 3 March.",
         evidence="The letter of 3 March.",
@@ -315,11 +315,11 @@ def test_override_is_requested_and_approved_by_different_officers(send_board, cl
 
     submit_action(clerk, "item", agenda_item, "override", **data)
     proposal = OverrideProposal.objects.get()
-    own = clerk.post(action_url("item", agenda_item, "agree-override"), {"proposal": proposal.pk})
+    own = clerk.post(action_url("item", agenda_item, "approve-override"), {"proposal": proposal.pk})
     assert "You requested this override" in officers.text(own)
     second = signed_in(other, "Governance officer")
-    assert "Reason: One officer." in officers.text(second.get(action_url("item", agenda_item, "agree-override")))
-    submit_action(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
+    assert "Reason: One officer." in officers.text(second.get(action_url("item", agenda_item, "approve-override")))
+    submit_action(second, "item", agenda_item, "approve-override", proposal=proposal.pk)
 
     override = Override.objects.get()
     assert (override.asked_by, override.agreed_by) == (send_board.clerk, other)
@@ -397,10 +397,10 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     )
 
     first = Decision.objects.get()
-    offered = officers.text(clerk.get(action_url("decision", first, "anew")))
+    offered = officers.text(clerk.get(action_url("decision", first, "re-record")))
     assert "That the lease be renewed." in offered
     assert "That the rent stays as it is." in offered
-    submit_action(clerk, "decision", first, "anew", **data | {"planned": planned.pk})
+    submit_action(clerk, "decision", first, "re-record", **data | {"planned": planned.pk})
 
     decision = Decision.objects.current().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)
@@ -448,15 +448,15 @@ def test_submitted_edition_is_decided_between_meetings(send_board, clerk, submis
 def test_remove_stage_from_route(send_board, wellbeing, route, clerk):
     stage = route.stages.get(body=wellbeing.body)
     on_the_route = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
-    assert action_url("route-stage", stage, "take-off") in on_the_route
+    assert action_url("route-stage", stage, "remove") in on_the_route
 
-    submit_action(clerk, "route-stage", stage, "take-off", reason="It only hears of it.")
+    submit_action(clerk, "route-stage", stage, "remove", reason="It only hears of it.")
 
     stage.refresh_from_db()
     assert stage.taken_off_on == timezone.localdate()
     shown = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
     assert "Removed stages" in shown
-    assert action_url("route-stage", stage, "take-off") not in shown
+    assert action_url("route-stage", stage, "remove") not in shown
 
 
 @pytest.mark.slow
@@ -476,18 +476,16 @@ def test_recommendation_is_made_and_answered_and_actions_reassigned():
 
     submit_action(clerk, "item", asked_at, "action", text="Count them.", owner=scrutiny.lead.pk)
     names = {"owner": scrutiny.lead.pk, "to": scrutiny.chair.pk, "reason": "They left."}
-    submit_action(clerk, "body", scrutiny.body, "hand-over", **names)
+    submit_action(clerk, "body", scrutiny.body, "reassign", **names)
     assert MeetingAction.objects.get(text="Count them.").owner == scrutiny.chair
 
 
 @pytest.mark.slow
 def test_edit_document_and_edition_details(send_board, wellbeing, submission, edition, lead):
     said = {"title": edition.title, "period": "2026 to 2029", "period_ends": "2029-12-31"}
-    submit_action(lead, "edition", edition, "put-right", **said)
-    renamed = lead.post(action_url("edition", edition, "put-right"), said | {"title": "Another name"})
-    submit_action(
-        lead, "document", edition.document, "put-right", title="The SEND Strategy", overseen_by=wellbeing.body.pk
-    )
+    submit_action(lead, "edition", edition, "edit", **said)
+    renamed = lead.post(action_url("edition", edition, "edit"), said | {"title": "Another name"})
+    submit_action(lead, "document", edition.document, "edit", title="The SEND Strategy", overseen_by=wellbeing.body.pk)
 
     edition.refresh_from_db()
     assert "The title cannot be changed" in officers.text(renamed)
@@ -499,16 +497,16 @@ def test_edit_document_and_edition_details(send_board, wellbeing, submission, ed
 @pytest.mark.slow
 def test_public_name_is_editable_unless_withheld(send_board, clerk, monitoring):
     seat = making.member(send_board.body, Seat.COUNCILLOR, "Ada Lovelace")
-    submit_action(clerk, "membership", seat, "put-right", public_form="name")
+    submit_action(clerk, "membership", seat, "edit", public_form="name")
     seat.refresh_from_db()
     assert seat.public_name == "Ada Lovelace"
 
     withheld = redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
     assert "name is withheld from the public" in officers.text(
-        clerk.post(action_url("membership", seat, "put-right"), {"public_form": "name"})
+        clerk.post(action_url("membership", seat, "edit"), {"public_form": "name"})
     )
     assert "name is withheld from the public" in officers.text(
-        clerk.post(action_url("membership", seat, "put-right"), {"public_form": "post", "post_title": "Leader"})
+        clerk.post(action_url("membership", seat, "edit"), {"public_form": "post", "post_title": "Leader"})
     )
     assert_rejected(
         "name_withheld",
@@ -521,7 +519,7 @@ def test_public_name_is_editable_unless_withheld(send_board, clerk, monitoring):
         by=making.BY,
     )
     redaction_actions.lift(withholding=withheld, why="They agreed.", by=monitoring)
-    submit_action(clerk, "membership", seat, "put-right", public_form="name")
+    submit_action(clerk, "membership", seat, "edit", public_form="name")
     seat.refresh_from_db()
     assert seat.public_name == "Ada Lovelace"
 
@@ -549,17 +547,17 @@ def test_appointment_and_membership_can_be_reassigned(send_board, clerk):
     post = appointments.appoint(person=wrong, body=send_board.body, post=Post.CLERK, valid_from=today, by=making.BY)
     seat = appointments.seat_member(person=wrong, body=send_board.body, seat=Seat.NHS, valid_from=today, by=making.BY)
     for kind, held in (("appointment", post), ("membership", seat)):
-        submit_action(clerk, kind, held, "give", person=meant.pk)
+        submit_action(clerk, kind, held, "correct-person", person=meant.pk)
         held.refresh_from_db()
         assert held.person == meant
     assert not permissions.holds(wrong, post=Post.CLERK, body=send_board.body, on=today)
 
     assert "You cannot appoint yourself" in officers.text(
-        clerk.post(action_url("appointment", post, "give"), {"person": send_board.clerk.pk})
+        clerk.post(action_url("appointment", post, "correct-person"), {"person": send_board.clerk.pk})
     )
     making.settle(send_board, making.record(send_board, making.item(send_board)))
     assert "other records now refer to" in officers.text(
-        clerk.post(action_url("appointment", post, "give"), {"person": wrong.pk})
+        clerk.post(action_url("appointment", post, "correct-person"), {"person": wrong.pk})
     )
 
 
@@ -571,12 +569,12 @@ def test_terms_are_editable_until_used(db):
     agenda_item = making.item(forum)
     making.attend(agenda_item, forum.clerk, *forum.members)
 
-    shown = clerk.get(action_url("terms", typed_wrong, "put-right")).context["form"]
+    shown = clerk.get(action_url("terms", typed_wrong, "edit")).context["form"]
     said = {name: value for name in shown.fields if (value := shown[name].value()) not in (None, "", False)}
-    submit_action(clerk, "terms", typed_wrong, "put-right", **said | {"at_least": 2})
+    submit_action(clerk, "terms", typed_wrong, "edit", **said | {"at_least": 2})
 
     assert making.settle(forum, making.record(forum, agenda_item)).quorum["met"]
-    stands = officers.text(clerk.get(action_url("terms", typed_wrong, "put-right")))
+    stands = officers.text(clerk.get(action_url("terms", typed_wrong, "edit")))
     assert "decisions have been confirmed under them" in stands
 
 

@@ -51,7 +51,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     second = client_for(monitoring)
     assert "The family asked." in officers.text(second.get(reverse("governance_admin:disposal")))
 
-    second.post(action_url("erasure", request.pk, "agree"), {"seen": "on"})
+    second.post(action_url("erasure", request.pk, "approve"), {"seen": "on"})
 
     assert SECRET not in Decision.objects.get().wording
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
@@ -91,7 +91,7 @@ def test_approver_is_warned_that_edition_would_lose_title(send_board, protection
         redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
     request = erase.request_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
 
-    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "approve")))
 
     assert (
         f"These editions are still in use and will permanently lose their title or other text: “{edition.title}”"
@@ -115,7 +115,7 @@ def test_officer_selects_records_when_name_is_shared(send_board, protection, mon
     data = {"basis": "person", "reason": "They asked.", "also_in": [f"minutes:{means_gone.pk}"]}
     client_for(protection).post(action_url("person", gone.pk, "erase"), data)
 
-    shown = officers.text(client_for(monitoring).get(action_url("erasure", ErasureRequest.objects.get().pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", ErasureRequest.objects.get().pk, "approve")))
     assert "Someone else has the same name" in shown
     assert f"(minutes:{means_gone.pk})" in shown
     assert f"(minutes:{means_chair.pk})" not in shown
@@ -129,7 +129,7 @@ def test_approver_sees_other_affected_records(send_board, protection, monitoring
         subject=decision, part="wording", basis="person", reason="They asked.", by=protection
     )
 
-    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "approve")))
 
     assert f"The same text will be erased from: {minutes} (minutes:{minutes.pk})" in shown
     assert f'href="{reverse("governance_admin:record", args=["decision", decision.pk])}"' in shown
@@ -138,7 +138,7 @@ def test_approver_sees_other_affected_records(send_board, protection, monitoring
 def test_requester_cannot_approve_erasure(protection, decision):
     request = erase.request_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
-    shown = officers.text(client_for(protection).get(action_url("erasure", request.pk, "agree")))
+    shown = officers.text(client_for(protection).get(action_url("erasure", request.pk, "approve")))
 
     assert "another officer must approve" in shown
 
@@ -171,7 +171,7 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
     assert "type and hash" in shown
 
     first.post(
-        reverse("governance_admin:disposal-put-forward"),
+        reverse("governance_admin:disposal-request"),
         {"rows": [f"membership:{seat.pk}", f"person:{seat.person_id}"], "reason": "Six years are over."},
     )
     assert Person.objects.get(pk=seat.person_id).name == "Nia Nurse"
@@ -179,7 +179,7 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
     assert "records proposed for disposal: 2" in desk
     assert reverse("governance_admin:disposal") in desk
     client_for(monitoring).post(
-        reverse("governance_admin:disposal-agree"),
+        reverse("governance_admin:disposal-approve"),
         {"requests": list(ErasureRequest.objects.values_list("pk", flat=True))},
     )
 
@@ -191,12 +191,10 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
 def test_approving_all_disposals_excludes_other_erasures(protection, monitoring, seat, decision):
     other = erase.request_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 
-    client_for(protection).post(
-        reverse("governance_admin:disposal-put-forward"), {"every": "on", "reason": "It is over."}
-    )
+    client_for(protection).post(reverse("governance_admin:disposal-request"), {"every": "on", "reason": "It is over."})
     second = client_for(monitoring)
     last = re.search(r'name="every" value="(\d+)"', officers.text(second.get(reverse("governance_admin:disposal"))))
-    second.post(reverse("governance_admin:disposal-agree"), {"every": last.group(1)})
+    second.post(reverse("governance_admin:disposal-approve"), {"every": last.group(1)})
 
     assert Person.objects.get(pk=seat.person_id).name == "[erased]"
     assert ErasureRequest.objects.get(state="asked") == other
@@ -212,9 +210,7 @@ def test_disposal_list_is_limited_to_one_batch(protection, seat, monkeypatch):
 
 
 def test_empty_disposal_selection_preserves_input(protection, seat):
-    shown = client_for(protection).post(
-        reverse("governance_admin:disposal-put-forward"), {"reason": "Six years are over."}
-    )
+    shown = client_for(protection).post(reverse("governance_admin:disposal-request"), {"reason": "Six years are over."})
 
     assert shown.status_code == 422
     assert "Six years are over." in officers.text(shown)
@@ -227,7 +223,7 @@ def test_legal_hold_is_placed_extended_and_lifted(protection, seat):
 
     day = timezone.localdate() + timedelta(days=9)
     officer_of_data.post(
-        action_url("hold", LegalHold.objects.get().pk, "keep"), {"reason": "It goes on.", "until": day}
+        action_url("hold", LegalHold.objects.get().pk, "extend"), {"reason": "It goes on.", "until": day}
     )
     assert LegalHold.objects.get().until == day
     officer_of_data.post(action_url("hold", LegalHold.objects.get().pk, "lift"), {"reason": "It is settled."})

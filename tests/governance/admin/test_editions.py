@@ -175,7 +175,9 @@ def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     assert "Return to draft" in officers.text(lead.get(page(edition)))
 
-    lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "take-back"]), {"reason": "The wrong text"})
+    lead.post(
+        reverse("governance_admin:act", args=["edition", edition.pk, "return-to-draft"]), {"reason": "The wrong text"}
+    )
 
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING

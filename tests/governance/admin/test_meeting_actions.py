@@ -136,7 +136,7 @@ def test_paper_is_listed_supplied_and_replaced(clerk, upcoming_meeting):
     costs = Paper.objects.get(title="Costs")
     assert 'Costs<span class="governance-quiet"> to follow' in officers.text(clerk.get(page(upcoming_meeting)))
 
-    post_action(clerk, costs, "supply", file=upload())
+    post_action(clerk, costs, "upload", file=upload())
     post_action(clerk, costs, "correct", file=upload(b"without the slip"), why="A sum was wrong.")
 
     assert Paper.objects.get(replaces=costs).title == "Costs"
@@ -162,7 +162,7 @@ def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, upcoming_mee
     shown = officers.text(clerk.get(page(upcoming_meeting)))  # the first
     assert "Move items to another meeting" in shown
     assert f'<option value="{following.pk}">' in shown
-    response = post_action(clerk, upcoming_meeting, "relist", onto=following.pk)  # the second
+    response = post_action(clerk, upcoming_meeting, "move-items", onto=following.pk)  # the second
 
     assert following.agenda.get().recommendation == "That it be approved."
     assert f'Continued at <a href="{page(following)}">' in officers.text(response)
@@ -176,10 +176,10 @@ def test_cancelled_meeting_is_relisted_at_a_new_meeting(clerk, upcoming_meeting)
     shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Move items to a new meeting" in shown
     assert "Move items to another meeting" not in shown
-    rejected = post_action(clerk, upcoming_meeting, "relist-anew", day="1926-01-01", begins="18:00")
+    rejected = post_action(clerk, upcoming_meeting, "move-items-to-new", day="1926-01-01", begins="18:00")
     assert "is in the past. Choose another date" in officers.text(rejected)
     assert Meeting.objects.count() == 1
-    response = post_action(clerk, upcoming_meeting, "relist-anew", day=f"{day}", begins="18:00")
+    response = post_action(clerk, upcoming_meeting, "move-items-to-new", day=f"{day}", begins="18:00")
 
     upcoming_meeting.refresh_from_db()
     anew = upcoming_meeting.continued_as
@@ -224,7 +224,7 @@ def test_item_can_be_removed_until_agenda_is_published(cast, clerk, upcoming_mee
     strategy = upcoming_meeting.agenda.get()
     agenda.list_item(meeting=upcoming_meeting, title="The plan", by=cast.clerk)
 
-    post_action(clerk, strategy, "take-off", reason="It comes in May.")
+    post_action(clerk, strategy, "remove", reason="It comes in May.")
 
     shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Removed from the agenda (1)" in shown
@@ -238,18 +238,20 @@ def test_item_can_be_removed_until_agenda_is_published(cast, clerk, upcoming_mee
 
 def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meeting):
     item = upcoming_meeting.agenda.get()
-    empty = officers.text(clerk.get(reverse("governance_admin:act", args=["item", item.pk, "close"])))
+    empty = officers.text(clerk.get(reverse("governance_admin:act", args=["item", item.pk, "make-exempt"])))
     assert (
         '<option value="not_for_publication" selected' in empty
     )  # the statutory exemptions do not apply to a partnership
-    rejected = post_action(clerk, item, "close", access="exempt", public_title="A contract", closed_reason="Prices")
+    rejected = post_action(
+        clerk, item, "make-exempt", access="exempt", public_title="A contract", closed_reason="Prices"
+    )
     assert "rules on exempt information do not apply" in officers.text(rejected)
     assert 'value="A contract"' in officers.text(rejected)
 
     post_action(
         clerk,
         item,
-        "close",
+        "make-exempt",
         access="not_for_publication",
         public_title="A contract",
         closed_reason="Prices are agreed.",
@@ -461,7 +463,7 @@ def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
 
     officer = officers.signed_in(second, role="Governance officer")
     assert "Confirm from the signed sheet" in officers.text(officer.get(page(item.meeting)))
-    post_action(officer, Decision.objects.get(), "sheet", sheet=upload(b"signed"))
+    post_action(officer, Decision.objects.get(), "confirm-from-sheet", sheet=upload(b"signed"))
 
     assert Confirmation.objects.get().sheet.name == "report.pdf"
 
@@ -472,7 +474,7 @@ def test_the_chair_is_sent_a_link(cast, clerk, item, django_capture_on_commit_ca
     assert response.status_code == 302
 
     with django_capture_on_commit_callbacks(execute=True):
-        post_action(clerk, Decision.objects.get(), "link", person=cast.chair.pk)
+        post_action(clerk, Decision.objects.get(), "send-link", person=cast.chair.pk)
 
     assert mail.outbox[-1].to == [cast.chair.user.email]
 

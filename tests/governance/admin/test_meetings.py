@@ -214,7 +214,7 @@ def test_new_agenda_preselects_standing_items(cast, clerk, submission):
     for meeting, titles in ((first, usual), (last, [usual[0], "A burst pipe", usual[1]])):
         for title in titles:
             agenda.list_item(meeting=meeting, title=title, presented_by="Chair", by=cast.clerk)
-    url = reverse("governance_admin:act", args=["meeting", new.pk, "take-again"])
+    url = reverse("governance_admin:act", args=["meeting", new.pk, "add-recurring"])
     shown = clerk.get(page(new))
     (offered,) = shown.context["take_again"]
     assert f'action="{url}"' in officers.text(shown)
@@ -371,7 +371,7 @@ def test_voided_interest_is_shown_struck_out(clerk, item, members):
         {f"item-{item.pk}-interest-new-membership": members[0].pk, f"item-{item.pk}-interest-new-left_room": "on"},
     )
     entered = Interest.objects.get()
-    url = reverse("governance_admin:act", args=["interest", entered.pk, "take-back"])
+    url = reverse("governance_admin:act", args=["interest", entered.pk, "void"])
     before = officers.text(clerk.get(page(item.meeting)))
 
     clerk.post(url, {"reason": "Entered for the wrong member."})

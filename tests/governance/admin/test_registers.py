@@ -137,7 +137,7 @@ def test_the_clerk_adds_to_the_work_programme_and_drops_from_it(cast):
     clerk.post(add, {"title": "Transport for under-fives", "purpose": "discuss"})
     planned = WorkItem.objects.get()
     shown = officers.text(clerk.get(reverse("governance_admin:record", args=["workitem", planned.pk])))
-    clerk.post(reverse("governance_admin:act", args=["work", planned.pk, "drop"]), {"reason": "Done elsewhere."})
+    clerk.post(reverse("governance_admin:act", args=["work", planned.pk, "remove"]), {"reason": "Done elsewhere."})
 
     assert "Remove from the work programme" in shown
     planned.refresh_from_db()

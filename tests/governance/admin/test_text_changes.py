@@ -127,7 +127,7 @@ def test_a_signer_who_is_not_satisfied_returns_the_task_to_the_lead(
     write(cast, edition, f"<p>{CHANGED}</p>")
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
-    again = sign_off_url(decision, "anew")
+    again = sign_off_url(decision, "re-record")
 
     form = clerk.post(again, sign_off_data(cast, clerk, again, is_met="rejected")).context["form"]
     assert form.has_error("wording", "wording_contradicts_outcome")

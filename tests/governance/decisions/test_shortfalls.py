@@ -160,7 +160,7 @@ def test_the_signed_sheet_form_shows_the_shortfall():
     decision = making.record(board, making.item(board), shortfall_reason=REASON)
     officer = officers.signed_in(board.lead, role="Lead officer")
 
-    response = officer.get(reverse("governance_admin:act", args=["decision", decision.pk, "sheet"]))
+    response = officer.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm-from-sheet"]))
 
     assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
 

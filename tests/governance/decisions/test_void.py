@@ -321,7 +321,7 @@ class TestVoidingPrivateDecision:
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
 
         for kind, about in (("edition", edition), ("decision", decision)):
-            page = officers.text(clerk.get(reverse("governance_admin:act", args=[kind, about.pk, "open"])))
+            page = officers.text(clerk.get(reverse("governance_admin:act", args=[kind, about.pk, "make-public"])))
             assert f"“{decision.title}”" in page
             assert "mark it as entered in error first" in page
 
@@ -507,7 +507,7 @@ def test_imported_decision_cannot_be_void(send_board):
 def test_void_in_admin(send_board):
     decision = decided(send_board)
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-    url = reverse("governance_admin:act", args=["decision", decision.pk, "strike-out"])
+    url = reverse("governance_admin:act", args=["decision", decision.pk, "void"])
     inspect_url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
     assert url in officers.text(clerk.get(inspect_url))
 

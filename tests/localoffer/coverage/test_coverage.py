@@ -201,18 +201,16 @@ def test_missing_statutory_rows_come_first() -> None:
 
 def test_editor_sees_gaps_and_edits_a_requirement(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
-    html = editor.get("/admin/coverage_rows/write-next/").content.decode()
+    html = editor.get("/admin/coverage/checklist/").content.decode()
     assert "Gaps to fill" in html
     assert "Things to do" in html
     form = {name: getattr(row, name) for name in ("plain_words", "covers", "code", "group", "position", "duty")}
 
-    editor.post(
-        f"/admin/coverage_rows/edit/{row.pk}/", form | {"listings_needed": 7, "guides_needed": 0, "reference": ""}
-    )
+    editor.post(f"/admin/coverage/edit/{row.pk}/", form | {"listings_needed": 7, "guides_needed": 0, "reference": ""})
 
     row.refresh_from_db()
     assert row.listings_needed == 7
-    assert "0 of 7" in editor.get("/admin/coverage_rows/write-next/").content.decode()
+    assert "0 of 7" in editor.get("/admin/coverage/checklist/").content.decode()
     assert row.history.count() == 2
 
 
@@ -246,7 +244,7 @@ def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
 @pytest.mark.slow
 def test_row_code_cannot_be_changed(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
-    url = f"/admin/coverage_rows/edit/{row.pk}/"
+    url = f"/admin/coverage/edit/{row.pk}/"
 
     editor.post(url, form_of(editor, url) | {"code": "LO440", "plain_words": "Fun"})
 
@@ -265,7 +263,7 @@ def test_dashboard_counts_missing_rows(editor: Client) -> None:
 def test_auditor_has_read_only_access(editor: Client) -> None:
     auditor = signed_in("Auditor")
 
-    assert auditor.get("/admin/coverage_rows/write-next/").status_code == 200
-    edit = f"/admin/coverage_rows/edit/{CoverageRow.objects.get(code='LO44').pk}/"
+    assert auditor.get("/admin/coverage/checklist/").status_code == 200
+    edit = f"/admin/coverage/edit/{CoverageRow.objects.get(code='LO44').pk}/"
     assert auditor.get(edit).status_code == 302
-    assert signed_in("Chair").get("/admin/coverage_rows/write-next/").status_code == 302
+    assert signed_in("Chair").get("/admin/coverage/checklist/").status_code == 302

@@ -582,7 +582,7 @@ def test_contact_is_erased_28_days_after_the_response(editor: User) -> None:
 def test_withdrawn_comment_is_erased_but_counted(client: Client, editor: User) -> None:
     comment = publish_response(create_comment(contact="parent@example.org"), editor)
 
-    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
+    client.post(f"{comment.get_own_url()}withdraw/", **SAME_ORIGIN)
 
     comment.refresh_from_db()
     assert (comment.state, comment.words, comment.contact, comment.public_words, comment.response) == (
@@ -600,7 +600,7 @@ def test_withdrawn_comment_is_erased_but_counted(client: Client, editor: User) -
 def test_get_request_does_not_withdraw(client: Client) -> None:
     comment = create_comment()
 
-    assert client.get(f"{comment.get_own_url()}take-back/").status_code == 405
+    assert client.get(f"{comment.get_own_url()}withdraw/").status_code == 405
 
     comment.refresh_from_db()
     assert comment.state == CommentState.WAITING
@@ -672,7 +672,7 @@ def test_unread_referral_triggers_reminders(
 def test_withdrawal_does_not_erase_a_referred_comment(client: Client) -> None:
     comment = create_comment(DANGER, contact="child@example.org")
 
-    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
+    client.post(f"{comment.get_own_url()}withdraw/", **SAME_ORIGIN)
 
     comment.refresh_from_db()
     assert (comment.state, comment.words, comment.contact) == (CommentState.REFERRED, DANGER, "")
@@ -681,7 +681,7 @@ def test_withdrawal_does_not_erase_a_referred_comment(client: Client) -> None:
 def test_withdrawn_referral_is_erased_on_release(client: Client, moderator: User) -> None:
     comment = create_comment(DANGER)
 
-    client.post(f"{comment.get_own_url()}take-back/", **SAME_ORIGIN)
+    client.post(f"{comment.get_own_url()}withdraw/", **SAME_ORIGIN)
     assert "You have withdrawn this comment" in client.get(comment.get_own_url()).content.decode()
     signed_in(moderator).post(f"/admin/comment/{comment.pk}/release/")
 

@@ -69,7 +69,7 @@ def get_public_urls(service: Service) -> list[str]:
         f"/local-offer/my-list/?ids={service.pk.hex}",
         PAGE,
         f"{PAGE}calendar.ics",
-        "/local-offer/services/swimming-teachers/like.json",
+        "/local-offer/services/swimming-teachers/similar.json",
         f"{FEED}/services",
         f"{FEED}/services?full=true",
         f"{FEED}/service_at_locations?full=true",

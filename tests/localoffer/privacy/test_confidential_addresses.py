@@ -169,7 +169,7 @@ def test_no_public_url_reveals_confidential_values(client: Client, harbour: Serv
     urls_with_name = set()
     for url in public_urls(harbour):
         content = get_text(client, url)
-        if "still-right" not in url and NAME in content:
+        if "/confirm" not in url and NAME in content:
             urls_with_name.add(url.partition("?")[0])
         match = SECRETS.search(strip_query_echo(content, url))
         assert match is None, (url, match and content[max(0, match.start() - 200) : match.end() + 50])

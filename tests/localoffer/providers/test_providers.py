@@ -259,10 +259,10 @@ def test_terms_must_be_accepted_first(client: Client, provider: Provider) -> Non
 
 def get_provider_urls(slug: str) -> list[str]:
     """Return every provider URL for one listing."""
-    names = ("listing", "still-right", "dates", "places", "change", "check", "preview", "discard")
+    names = ("listing", "confirm", "dates", "availability", "change", "check", "preview", "discard")
     result = [url_for(f"provider-{name}", slug) for name in names]
     result += [url_for("provider-change-page", slug, code) for code, _ in editable_fields.PAGES]
-    return [*result, url_for("provider-take-back", slug, 1)]
+    return [*result, url_for("provider-withdraw", slug, 1)]
 
 
 def test_provider_urls_reject_other_providers_and_anonymous_users(
@@ -382,7 +382,7 @@ def test_price_label_does_not_repeat_the_payer() -> None:
 
 
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
-    url = url_for("provider-places", swimming.slug)
+    url = url_for("provider-availability", swimming.slug)
     send(signed_in, url, act="space", weeks="")
     assert "Spaces available (Nov 2026)" in text(page(client, swimming.get_absolute_url()).main)
     send(signed_in, url, act="full", weeks="8")
@@ -408,7 +408,7 @@ def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed
     assert "next" not in client.get("/local-offer/search.json?q=saturday+swimming").json()["results"][0]
     assert b"BEGIN:VEVENT" not in client.get(f"{swimming.get_absolute_url()}calendar.ics").content
 
-    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager")
+    send(signed_in, url_for("provider-confirm", swimming.slug), role="Manager")
 
     assert not swimming.flags.open().exists()
     assert swimming.name in text(page(client, "/local-offer/whats-on/").main)
@@ -420,23 +420,23 @@ def test_closed_listing_shows_its_status_and_can_be_reopened(signed_in: Client, 
     dates = url_for("provider-dates", swimming.slug)
     send(signed_in, dates, closed="yes")
 
-    form_page = text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
+    form_page = text(page(signed_in, url_for("provider-confirm", swimming.slug)).main)
     assert "Temporarily closed." in form_page
     assert "No hot water until March." in form_page
     assert "We are open again" in text(page(signed_in, dates).main)
     send(signed_in, dates, open="yes")
 
-    assert "Temporarily closed." not in text(page(signed_in, url_for("provider-still-right", swimming.slug)).main)
+    assert "Temporarily closed." not in text(page(signed_in, url_for("provider-confirm", swimming.slug)).main)
 
 
 def test_enter_key_does_not_submit_availability(signed_in: Client, swimming: Service) -> None:
-    form = page(signed_in, url_for("provider-places", swimming.slug)).select_one("main form")
+    form = page(signed_in, url_for("provider-availability", swimming.slug)).select_one("main form")
     assert form is not None
     pressed_by_enter = form.select("button:not([type=button])")[0]
     assert pressed_by_enter.has_attr("disabled")
 
 
-@pytest.mark.parametrize(("name", "code"), [("provider-places", "waiting_open"), ("provider-dates", "dates")])
+@pytest.mark.parametrize(("name", "code"), [("provider-availability", "waiting_open"), ("provider-dates", "dates")])
 def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Service, name: str, code: str) -> None:
     assert "This will be published straight away." in text(page(signed_in, url_for(name, swimming.slug)).main)
     ChangeRule.objects.filter(code=code).update(at_once=False)
@@ -446,7 +446,7 @@ def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Servi
 
 
 def test_provider_can_confirm_a_listing(signed_in: Client, client: Client, swimming: Service) -> None:
-    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager")
+    send(signed_in, url_for("provider-confirm", swimming.slug), role="Manager")
 
     said_by = swimming.confirmations.first()
     assert said_by is not None
@@ -466,8 +466,8 @@ def test_provider_confirms_accessibility_only_of_unshared_venues(
     ServiceAtLocation.objects.create(service=other, location=place)
     answers_for_it = is_ours or status == "defunct"
 
-    form_page = page(signed_in, url_for("provider-still-right", swimming.slug))
-    send(signed_in, url_for("provider-still-right", swimming.slug), role="Manager", access="on")
+    form_page = page(signed_in, url_for("provider-confirm", swimming.slug))
+    send(signed_in, url_for("provider-confirm", swimming.slug), role="Manager", access="on")
 
     fact.refresh_from_db()
     assert bool(form_page.select("input[name=access]")) == answers_for_it
@@ -475,7 +475,7 @@ def test_provider_confirms_accessibility_only_of_unshared_venues(
 
 
 def test_confirmation_is_rejected_if_the_listing_changed(signed_in: Client, moderator: User, swimming: Service) -> None:
-    url = url_for("provider-still-right", swimming.slug)
+    url = url_for("provider-confirm", swimming.slug)
     before = form_of(signed_in, url)
     swimming.fees = "£50"
     swimming.save()
@@ -495,7 +495,7 @@ def test_confirmation_is_rejected_while_a_change_is_pending(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
     sent = submit_changes(swimming, provider, fees="£50")
-    url = url_for("provider-still-right", swimming.slug)
+    url = url_for("provider-confirm", swimming.slug)
 
     content = text(BeautifulSoup(send(signed_in, url, **form_of(signed_in, url)).content, "html.parser").main)
     assert "A change request is awaiting review: Saturday swimming." in content
@@ -1190,7 +1190,7 @@ def test_submission_does_not_confirm_a_changed_listing(signed_in: Client, swimmi
 
 def test_request_can_be_withdrawn_and_draft_discarded(signed_in: Client, swimming: Service, provider: Provider) -> None:
     patch = submit_changes(swimming, provider, description="Oops.")
-    send(signed_in, url_for("provider-take-back", swimming.slug, patch.pk))
+    send(signed_in, url_for("provider-withdraw", swimming.slug, patch.pk))
     assert not Patch.objects.waiting().exists()
     submit_form_page(signed_in, swimming, "about", description="Oops.")
     send(signed_in, url_for("provider-discard", swimming.slug))
@@ -1288,7 +1288,7 @@ def test_suspended_listing_cannot_be_changed_and_hides_the_reason(
     assert "Families cannot see it now. Please call the council." in text(shown)
     assert "quokka" not in text(page(signed_in, url_for("provider-listing", swimming.slug)).main)
     signed_in.post(url, typed, **SAME_ORIGIN)
-    for name in ("provider-check", "provider-change", "provider-places"):
+    for name in ("provider-check", "provider-change", "provider-availability"):
         response = signed_in.get(url_for(name, swimming.slug), follow=True)
         assert "We have saved them." in text(BeautifulSoup(response.content, "html.parser").main)
     draft = changes.get_draft(service=swimming, provider=provider)
@@ -1635,7 +1635,7 @@ def test_quick_updates_await_review_if_the_rule_requires_it(
 
     for where, values in (
         (dates, {"cancel": pressed["value"]}),
-        (url_for("provider-places", swimming.slug), {"act": "full"}),
+        (url_for("provider-availability", swimming.slug), {"act": "full"}),
     ):
         content = pressing_it.post(where, values, follow=True, **SAME_ORIGIN).content.decode()
         assert "shows as cancelled" not in content
@@ -1701,7 +1701,7 @@ def test_staff_can_accept_claims_end_access_and_check_changes(
     moderator_client.post(reverse("claims:act", args=[new.pk, "accept"]), {"organization": "", "reason": ""})
     assert Provider.objects.get(email="kim@knots.example").listings().get().name == "Knots"
 
-    send(signed_in, url_for("provider-places", swimming.slug), act="full")
+    send(signed_in, url_for("provider-availability", swimming.slug), act="full")
     patch = Patch.objects.needing_check().get()
     moderator_client.post(reverse("changes:seen", args=[patch.pk]))
     assert not Patch.objects.needing_check().exists()
@@ -1748,7 +1748,7 @@ def test_restore_preserves_cancellations_and_availability(
     signed_in: Client, swimming: Service, moderator: User
 ) -> None:
     before = backdate_history()
-    send(signed_in, url_for("provider-places", swimming.slug), act="full")
+    send(signed_in, url_for("provider-availability", swimming.slug), act="full")
     dates = url_for("provider-dates", swimming.slug)
     pressed = page(signed_in, dates).select_one("button[name=cancel]")
     assert pressed is not None

@@ -459,15 +459,15 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     }
     editor.post("/admin/offer_reviews/new/", form | {"reviewed_on": "2026-07-01"} | consultation)
 
-    editor.post(f"{ADMIN_URL}freeze/")
-    editor.post(f"{ADMIN_URL}place/")
+    editor.post(f"{ADMIN_URL}publish/")
+    editor.post(f"{ADMIN_URL}create-draft/")
 
     report = AnnualReport.objects.get()
     assert report.begins == 2025
     assert report.page is not None
     shown = page(editor, ADMIN_URL)
     assert shown.select_one(f"a[href='{PUBLIC_URL}']")
-    assert not shown.select("form[action$='freeze/']")
+    assert not shown.select("form[action$='publish/']")
     assert "Published on 24 November 2026" in text(page(editor, "/admin/annual_reports/"))
     assert editor.get(f"{ADMIN_URL}file/csv/").status_code == 200
 
@@ -492,6 +492,6 @@ def test_auditor_cannot_publish(editor: Client) -> None:
     create_review()
     auditor = signed_in("Auditor")
 
-    assert not page(auditor, ADMIN_URL).select("form[action$='freeze/']")
-    assert auditor.post(f"{ADMIN_URL}freeze/").status_code == 302
+    assert not page(auditor, ADMIN_URL).select("form[action$='publish/']")
+    assert auditor.post(f"{ADMIN_URL}publish/").status_code == 302
     assert not AnnualReport.objects.exists()

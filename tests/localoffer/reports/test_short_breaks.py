@@ -156,7 +156,7 @@ def test_editor_edits_the_statement_and_sees_gaps(offer: None) -> None:
     url = editor.get(SETTINGS_URL, follow=True).redirect_chain[-1][0]
     fields = {"how_to_ask": "Call us.", "targeted": "Any child.", "how_it_suits_carers": "Weekends are hardest."}
     editor.post(url, form_of(editor, url) | fields | {"reviewed_on": "2026-10-01"})
-    editor.post(f"{ADMIN_URL}place/")
+    editor.post(f"{ADMIN_URL}create-draft/")
 
     statement = ShortBreaksStatement.objects.get()
     assert statement.page is not None
@@ -164,7 +164,7 @@ def test_editor_edits_the_statement_and_sees_gaps(offer: None) -> None:
     content = text(page(editor, ADMIN_URL))
     assert "Add how to apply." not in content
     assert "No short break is listed: overnight." in content
-    assert not page(signed_in("Auditor"), ADMIN_URL).select("form[action$='place/']")
+    assert not page(signed_in("Auditor"), ADMIN_URL).select("form[action$='create-draft/']")
 
 
 @pytest.mark.usefixtures("new_council")

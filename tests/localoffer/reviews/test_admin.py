@@ -181,10 +181,10 @@ def test_phone_confirmation_skips_listings_added_since_page_load(editor: Client,
 
 
 def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: ReviewRequest) -> None:
-    editor.post(reverse("reviews:act", args=[clubs.pk, "came-back"]))
+    editor.post(reverse("reviews:act", args=[clubs.pk, "bounced"]))
     assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)
 
-    mend = reverse("reviews:act", args=[clubs.pk, "mend"])
+    mend = reverse("reviews:act", args=[clubs.pk, "correct-email"])
     assert "Enter a valid email address" in editor.post(mend, {"address": "knots"}).content.decode()
     editor.post(mend, {"address": "new@knots.example"})
 
@@ -197,7 +197,7 @@ def test_review_views_require_permission(clubs: ReviewRequest) -> None:
         other = signed_in(role)
         for name, args in (("overview", ()), ("index", ()), ("call", (clubs.pk,))):
             assert other.get(reverse(f"reviews:{name}", args=args)).status_code == 302
-        assert other.post(reverse("reviews:act", args=[clubs.pk, "nobody"])).status_code == 302
+        assert other.post(reverse("reviews:act", args=[clubs.pk, "no-answer"])).status_code == 302
     clubs.refresh_from_db()
     assert clubs.called_on is None
 

@@ -47,7 +47,7 @@ def pool(council: None) -> Organization:
 
 def get_link_path() -> str:
     """Return the path of the link in the last email."""
-    result = re.search(rf"{site.SITE_URL}(/local-offer/still-right/\S+/)", str(mail.outbox[-1].body))
+    result = re.search(rf"{site.SITE_URL}(/local-offer/confirm-listings/\S+/)", str(mail.outbox[-1].body))
     assert result is not None
     return result[1]
 
@@ -75,7 +75,7 @@ def test_organisation_gets_one_email_with_one_link(pool: Organization) -> None:
     assert message.reply_to == ["offer@council.example"]
     assert "Saturday swimming" in message.body
     assert "Swimming teachers" in message.body
-    assert str(message.body).count("/still-right/") == 1
+    assert str(message.body).count("/confirm-listings/") == 1
     assert "do not need an account or password" in message.body
 
 
@@ -284,7 +284,7 @@ def test_forged_link_is_rejected(client: Client, pool: Organization) -> None:
     number, signature = make_token(link).split(".")
 
     for token in (number, f"{number}.{signature[:-1]}x", f"{'0' * 32}.{signature}", "no"):
-        assert client.get(f"/local-offer/still-right/{token}/").status_code == 410
+        assert client.get(f"/local-offer/confirm-listings/{token}/").status_code == 410
 
 
 def test_cross_origin_post_is_rejected(client: Client, pool: Organization) -> None:

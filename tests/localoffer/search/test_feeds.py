@@ -116,7 +116,7 @@ def test_feed_handles_invalid_parameters(client, question):
 def test_similar_listings_json(client):
     listing = Service.objects.get(name="Saturday swimming")
 
-    data = client.get(f"/local-offer/services/{listing.slug}/like.json").json()
+    data = client.get(f"/local-offer/services/{listing.slug}/similar.json").json()
 
     assert listing.name not in {result["title"] for result in data["results"]}
     assert all({"id", "title", "url", "kind"} <= result.keys() for result in data["results"])

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.usefixtures("council")
 
 OPENAPI = "/local-offer/search/openapi.json"
 JSON, SUGGESTIONS = "/local-offer/search.json", "/local-offer/search/suggestions.json"
-LIKE = "/local-offer/services/{slug}/like.json"
+LIKE = "/local-offer/services/{slug}/similar.json"
 URLS = ("/local-offer/search/", JSON, "/local-offer/search.atom", SUGGESTIONS, LIKE)
 CONFORMANCE_CHECKS = [
     checks.not_a_server_error,

@@ -41,7 +41,7 @@ DECISION = {
         confirm.validate_confirmation,
         form=decision_forms.ConfirmForm,
     ),
-    "anew": GovernanceAction(
+    "re-record": GovernanceAction(
         "Re-record decision",
         "Re-recorded: {about}.",
         delegated.rerecord_decision,
@@ -50,7 +50,7 @@ DECISION = {
         form=decision_forms.RerecordDecisionForm,
         to_kwargs=_between_meetings_kwargs,
     ),
-    "strike-out": GovernanceAction(
+    "void": GovernanceAction(
         "Void decision",
         "Voided as entered by mistake: {about}.",
         delegated.void_decision,
@@ -58,7 +58,7 @@ DECISION = {
         delegated.validate_void,
         form=decision_forms.VoidDecisionForm,
     ),
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Correct imported decision",
         "Updated: {about}.",
         historic.correct_imported_decision,
@@ -69,7 +69,7 @@ DECISION = {
     "publish": GovernanceAction(
         "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
     ),
-    "link": GovernanceAction(
+    "send-link": GovernanceAction(
         "Send sign-off link to chair",
         "Link sent to the chair: {about}.",
         confirm.send_link,
@@ -77,7 +77,7 @@ DECISION = {
         confirm.validate_send_link,
         form=decision_forms.LinkForm,
     ),
-    "sheet": GovernanceAction(
+    "confirm-from-sheet": GovernanceAction(
         "Confirm from the signed sheet",
         "Confirmed from the signed sheet: {about}.",
         confirm.confirm_against_sheet,
@@ -109,7 +109,7 @@ DECISION = {
         amend.validate_correction,
         form=decision_forms.CorrectionForm,
     ),
-    "correct-anew": GovernanceAction(
+    "re-record-correction": GovernanceAction(
         "Re-record correction",
         "Re-recorded: {about}.",
         amend.rerecord_correction,
@@ -117,7 +117,7 @@ DECISION = {
         amend.validate_rerecord_correction,
         form=decision_forms.RerecordCorrectionForm,
     ),
-    "open": GovernanceAction(
+    "make-public": GovernanceAction(
         "Make public",
         "Made public: {about}.",
         private_session.make_decision_public,
@@ -137,7 +137,7 @@ CONDITION = {
         form=condition_forms.DischargeForm,
         to_kwargs=_discharge_kwargs,
     ),
-    "anew": GovernanceAction(
+    "re-record": GovernanceAction(
         "Correct the sign-off",
         "Re-recorded: {about}.",
         conditions.rerecord_discharge,
@@ -194,7 +194,7 @@ ITEM = {
         duty_overrides.validate_proposal,
         form=decision_forms.OverrideForm,
     ),
-    "agree-override": GovernanceAction(
+    "approve-override": GovernanceAction(
         "Approve separation-of-duties override",
         "Override approved: {about}.",
         duty_overrides.agree_override,

@@ -72,7 +72,7 @@ NOTE = {
 }
 
 ERASURE = {
-    "agree": GovernanceAction(
+    "approve": GovernanceAction(
         "Approve and erase permanently",
         "Erased permanently.",
         erase.approve_erasure,
@@ -104,7 +104,7 @@ RETENTION_RULE = {
 }
 
 HOLD = {
-    "keep": GovernanceAction(
+    "extend": GovernanceAction(
         "Extend legal hold",
         "Legal hold extended.",
         dispose.extend_hold,

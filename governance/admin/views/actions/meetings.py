@@ -71,7 +71,7 @@ MEETING = {
         papers.validate_publication,
         form=forms.PublishForm,
     ),
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Edit date and venue",
         "Date and venue updated.",
         schedule.amend_meeting,
@@ -122,7 +122,7 @@ MEETING = {
         form=forms.RescheduleForm,
         get_warning=_start_time_warning,
     ),
-    "relist": GovernanceAction(
+    "move-items": GovernanceAction(
         "Move items to another meeting",
         "Items moved to another meeting: {about}.",
         schedule.carry_forward,
@@ -130,7 +130,7 @@ MEETING = {
         schedule.validate_carry_forward,
         form=forms.RelistForm,
     ),
-    "relist-anew": GovernanceAction(
+    "move-items-to-new": GovernanceAction(
         "Move items to a new meeting",
         "Items moved to a new meeting: {about}.",
         schedule.carry_forward_to_new_meeting,
@@ -147,7 +147,7 @@ MEETING = {
         work_programme.validate_draft_agenda,
         form=DraftAgendaForm,
     ),
-    "take-again": GovernanceAction(
+    "add-recurring": GovernanceAction(
         "Add recurring items",
         "Recurring items added to {about}.",
         work_programme.copy_items,
@@ -224,7 +224,7 @@ ITEM = {
         _validate_add_to_programme,
         form=forms.ProgrammeForm,
     ),
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Edit or reorder item",
         "Agenda item updated.",
         agenda_actions.amend_item,
@@ -232,7 +232,7 @@ ITEM = {
         agenda_actions.validate_item_amendment,
         form=forms.AmendItemForm,
     ),
-    "take-off": GovernanceAction(
+    "remove": GovernanceAction(
         "Remove from agenda",
         "Removed from the agenda: {about}.",
         agenda_actions.remove_item,
@@ -240,7 +240,7 @@ ITEM = {
         agenda_actions.validate_item_removal,
         form=ReasonForm,
     ),
-    "close": GovernanceAction(
+    "make-exempt": GovernanceAction(
         "Make exempt (Part 2)",
         "Moved to Part 2: {about}.",
         private_session.make_item_private,
@@ -248,7 +248,7 @@ ITEM = {
         _validate_make_exempt,
         form=forms.CloseItemForm,
     ),
-    "open": GovernanceAction(
+    "make-public": GovernanceAction(
         "Make public",
         "Made public: {about}.",
         private_session.make_item_public,
@@ -266,7 +266,7 @@ ITEM = {
     ),
 }
 PAPER = {
-    "supply": GovernanceAction(
+    "upload": GovernanceAction(
         "Upload paper",
         "Paper uploaded: {about}.",
         papers.supply_paper,

@@ -40,7 +40,7 @@ BODY = {
         action_items.validate_action,
         form=AssignForm,
     ),
-    "hand-over": GovernanceAction(
+    "reassign": GovernanceAction(
         "Reassign actions",
         "Actions reassigned for the {about}.",
         action_items.reassign_actions,
@@ -59,7 +59,7 @@ BODY = {
 }
 
 DOCUMENT = {
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Edit document details",
         "Updated: {about}.",
         editions.amend_document,
@@ -70,7 +70,7 @@ DOCUMENT = {
 }
 
 EDITION = {
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Edit details",
         "Updated: {about}.",
         editions.amend_edition,
@@ -87,7 +87,7 @@ EDITION = {
         form=SubmitPrivatelyForm,
         to_kwargs=_private_submission_kwargs,
     ),
-    "open": GovernanceAction(
+    "make-public": GovernanceAction(
         "Make public",
         "Made public: {about}.",
         private_session.make_text_public,
@@ -95,7 +95,7 @@ EDITION = {
         private_session.validate_make_text_public,
         form=MakePublicForm,
     ),
-    "take-back": GovernanceAction(
+    "return-to-draft": GovernanceAction(
         "Return to draft",
         "Returned to draft: {about}.",
         submit.return_to_draft,
@@ -138,7 +138,7 @@ WORK = {
         work_programme.validate_add_to_agenda,
         form=ListPlannedForm,
     ),
-    "drop": GovernanceAction(
+    "remove": GovernanceAction(
         "Remove from the work programme",
         "Removed from the work programme: {about}.",
         work_programme.drop_planned,
@@ -150,7 +150,7 @@ WORK = {
 
 
 INTEREST = {
-    "take-back": GovernanceAction(
+    "void": GovernanceAction(
         "Void declaration",
         "Declaration voided: {about}.",
         attendance.withdraw_interest,
@@ -160,7 +160,7 @@ INTEREST = {
     ),
 }
 CORRECT_HOLDER = {
-    "give": GovernanceAction(
+    "correct-person": GovernanceAction(
         "Correct the person named",
         "Corrected. The previous entry was: {about}.",
         appointments.reassign,
@@ -171,7 +171,7 @@ CORRECT_HOLDER = {
 }
 MEMBERSHIP = {
     **CORRECT_HOLDER,
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Edit public details",
         "Updated: {about}.",
         appointments.amend_member,
@@ -189,7 +189,7 @@ MEMBERSHIP = {
     ),
 }
 TERMS = {
-    "put-right": GovernanceAction(
+    "edit": GovernanceAction(
         "Correct terms of reference",
         "Updated: {about}.",
         appointments.amend_terms,
@@ -199,7 +199,7 @@ TERMS = {
     ),
 }
 ROUTE_STAGE = {
-    "take-off": GovernanceAction(
+    "remove": GovernanceAction(
         "Remove stage",
         "Stage removed: {about}.",
         registers.remove_stage,

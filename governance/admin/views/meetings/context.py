@@ -45,23 +45,23 @@ from governance.rules import quorum
 from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, SubmissionState
 
 # Actions on the meeting itself, in the order in which they usually arise.
-MEETING_ACTIONS = ("publish", "put-right", "postpone", "cancel", "inquorate", "adjourn", "not-held")
+MEETING_ACTIONS = ("publish", "edit", "postpone", "cancel", "inquorate", "adjourn", "not-held")
 # Item actions whose forms are shown inline.
 INLINE_ITEM_ACTIONS = ("paper", "action")
 # Offered only while they are waiting to be done, so they are shown outside "More actions".
-OUTSTANDING_ITEM_ACTIONS = ("outcome", "summarise", "agree-override")
+OUTSTANDING_ITEM_ACTIONS = ("outcome", "summarise", "approve-override")
 OTHER_ITEM_ACTIONS = (
-    "put-right",
-    "take-off",
+    "edit",
+    "remove",
     "recommend",
     "refer",
     "programme",
-    "close",
-    "open",
+    "make-exempt",
+    "make-public",
     "amend",
     "override",
 )
-DECISION_ACTIONS = ("publish", "link", "sheet")
+DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet")
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +124,7 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         open_actions=_open_actions(meeting, by),
         items=items,
         taken_off=[(each, action_registry.get_record_url(each)) for each in _taken_off(meeting)],
-        take_again=action_registry.get_available("meeting", meeting, by, names=("take-again",), in_place=True),
+        take_again=action_registry.get_available("meeting", meeting, by, names=("add-recurring",), in_place=True),
         draft_agenda=action_registry.get_available("meeting", meeting, by, names=("draft-agenda",), in_place=True),
         to_list=get_blocking_errors(agenda_actions.validate_new_item, meeting=meeting, by=by),
         to_list_without_reason=get_blocking_errors(
@@ -217,9 +217,7 @@ def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None
     attached = papers.current_papers(item.meeting).filter(agenda_item=item)
     declared = item.interests.select_related("membership__person").order_by("pk")
     return ItemActions(
-        interests=[
-            (each, action_registry.get_available("interest", each, by, names=("take-back",))) for each in declared
-        ],
+        interests=[(each, action_registry.get_available("interest", each, by, names=("void",))) for each in declared],
         papers=[(each, action_registry.get_available("paper", each, by)) for each in attached],
         actions=[
             (each, action_registry.get_available("action", each, by)) for each in item.actions.select_related("owner")
@@ -247,8 +245,8 @@ def _relist_actions(meeting: Meeting, by: Person | None) -> Sequence[AvailableAc
     """Return the actions that move unfinished items to an existing meeting, if there is one, or to a new meeting."""
     if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED} or not schedule.outstanding_items(meeting):
         return ()
-    existing = ("relist",) if get_scheduled_meetings(meeting.body).exists() else ()
-    return action_registry.get_available("meeting", meeting, by, names=(*existing, "relist-anew"), in_place=True)
+    existing = ("move-items",) if get_scheduled_meetings(meeting.body).exists() else ()
+    return action_registry.get_available("meeting", meeting, by, names=(*existing, "move-items-to-new"), in_place=True)
 
 
 def _open_actions(meeting: Meeting, by: Person | None) -> list[tuple[MeetingAction, Sequence[AvailableAction]]]:

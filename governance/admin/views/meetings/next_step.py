@@ -57,7 +57,11 @@ def _after_start(
         if not line.decision.is_settled and not confirm.validate_confirmation(decision=line.decision, by=by):
             url = reverse("governance_admin:decision-confirm", args=[line.decision.pk])
             yield AvailableAction(f"Confirm decision for item {line.item.display_number}", [], url)
-        names = ("sheet",) if line.decision.confirmation_links.exists() else ("link", "sheet")
+        names = (
+            ("confirm-from-sheet",)
+            if line.decision.confirmation_links.exists()
+            else ("send-link", "confirm-from-sheet")
+        )
         yield from action_registry.get_available(
             "decision", line.decision, by, names=() if line.decision.is_settled else names
         )
