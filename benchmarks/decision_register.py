@@ -38,7 +38,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--demo-dir", type=Path, help="the DATA_DIR of a demo site to copy")
     with demo_site(demo_dir=parser.parse_args().demo_dir) as environment:
-        os.environ |= environment | {"DJANGO_SETTINGS_MODULE": "cms.settings", "SEARCH_RENEWS_ITSELF": "false"}
+        os.environ |= environment | {"DJANGO_SETTINGS_MODULE": "cms.settings", "SEARCH_AUTO_REFRESH": "false"}
         import cms.wsgi  # noqa: F401 (sets up Django)
         from benchmarks.support.decisions import generate_decisions
         from governance.models import Confirmation, Decision

@@ -105,7 +105,7 @@ def main() -> None:
     options = parser.parse_args()
     with ExitStack() as stack:
         os.environ |= stack.enter_context(demo_site(demo_dir=options.demo_dir))
-        os.environ |= {"DJANGO_SETTINGS_MODULE": "cms.settings", "PAGE_CACHE": "true", "SEARCH_RENEWS_ITSELF": "false"}
+        os.environ |= {"DJANGO_SETTINGS_MODULE": "cms.settings", "PAGE_CACHE": "true", "SEARCH_AUTO_REFRESH": "false"}
         from django.db import connection
 
         import cms.wsgi  # noqa: F401 (sets up Django)

@@ -60,7 +60,7 @@ settings.configure(
     DEFAULT_AUTO_FIELD="django.db.models.BigAutoField",
     MODELSEARCH_BACKENDS={"default": {"BACKEND": "modelsearch.backends.database", "AUTO_UPDATE": False}},
     SEARCH_URL=[],
-    SEARCH_RENEWS_ITSELF=False,
+    SEARCH_AUTO_REFRESH=False,
     DATA_DIR=PATH,
     TODAY=None,
     USE_TZ=True,

@@ -25,7 +25,7 @@ def application(environ: "WSGIEnvironment", start_response: "StartResponse") -> 
     Django does not drop it, nor does every server, and a keep-alive client would read it as the next response (RFC 9110,
     9.3.2).
     """
-    if settings.SEARCH_RENEWS_ITSELF:
+    if settings.SEARCH_AUTO_REFRESH:
         daily_refresh.start_once(os.getpid())
     response: Iterable[bytes] = _django_application(environ, start_response)
     if environ["REQUEST_METHOD"] != "HEAD":

@@ -96,7 +96,7 @@ def set_up_coverage() -> None:
 def set_up_consulted_groups() -> None:
     """Load the consultees for the Local Offer review if there are none."""
     if not ConsultedGroup.objects.exists():
-        for position, row in enumerate(_read_csv("consulted.csv")):
+        for position, row in enumerate(_read_csv("consultees.csv")):
             ConsultedGroup.objects.create(position=position, **row)
 
 

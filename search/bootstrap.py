@@ -73,6 +73,6 @@ def set_up_synonyms() -> None:
         SynonymGroup(term=term, **{relation: "\n".join(texts) for relation, texts in group.items()})
         for term, group in groups.items()
     )
-    questions = (DATA / "practice_questions.txt").read_text(encoding="utf-8").splitlines()
+    questions = (DATA / "sample_queries.txt").read_text(encoding="utf-8").splitlines()
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text=text) for text in questions], ignore_conflicts=True)
     publish(by=None, reason="As Signpost brings them")

@@ -189,4 +189,4 @@ def _postcode_areas() -> frozenset[str]:
 
 @cache
 def _ambiguous_names() -> frozenset[str]:
-    return frozenset(word for line in lines("words_that_are_places.txt") for word in line.split())
+    return frozenset(word for line in lines("ambiguous_place_names.txt") for word in line.split())

@@ -26,7 +26,7 @@ os.environ.update(
     SEARCH_INDEX="",
     SEARCH_API_KEY="",
     SEARCH_CA_FILE="",
-    SEARCH_RENEWS_ITSELF="0",
+    SEARCH_AUTO_REFRESH="0",
     TASKS="immediate",
     TODAY="",
     DEBUG="",

@@ -156,8 +156,8 @@ def _town(name: str) -> Name:
 def _generic_tokens(place_words: frozenset[str]) -> Name:
     """Return the tokens for common activities, audiences and places."""
     phrases = [
-        *data_files.lines("things_to_do.txt"),
-        *(row["thing"] for row in data_files.rows("things_by_kind.csv")),
+        *data_files.lines("leisure_activities.txt"),
+        *(row["thing"] for row in data_files.rows("topic_listing_types.csv")),
         *(f"{row['display_term']} {row['also_said']}" for row in data_files.rows("synonyms.csv")),
         *place_words,
     ]

@@ -48,7 +48,7 @@ def refresh_if_due() -> None:
 
 def is_filling_the_index() -> bool:
     """Return whether the live index was lost and is still being refilled."""
-    return settings.SEARCH_RENEWS_ITSELF and not settings.SEARCH_URL and not embedded_engine().renewed_on()
+    return settings.SEARCH_AUTO_REFRESH and not settings.SEARCH_URL and not embedded_engine().renewed_on()
 
 
 def _poll(ended: threading.Event) -> None:

@@ -95,7 +95,7 @@ def _drain_for_search() -> DrainResult:
         if not locked:
             return DrainResult(waiting=True)
         due = replica.due(Note.objects.untried())
-        if settings.SEARCH_RENEWS_ITSELF and len(due) > MAX_ENTRIES_PER_SEARCH:
+        if settings.SEARCH_AUTO_REFRESH and len(due) > MAX_ENTRIES_PER_SEARCH:
             return DrainResult()
         return _drain(replica, _batches(due, set()), set())
 

@@ -1,6 +1,6 @@
 """A unigram and bigram language model for spelling correction: is "climing" "climbing" or "claiming"?
 
-The counts in `data/word_usage.npz` come from the model-written `data/asked_and_offered.csv` and from SCOWL (Debian's
+The counts in `data/word_usage.npz` come from the model-written `data/topic_examples.csv` and from SCOWL (Debian's
 `wbritish`; see `licenses/scowl.txt`), never from users' queries. To rebuild them, run `python -m
 search.lexicon.word_frequency /usr/share/dict/british-english`.
 """
@@ -84,6 +84,4 @@ def write(texts: Iterable[str], dictionary: Iterable[str]) -> None:
 
 
 if __name__ == "__main__":
-    write(
-        (row["text"] for row in data_files.rows("asked_and_offered.csv")), Path(sys.argv[1]).read_text("utf-8").split()
-    )
+    write((row["text"] for row in data_files.rows("topic_examples.csv")), Path(sys.argv[1]).read_text("utf-8").split())

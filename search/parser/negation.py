@@ -148,4 +148,4 @@ def _negatable_terms(stream: TokenStream) -> Iterator[Span]:
 
 @cache
 def _activities() -> Phrases[None]:
-    return Phrases((thing, None) for line in lines("things_to_do.txt") for thing in line.split(","))
+    return Phrases((thing, None) for line in lines("leisure_activities.txt") for thing in line.split(","))

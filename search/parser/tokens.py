@@ -186,7 +186,7 @@ def _known_misses() -> set[tuple[str, int, str]]:
 @cache
 def text_speak() -> Mapping[str, str]:
     """Return the standard spelling of each text-speak word, such as "nite"."""
-    return {row["word"]: row["meant"] for row in rows("texted_words.csv")}
+    return {row["word"]: row["meant"] for row in rows("text_speak.csv")}
 
 
 def _date_in_words(match: re.Match[str]) -> tuple[str, ...]:

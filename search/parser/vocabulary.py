@@ -47,7 +47,7 @@ def phrase_meanings() -> Phrases[Meaning]:
 def _phrase_meanings() -> Phrases[Meaning]:
     return Phrases(
         (row["phrase"], Meaning(row["filter"], tuple(row["codes"].split()), row["words"] == "counted"))
-        for row in rows("understood_phrases.csv")
+        for row in rows("filter_phrases.csv")
     )
 
 
@@ -71,7 +71,7 @@ def _is_generic(name: str) -> bool:
 def abbreviations() -> dict[str, tuple[Abbreviation, ...]]:
     """Return each abbreviation's expansions, in priority order."""
     expansions_by_word: dict[str, list[Abbreviation]] = {}
-    for row in rows("short_forms.csv"):
+    for row in rows("abbreviations.csv"):
         meaning = Abbreviation(
             row["meaning"],
             float(row["from_age"]) if row["from_age"] else None,
@@ -97,7 +97,7 @@ def expansions(stream: TokenStream, ages: Sequence[float]) -> Iterator[tuple[Spa
 @cache
 def false_friends() -> re.Pattern[str]:
     """Return a pattern for phrases that only look like filters: "seizure free", "melt downs"."""
-    return re.compile(rf"\b(?:{'|'.join(map(str.strip, lines('false_friends.txt')))})\b")
+    return re.compile(rf"\b(?:{'|'.join(map(str.strip, lines('non_filter_phrases.txt')))})\b")
 
 
 @cache
@@ -115,7 +115,7 @@ def generic_words() -> frozenset[str]:
 @cache
 def form_words() -> frozenset[str]:
     """Return the stems of words for a service's format, which are optional terms."""
-    return frozenset(stem(word) for line in lines("form_words.txt") for word in line.split())
+    return frozenset(stem(word) for line in lines("format_words.txt") for word in line.split())
 
 
 @cache
@@ -128,19 +128,19 @@ def how_to() -> Phrases[None]:
 def known_words() -> frozenset[str]:
     """Return the parser's own words, which spelling correction must leave alone even if they are not indexed."""
     texts = (
-        *(row["phrase"] for row in rows("understood_phrases.csv")),
-        *(text for row in rows("short_forms.csv") for text in (row["short"], row["meaning"], row["context"])),
+        *(row["phrase"] for row in rows("filter_phrases.csv")),
+        *(text for row in rows("abbreviations.csv") for text in (row["short"], row["meaning"], row["context"])),
         *(
             line
-            for name in ("stop_phrases.txt", "how_to_phrases.txt", "generic_words.txt", "form_words.txt")
+            for name in ("stop_phrases.txt", "how_to_phrases.txt", "generic_words.txt", "format_words.txt")
             for line in lines(name)
         ),
         *(
             line.replace(",", " ")
-            for name in ("everyday_words.csv", "narrower_words.csv", "things_to_do.txt")
+            for name in ("everyday_words.csv", "narrower_words.csv", "leisure_activities.txt")
             for line in lines(name)
         ),
-        *lines("words_of_time_and_money.txt"),
+        *lines("time_and_money_words.txt"),
         *text_speak(),
     )
     return frozenset(word for text in texts for word in plain(text))

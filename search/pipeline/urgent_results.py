@@ -140,5 +140,5 @@ def _remove_terms(request: SearchRequest, stems: frozenset[str], support_names: 
 
 @cache
 def _activity_names() -> frozenset[str]:
-    names = {name.strip() for line in lines("things_to_do.txt") for name in line.split(",")}
+    names = {name.strip() for line in lines("leisure_activities.txt") for name in line.split(",")}
     return frozenset(names - AMBIGUOUS_ACTIVITIES)

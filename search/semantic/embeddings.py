@@ -1,6 +1,6 @@
 """Text embeddings for semantic ranking.
 
-A text's word vector is the normalised sum of its words' vectors in `data/word_meanings.npz`, which
+A text's word vector is the normalised sum of its words' vectors in `data/word_embeddings.npz`, which
 `training/embedding_table.py` builds. The full embedding appends the topic distribution from `semantic/topics.py`.
 This module uses no index or database, and no input text causes an exception.
 """
@@ -122,6 +122,6 @@ def _mean_vector(words: Sequence[str]) -> Vector | None:
 @cache
 def _table() -> tuple[dict[str, int], QuantizedVectors, NDArray[np.float16]]:
     """Return each word's index, quantised vector and scale. Common words have shorter vectors, so they count less."""
-    with np.load(DATA / "word_meanings.npz", allow_pickle=False) as table:
+    with np.load(DATA / "word_embeddings.npz", allow_pickle=False) as table:
         known = table["words"].tobytes().decode().split("\n")
         return {word: number for number, word in enumerate(known)}, table["directions"], table["lengths"][:, None]

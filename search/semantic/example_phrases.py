@@ -1,6 +1,6 @@
 """Infer a query's topic from example phrases: "up half the night" is about sleep.
 
-`data/sayings.csv` lists phrases by topic. A topic's score combines its nearest phrase (by TF-IDF and embedding
+`data/example_phrases.csv` lists phrases by topic. A topic's score combines its nearest phrase (by TF-IDF and embedding
 similarity) with the evidence of the query's words across all its phrases. No input text causes an exception.
 """
 
@@ -91,7 +91,7 @@ def known_words() -> frozenset[str]:
 
 def rows() -> list[list[str]]:
     """Return one row per topic: its name, then its example phrases."""
-    return list(csv.reader(lines("sayings.csv")))
+    return list(csv.reader(lines("example_phrases.csv")))
 
 
 def _evidence(phrase_ids: NDArray[np.intp], starts: NDArray[np.intp], numbers: NDArray[np.intp]) -> NDArray[np.float64]:

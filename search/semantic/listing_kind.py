@@ -24,5 +24,5 @@ def infer_kinds(text: str) -> frozenset[str]:
 @cache
 def _topics_by_kind() -> dict[str, NDArray[np.bool_]]:
     """Return a mask of the topics of each kind."""
-    pairs = {(row["kind"], row["thing"]) for row in data_files.rows("things_by_kind.csv")}
+    pairs = {(row["kind"], row["thing"]) for row in data_files.rows("topic_listing_types.csv")}
     return {kind: np.array([(kind, name) in pairs for name in topics.names()]) for kind in {kind for kind, _ in pairs}}

@@ -26,7 +26,7 @@ def probabilities(direction: NDArray[np.float32]) -> NDArray[np.float32]:
 
 
 def with_related_topics(shares: NDArray[np.float32]) -> NDArray[np.float32]:
-    """Shift some probability to the related topics in `things_that_help.csv`, so that "no friends" finds youth
+    """Shift some probability to the related topics in `related_topics.csv`, so that "no friends" finds youth
     clubs.
     """
     return (1 - RELATED_WEIGHT) * shares + RELATED_WEIGHT * (shares @ _related_matrix())
@@ -43,7 +43,7 @@ def _related_matrix() -> NDArray[np.float32]:
     number = {name: at for at, name in enumerate(names())}
     # A topic with no entry is related only to itself.
     related = np.eye(len(number), dtype=np.float32)
-    for topic, *others in csv.reader(lines("things_that_help.csv")):
+    for topic, *others in csv.reader(lines("related_topics.csv")):
         related[number[topic]] = 0
         related[number[topic], [number[other] for other in others]] = 1 / np.arange(1, len(others) + 1)
     return related / related.sum(axis=1, keepdims=True)
@@ -51,6 +51,6 @@ def _related_matrix() -> NDArray[np.float32]:
 
 @cache
 def _table() -> tuple[tuple[str, ...], NDArray[np.float32], NDArray[np.float32]]:
-    with np.load(DATA / "thing_weights.npz", allow_pickle=False) as table:
+    with np.load(DATA / "topic_weights.npz", allow_pickle=False) as table:
         names = tuple(table["names"].tobytes().decode().split("\n"))
         return names, table["weights"].astype(np.float32), table["bias"].astype(np.float32)

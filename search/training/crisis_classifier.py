@@ -32,7 +32,7 @@ def sentences(name: str = "danger_sentences.csv") -> list[tuple[str, bool]]:
 
 def examples() -> list[tuple[str, bool]]:
     """Return the augmented training set: sentences, negatives with carrier phrases, pairs and long negatives."""
-    carriers = cycle(lines("danger_carriers.txt"))
+    carriers = cycle(lines("danger_carrier_phrases.txt"))
     labelled = sentences()
     carried = [(f"{next(carriers)} {text}", False) for text, is_danger in labelled if not is_danger]
     return [*labelled, *carried, *_sentence_pairs(labelled), *((narrative, False) for narrative in _long_negatives())]

@@ -1,4 +1,4 @@
-"""Build `data/word_meanings.npz` by embedding each word with all-MiniLM-L6-v2 (Apache-2.0), so searches need not.
+"""Build `data/word_embeddings.npz` by embedding each word with all-MiniLM-L6-v2 (Apache-2.0), so searches need not.
 
 Run `python -m search.training.embedding_table FOLDER`, where FOLDER holds that model. It takes a few minutes.
 
@@ -24,8 +24,8 @@ from search.training.quantization import quantize_rows
 # The vocabulary is this many of the most common English words, plus every word in these files.
 ENGLISH_WORDS = 24_000
 VOCABULARY_FILES = (
-    "synonyms.csv", "everyday_words.csv", "narrower_words.csv", "understood_phrases.csv", "danger_sentences.csv",
-    "texted_words.csv", "sayings.csv", "asked_and_offered.csv",
+    "synonyms.csv", "everyday_words.csv", "narrower_words.csv", "filter_phrases.csv", "danger_sentences.csv",
+    "text_speak.csv", "example_phrases.csv", "topic_examples.csv",
 )  # fmt: skip
 # The smooth inverse frequency parameter: a word with this probability has half weight.
 SIF_PARAMETER = 1e-3
@@ -57,7 +57,7 @@ def write(known: Iterable[str], directions: Floats) -> None:
     numbers, scales = quantize_rows(directions, 127)
     letters = np.frombuffer("\n".join(known).encode(), np.uint8)
     np.savez_compressed(
-        DATA / "word_meanings.npz", words=letters, directions=numbers, lengths=scales.astype(np.float16)
+        DATA / "word_embeddings.npz", words=letters, directions=numbers, lengths=scales.astype(np.float16)
     )
 
 

@@ -3,7 +3,7 @@
     python -m search.training.long_query_topics FOLDER
 
 FOLDER holds all-MiniLM-L6-v2 (Apache-2.0). The encoder stays frozen, so that it generalises to unseen wording. Only
-the head is trained, on `asked_and_offered.csv`, `asked_sideways.csv` and the example phrases.
+the head is trained, on `topic_examples.csv`, `indirect_queries.csv` and the example phrases.
 """
 
 import sys
@@ -33,7 +33,7 @@ def texts() -> list[tuple[str, int]]:
     """Return (text, topic index) for each training example."""
     number = {name: at for at, name in enumerate(topics.names())}
     examples = [(text, number[topic]) for topic, _, text in word_vectors.texts()]
-    return examples + [(row["text"], number[row["thing"]]) for row in rows("asked_sideways.csv")]
+    return examples + [(row["text"], number[row["thing"]]) for row in rows("indirect_queries.csv")]
 
 
 def train(embeddings: Floats, labels: NDArray[np.int64], steps: int) -> dict[str, Floats]:

@@ -1,4 +1,4 @@
-"""Train `search.semantic.topics` on `data/asked_and_offered.csv` and the example phrases.
+"""Train `search.semantic.topics` on `data/topic_examples.csv` and the example phrases.
 
     python -m search.training.topics
 
@@ -30,7 +30,7 @@ def train(directions: Floats, labels: NDArray[np.int64]) -> tuple[Floats, Floats
 
 
 def main() -> None:
-    """Train the classifier and write `thing_weights.npz`."""
+    """Train the classifier and write `topic_weights.npz`."""
     known = [(topic, embeddings.word_vector(text)) for topic, _, text in word_vectors.texts()]
     examples = [(topic, vector) for topic, vector in known if vector is not None]
     names = list(dict.fromkeys(topic for topic, _ in examples))
@@ -39,7 +39,7 @@ def main() -> None:
         np.array([vector for _, vector in examples]), np.array([number[topic] for topic, _ in examples])
     )
     np.savez_compressed(
-        DATA / "thing_weights.npz",
+        DATA / "topic_weights.npz",
         names=np.frombuffer("\n".join(names).encode(), np.uint8),
         weights=weights.astype(np.float16),
         bias=bias.astype(np.float16),

@@ -1,7 +1,7 @@
 """Fine-tune word vectors by contrastive learning (van den Oord et al., 2018).
 
 Queries move towards service descriptions on the same topic and away from others, so that "wide awake at 3am" is
-close to "sleep clinic". The pairs come from `data/asked_and_offered.csv` and the example phrases. Training is
+close to "sleep clinic". The pairs come from `data/topic_examples.csv` and the example phrases. Training is
 deterministic, and `search.training.embedding_table` runs it.
 """
 
@@ -42,7 +42,7 @@ def texts() -> Iterator[tuple[str, bool, str]]:
         topic = name.partition(",")[0]
         yield topic, False, name
         yield from ((topic, True, text) for text in phrases)
-    for row in data_files.rows("asked_and_offered.csv"):
+    for row in data_files.rows("topic_examples.csv"):
         yield row["thing"], row["kind"] == "ask", row["text"]
 
 

@@ -167,7 +167,7 @@ def test_markdown_that_cannot_be_rendered_quickly_is_rejected():
 def test_an_oversized_bounce_is_named_and_the_others_are_read(tmp_path):
     large, small = write(tmp_path / "large.eml", b"x" * 11 * MB), write(tmp_path / "small.eml", b"Subject: Hello\n")
 
-    output, code = run("take_bounces", large, small)
+    output, code = run("process_bounces", large, small)
 
     assert output == ["0 added to the call list", f"refused {large}: it is larger than 10 MB"]
     assert code == 1

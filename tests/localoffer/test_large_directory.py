@@ -94,7 +94,7 @@ def test_a_large_sitemap_is_an_index_that_leads_to_every_listing(client, monkeyp
 @pytest.mark.usefixtures("directory")
 def test_the_change_feed_leaves_a_backlog_to_the_worker_but_hides_what_was_withdrawn(client):
     withdrawn = Service.objects.create(name="Withdrawn")
-    call_command("share_changes", verbosity=0)
+    call_command("send_webhooks", verbosity=0)
     create_clubs(MAX_LISTINGS_PER_REQUEST + 1)
     withdrawn.status = "inactive"
     withdrawn.save()
@@ -111,7 +111,7 @@ def test_the_change_feed_leaves_a_backlog_to_the_worker_but_hides_what_was_withd
 def test_text_checks_follow_changes_to_a_listing_and_to_its_organisations_others(has_worker):
     def count():
         if has_worker:
-            call_command("share_changes", verbosity=0)
+            call_command("send_webhooks", verbosity=0)
         return text_checks.count_failures()
 
     trust = Organization.objects.create(name="Trust")

@@ -12,7 +12,7 @@ import os, sys, django
 from django.core.management import load_command_class
 os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings"
 django.setup()
-load_command_class("localoffer", "chase_safeguarding").check(tags=["compatibility"])
+load_command_class("localoffer", "send_safeguarding_reminders").check(tags=["compatibility"])
 print(*sys.modules)
 """
 

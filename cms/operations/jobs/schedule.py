@@ -78,9 +78,14 @@ def prune_uploads() -> str:
 # No job is due between 01:00 and 02:00, when the clocks change.
 JOBS = (
     Job("publish_scheduled", "Publish scheduled pages", Every(1), Command("publish_scheduled")),
-    Job("share_changes", "Update the change feed and webhooks", Every(1), Command("share_changes", "--queue")),
+    Job("send_webhooks", "Update the change feed and webhooks", Every(1), Command("send_webhooks", "--queue")),
     Job("search_sync", "Update the search index", Every(5), sync_search_index),
-    Job("chase_safeguarding", "Chase unread safeguarding items", Every(60), Command("chase_safeguarding")),
+    Job(
+        "send_safeguarding_reminders",
+        "Chase unread safeguarding items",
+        Every(60),
+        Command("send_safeguarding_reminders"),
+    ),
     Job("bring_into_force", "Bring editions into force", Daily(time(0, 5)), Command("bring_into_force"), NIGHTLY),
     Job("ledger_verify", "Check the ledger", Daily(time(2, 15)), Command("ledger", "verify"), NIGHTLY),
     Job("ledger_checkpoint", "Create a checkpoint", Daily(time(2, 30)), Command("ledger", "checkpoint"), NIGHTLY),
@@ -88,9 +93,7 @@ JOBS = (
     Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
     Job("prune_uploads", "Delete unconfirmed uploads", Daily(time(3, 0)), prune_uploads, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
-    Job(
-        "look_after_listings", "Maintain listings", Daily(time(5, 0)), Command("look_after_listings", summary=slice(3))
-    ),
+    Job("maintain_listings", "Maintain listings", Daily(time(5, 0)), Command("maintain_listings", summary=slice(3))),
     Job("remind", "Remind action owners", Daily(time(6, 0)), Command("remind"), NIGHTLY),
 )
 

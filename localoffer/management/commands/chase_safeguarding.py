@@ -1,18 +1,5 @@
-"""Chase unread safeguarding comments."""
+"""The former name of `send_safeguarding_reminders`. Django finds a command only by its file."""
 
-from typing import Any
+from localoffer.management.commands.send_safeguarding_reminders import Command
 
-from django.utils import timezone
-
-from localoffer.feedback.safeguarding import send_safeguarding_reminders
-from signpost.cli.base import QuickStartCommand
-
-
-class Command(QuickStartCommand):
-    help = (
-        "Email the moderators about referred comments, flagged comments and safeguarding alerts that "
-        "nobody has marked as read in time. Run hourly."
-    )
-
-    def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(f"{send_safeguarding_reminders(now=timezone.now())} comments not read in time")
+__all__ = ["Command"]

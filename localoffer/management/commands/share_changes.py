@@ -1,28 +1,5 @@
-"""Record listing changes and deliver webhooks."""
+"""The former name of `send_webhooks`. Django finds a command only by its file."""
 
-from typing import Any
+from localoffer.management.commands.send_webhooks import Command
 
-from django.core.management.base import CommandParser
-from django.utils import timezone
-
-from localoffer.listings import text_checks
-from localoffer.webhooks.delivery import deliver
-from localoffer.webhooks.events import process_queued_changes, purge_old_events
-from localoffer.webhooks.tasks import enqueue_deliveries
-from search.lib import dates
-from signpost.cli.base import QuickStartCommand
-
-
-class Command(QuickStartCommand):
-    help = "Record changes to listings and deliver webhook messages. Run every few minutes."
-
-    def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("--queue", action="store_true", help="Leave the deliveries to the worker.")
-
-    def handle(self, *args: Any, queue: bool, **options: Any) -> None:
-        changes = process_queued_changes()
-        text_checks.count_failures()  # so that the daily full check does not fall to an editor's dashboard
-        now = timezone.now()
-        counts = f"{enqueue_deliveries(now=now)} webhooks queued" if queue else str(deliver(now=now))
-        purge_old_events(today=dates.today())
-        self.stdout.write(f"{changes} changes, {counts}")
+__all__ = ["Command"]

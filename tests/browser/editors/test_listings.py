@@ -72,7 +72,7 @@ def test_webhook_delivery_appears_in_log(officer: Callable[..., Page], monkeypat
         monkeypatch.setattr(
             safe_http, "send_request", lambda method, address, **more: ask(method, receiver.address, **more)
         )
-        call_command("share_changes")
+        call_command("send_webhooks")
     assert json.loads(receiver.asked[-1].body)["data"]["id"] == str(service.pk)
     assert receiver.asked[-1].headers["webhook-signature"].startswith("v1,")
 

@@ -115,11 +115,11 @@ def test_csv_with_unclear_masking_month_first_dates_and_unused_columns(tmp_path:
 
 def test_listing_expires_without_an_import_and_returns_when_extended(settings: Any) -> None:
     import_row(visible_to="2027-01-15")
-    run("look_after_listings")
+    run("maintain_listings")
     assert public_names() == ["Youth club"]
 
     settings.TODAY = date(2027, 1, 16)
-    run("look_after_listings")
+    run("maintain_listings")
     assert public_names() == []
 
     import_row(visible_to="2027-06-30")
@@ -165,7 +165,7 @@ def test_scheduled_import_hides_before_review(monkeypatch: pytest.MonkeyPatch, s
     assert (plan.state, public_names()) == (PlanState.WAITING, ["Tutor"])
     assert Service.objects.published().get().places.get().location.mask_exact_address
     settings.TODAY = date(2027, 1, 16)
-    run("look_after_listings")
+    run("maintain_listings")
     assert public_names() == []
 
 

@@ -41,7 +41,7 @@ def test_event_is_indexed_until_its_last_day(settings) -> None:
     assert service_document(str(event.pk)) is None
 
 
-@pytest.mark.parametrize("renew", [refresh_if_due, lambda: call_command("look_after_listings")])
+@pytest.mark.parametrize("renew", [refresh_if_due, lambda: call_command("maintain_listings")])
 def test_daily_job_removes_past_events_from_search(client: Client, settings, tmp_path, renew) -> None:
     settings.DATA_DIR, settings.TODAY = tmp_path, DAY
     Schedule.objects.create(service=create_event(), valid_from=DAY, valid_to=DAY, opens_at=time(10))

@@ -95,7 +95,7 @@ def test_nothing_is_sent_unless_it_is_switched_on(campaign: ReviewSettings) -> N
     campaign.is_on = False
     campaign.save()
 
-    call_command("look_after_listings")
+    call_command("maintain_listings")
 
     assert mail.outbox == []
     assert not ReviewRequest.objects.exists()

@@ -66,7 +66,7 @@ def test_nothing_is_hidden_by_default(charity: Organization) -> None:
     club("One", charity, checked_on=TODAY - timedelta(days=5000))
     club("Two", charity, checked_on=TODAY)
 
-    call_command("look_after_listings")
+    call_command("maintain_listings")
 
     assert get_hidden_names() == set()
 
@@ -76,7 +76,7 @@ def test_overdue_listing_is_hidden_until_confirmed(client: Client, charity: Orga
     club("Not long enough", charity, checked_on=LONG_AGO + timedelta(days=1))
     club("Never confirmed", charity, checked_on=None)
 
-    call_command("look_after_listings")
+    call_command("maintain_listings")
 
     assert get_hidden_names() == {"One"}
     assert client.get(one.get_absolute_url()).status_code == 410

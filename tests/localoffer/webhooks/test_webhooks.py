@@ -126,7 +126,7 @@ def test_message_has_standard_webhooks_signature(swimming: Service, server: Serv
     swimming.description = "Now on Sundays."
     swimming.save()
 
-    assert run("share_changes") == (["1 changes, 1 delivered, 0 to try again, 0 given up"], 0)
+    assert run("send_webhooks") == (["1 changes, 1 delivered, 0 to try again, 0 given up"], 0)
 
     (request,) = server.asked
     payload = json.loads(request.body)
@@ -145,8 +145,8 @@ def test_deliveries_can_be_left_to_the_worker(swimming: Service, server: Server,
     swimming.description = "Now on Sundays."
     swimming.save()
 
-    assert run("share_changes", "--queue") == (["1 changes, 1 webhooks queued"], 0)
-    assert run("share_changes", "--queue") == (["0 changes, 0 webhooks queued"], 0)
+    assert run("send_webhooks", "--queue") == (["1 changes, 1 webhooks queued"], 0)
+    assert run("send_webhooks", "--queue") == (["0 changes, 0 webhooks queued"], 0)
     assert not server.asked
     run_tasks()
     assert WebhookMessage.objects.get().state == MessageState.DELIVERED
@@ -250,7 +250,7 @@ def test_410_switches_webhook_off_and_emails_owner(
     server.answers["/"] = (410, {})
     swimming.delete()
     with django_capture_on_commit_callbacks(execute=True):
-        run("share_changes")
+        run("send_webhooks")
     (sent,) = mail.outbox
     assert (sent.to, sent.subject) == ([owner.email], "Webhook switched off: A neighbour")
     assert reverse("webhooks:edit", args=[webhook.pk]) in sent.body

@@ -66,7 +66,7 @@ def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
     CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD + WARNING_PERIOD)
     CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - CONFIRMATION_PERIOD)
 
-    call_command("look_after_listings")
+    call_command("maintain_listings")
 
     output = [line for line in capsys.readouterr().out.splitlines() if "Crisis contact" in line]
     assert len(output) == 1

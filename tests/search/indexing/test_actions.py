@@ -192,7 +192,7 @@ def damaged(request, committed, source):
 
 
 def test_corrupt_index_still_shows_crisis_help_and_is_refilled(damaged, settings):
-    settings.SEARCH_RENEWS_ITSELF = True
+    settings.SEARCH_AUTO_REFRESH = True
 
     meanwhile = execute_search(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
     daily_refresh.refresh_if_due()

@@ -64,7 +64,7 @@ else:
 
 @pytest.mark.slow
 def test_thread_starts_on_first_request_after_fork(tmp_path):
-    environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_RENEWS_ITSELF": "1"}
+    environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_AUTO_REFRESH": "1"}
 
     output = subprocess.run(
         [sys.executable, "-c", FORKING_SERVER], env=environment, cwd=ROOT, capture_output=True, text=True

@@ -190,7 +190,7 @@ def test_entries_wait_while_lock_is_held(committed, source):
 
 
 def test_search_leaves_a_backlog_to_the_background_thread(committed, source, settings):
-    settings.SEARCH_RENEWS_ITSELF = True
+    settings.SEARCH_AUTO_REFRESH = True
     source.put("sleep", "Sleep well")
     Note.objects.bulk_create(
         Note(source="memory", document_id="sleep") for _ in range(outbox.MAX_ENTRIES_PER_SEARCH + 1)

@@ -32,4 +32,4 @@ def test_no_text_raises(text):
 
 
 def test_kinds_refer_to_known_topics():
-    assert {row["thing"] for row in data_files.rows("things_by_kind.csv")} <= {*topics.names()}
+    assert {row["thing"] for row in data_files.rows("topic_listing_types.csv")} <= {*topics.names()}

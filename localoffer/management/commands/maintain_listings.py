@@ -1,0 +1,50 @@
+"""Daily maintenance for the directory."""
+
+from typing import Any
+
+from localoffer.feedback.actions.respond import erase_expired_contacts
+from localoffer.imports.actions.hide import hide_expired_listings
+from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
+from localoffer.print_packs.selectors import erase_expired_addresses
+from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
+from localoffer.providers.auth import delete_expired_links
+from localoffer.reviews.actions.hide import hide_overdue
+from localoffer.reviews.actions.request import send_review_requests
+from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
+from search.crisis import checks as crisis_checks
+from search.indexing import actions as indexing_actions
+from search.lib import dates
+from search.models import CrisisContact
+from signpost.cli.base import QuickStartCommand
+
+
+class Command(QuickStartCommand):
+    help = (
+        "Ask providers to confirm their listings and hide overdue and expired ones. Erase commenters' contact details "
+        "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
+        "emails. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
+        "and refresh the search index. Run daily."
+    )
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        today = dates.today()
+        # First, so that no provider is asked to confirm an expired listing.
+        expired = hide_expired_listings(today=today)
+        send_crisis_contact_reminders(today=today)
+        self.stdout.write(str(send_review_requests(today=today)))
+        self.stdout.write(f"{hide_overdue(today=today) + expired} listings hidden")
+        erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
+        self.stdout.write(f"{erased} contacts erased")
+        self.stdout.write(
+            f"{delete_expired_links()} sign-in links deleted, {erase_expired_claims(today=today)} old claims erased"
+        )
+        self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
+        plans = plan_scheduled_imports(today=today)
+        for plan in plans:
+            self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())
+        self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data(today=today)} old imports erased")
+        for problem in crisis_checks.validate_contacts(
+            CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD
+        ):
+            self.stdout.write(f"Crisis contact to fix within a month: {problem}")
+        self.stdout.write(f"{indexing_actions.sync().done} search index entries updated")
