@@ -192,7 +192,6 @@ class LedgerViewSet(ModelViewSet):
             viewset=self,
             page_title=self.menu_label,
             add_item_label=self.add_title,
-            verbose_name_plural=self.menu_label.lower(),
             **kwargs,
         )
 
