@@ -1,6 +1,7 @@
 """Reserve the governance URL prefixes, so that ordinary pages and redirects cannot pass for approved text.
 
-Saving a page or a redirect at a reserved URL is refused. Any that are already in the database are never served.
+Saving a page or a redirect at a reserved URL is refused. Any that are already in the database are never served,
+and `set_up` moves such pages.
 """
 
 import logging
@@ -19,6 +20,7 @@ from wagtail import hooks
 from wagtail.admin.forms import WagtailAdminPageForm
 from wagtail.contrib.redirects import middleware
 from wagtail.contrib.redirects.models import Redirect
+from wagtail.log_actions import LogActionRegistry
 from wagtail.models import Page, Revision, Site
 
 logger = logging.getLogger(__name__)
@@ -39,6 +41,8 @@ RESERVED_SEGMENTS = frozenset(
         "workshops",
     }
 )
+# Logged in a page's history when `set_up` moves it. The editors' to-do list reads these entries.
+PAGE_MOVED_ACTION = "signpost.move_from_reserved_url"
 
 
 class ReservedUrlError(ValidationError):
@@ -51,6 +55,7 @@ class ReservedUrlError(ValidationError):
 def register() -> None:
     pre_save.connect(_validate_page_url)
     hooks.register("before_serve_page", _refuse_to_serve, order=-100)
+    hooks.register("register_log_actions", _register_log_action)
     # Wagtail's redirect form cannot be replaced, but the admin and both importers run the model field's validators.
     Redirect._meta.get_field("old_path").validators.append(_validate_redirect_path)
 
@@ -104,6 +109,10 @@ class ReservedUrlErrorMiddleware(MiddlewareMixin):
             return None
         messages.error(request, exception.messages[0])
         return redirect(request.get_full_path())
+
+
+def _register_log_action(actions: LogActionRegistry) -> None:
+    actions.register_action(PAGE_MOVED_ACTION, "Move from a reserved URL", "Moved from a reserved URL by an upgrade")
 
 
 def _validate_page_url(instance: Model, update_fields: Collection[str] | None, **kwargs: Any) -> None:

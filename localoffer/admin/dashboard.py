@@ -102,6 +102,8 @@ def _provider_lines() -> Iterator[Line]:
 
 @_cache_lines
 def _editor_lines(today: date) -> Iterator[Line]:
+    for page_id, description in todo.find_moved_pages():
+        yield 1, "page", description, reverse("wagtailadmin_pages:edit", args=[page_id])
     for duty in todo.find_unassigned_roles():
         yield 1, "role", f"with nobody assigned: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
     for description, count in todo.count_call_tasks():

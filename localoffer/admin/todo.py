@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, QuerySet
+from wagtail.models import PageLogEntry
 
 from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
 from localoffer.listings import text_checks
@@ -32,6 +33,7 @@ from localoffer.models.services import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_
 from localoffer.permissions import has_active_permission
 from search.lib.dates import AcademicYear
 from signpost.dates import format_date, format_day_month
+from signpost.reserved_urls import PAGE_MOVED_ACTION
 
 TERM_DATES_NOTICE = timedelta(days=120)
 
@@ -230,6 +232,15 @@ def find_unassigned_roles() -> Iterator[str]:
     for name, codename in (("comments_owner", "change_comment"), ("providers_owner", "change_patch")):
         if not has_active_permission(getattr(offer_settings, name), codename):
             yield str(OfferSettings._meta.get_field(name).verbose_name)
+
+
+def find_moved_pages() -> Iterator[tuple[int, str]]:
+    """Yield (page ID, description) for pages that `set_up` moved from a reserved URL and nobody has saved since."""
+    # Log entries outlive their pages. The join leaves out those of deleted pages.
+    moves = PageLogEntry.objects.filter(action=PAGE_MOVED_ACTION).select_related("page")
+    for move in moves.exclude(page__latest_revision_created_at__gt=F("timestamp")):
+        moved = f"moved from {move.data['old_url']} to {move.page.url} by an upgrade"
+        yield move.page_id, f"{moved}: update any links to the old URL, then save the page"
 
 
 def count_stopped_webhooks() -> int:

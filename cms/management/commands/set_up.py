@@ -14,6 +14,7 @@ import search.indexing.actions
 from cms import checks
 from cms.bootstrap.administrator import create_first_administrator
 from cms.bootstrap.area import configure_area
+from cms.bootstrap.reserved_pages import move_reserved_pages
 from cms.bootstrap.site import set_up
 from search.areas import current
 from search.backends.embedded.checks import get_sqlite_problem
@@ -58,6 +59,7 @@ class Command(BaseCommand):
             link = create_first_administrator(admin_email) if admin_email else None
         except ValidationError as error:
             raise CommandError("\n".join(error.messages), returncode=2) from error
+        move_reserved_pages(say=self.stdout.write)
         self.stdout.write("The site is set up.")
         if area and (stored := CouncilArea.objects.first()):
             self.stdout.write(f"Area: {', '.join(stored.codes)}, with {Postcode.objects.count():,} postcodes.")
