@@ -33,10 +33,11 @@ def url_patterns(resolver, prefix="/"):
 @pytest.mark.django_db
 def test_every_route_still_exists_or_redirects_to_a_view(client):
     for route in set(listed("routes.txt")) - set(url_patterns(get_resolver())):
-        response = client.get(example_url(route))
-
-        assert response.status_code == 308, route
-        assert is_served(response.url), route
+        url = example_url(route)
+        if not is_served(url):  # it may only have renamed a parameter
+            response = client.get(url)
+            assert response.status_code == 308, route
+            assert is_served(response.url), route
 
 
 @pytest.mark.parametrize("line", listed("commands.txt"))
