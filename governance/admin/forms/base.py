@@ -69,14 +69,18 @@ def _build_field(column: models.Field, **options: Any) -> forms.Field | None:
 
 
 class ActionModelForm(OptimisticLockForm, forms.ModelForm):
-    """A model form for the row `about`, whose cleaned data goes to an action. Its `Meta` must extend this one's."""
+    """A model form whose cleaned data goes to an action. Its `Meta` must extend this one's.
+
+    `about` is the row to edit, or a record of another model that a new row will belong to.
+    """
 
     class Meta:
         formfield_callback = _build_field
 
     def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
         # Django writes the input to the instance. The action needs the row as it was.
-        super().__init__(*args, about=about, instance=copy(about), **kwargs)
+        instance = copy(about) if isinstance(about, self._meta.model) else None
+        super().__init__(*args, about=about, instance=instance, **kwargs)
 
 
 class ReasonForm(BaseActionForm):

@@ -6,7 +6,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils.text import slugify
 
-from governance.admin.forms.base import PrefilledForm
+from governance.admin.forms.base import ActionModelForm
 from governance.admin.forms.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.coproduction import selectors as coproduction_selectors
@@ -34,6 +34,10 @@ class EditionForm(forms.Form):
         set_queryset(self, "document", documents)
 
 
+def build_review_cycle_field() -> forms.IntegerField:
+    return forms.IntegerField(required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months.")
+
+
 class DocumentForm(forms.Form):
     """A new strategy or plan and, if a period is given, its first draft."""
 
@@ -49,9 +53,7 @@ class DocumentForm(forms.Form):
         help_text="For example, “2026 to 2029”. Leave blank to start the first draft later.",
     )
     summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
-    review_months = forms.IntegerField(
-        required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
-    )
+    review_months = build_review_cycle_field()
     slug = forms.SlugField(
         max_length=100,
         required=False,
@@ -67,24 +69,20 @@ class DocumentForm(forms.Form):
         return data
 
 
-class AmendDocumentForm(PrefilledForm):
-    title = forms.CharField(max_length=200)
-    overseen_by = forms.ModelChoiceField(
-        Body.objects.all(),
-        empty_label=None,
-        label="Responsible board",
-        help_text="This board’s lead officer writes future drafts.",
-    )
-    summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
-    review_months = forms.IntegerField(
-        required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
-    )
+class AmendDocumentForm(ActionModelForm):
+    review_months = build_review_cycle_field()
+
+    class Meta(ActionModelForm.Meta):
+        model = Document
+        fields = ["title", "overseen_by", "summary", "review_months"]
+        labels = {"overseen_by": "Responsible board"}
+        help_texts = {"overseen_by": "This board’s lead officer writes future drafts."}
 
 
-class AmendEditionForm(PrefilledForm):
-    title = forms.CharField(max_length=255)
-    period = forms.CharField(max_length=100, required=False, help_text="For example “2026 to 2029”.")
-    period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
+class AmendEditionForm(ActionModelForm):
+    class Meta(ActionModelForm.Meta):
+        model = Edition
+        fields = ["title", "period", "period_ends"]
 
 
 def build_recommendation_field() -> forms.CharField:

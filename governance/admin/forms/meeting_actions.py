@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import BaseActionForm, OptimisticLockForm, PrefilledForm, ReasonForm
+from governance.admin.forms.base import ActionModelForm, BaseActionForm, OptimisticLockForm, PrefilledForm, ReasonForm
 from governance.admin.forms.editions import (
     ask_about_groups_not_engaged,
     build_recommendation_field,
@@ -116,14 +116,19 @@ class CorrectPaperForm(BaseActionForm):
     why = forms.CharField(widget=textarea(2), label="Reason for correction")
 
 
-class AmendItemForm(PrefilledForm):
-    title = forms.CharField(max_length=255)
+class AmendItemForm(ActionModelForm):
     number = forms.IntegerField(
         min_value=1, required=False, label="Item number", help_text="The other items will be renumbered."
     )
-    recommendation = forms.CharField(required=False, widget=textarea(3), help_text="What the board is asked to agree.")
-    purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
-    presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
+    field_order = ["title", "number"]
+
+    class Meta(ActionModelForm.Meta):
+        model = AgendaItem
+        fields = ["title", "recommendation", "purpose", "presented_by"]
+        help_texts = {"recommendation": "What the board is asked to agree."}
+
+    def configure(self, about: AgendaItem) -> None:
+        self.initial["number"] = about.number
 
     def clean_purpose(self) -> AgendaItem.Purpose:
         return AgendaItem.Purpose(self.cleaned_data["purpose"])
@@ -172,7 +177,7 @@ class SubmitPrivatelyForm(ImplicationReviewMixin, PrivateForm):
         self.initial["recommendation"] = suggest_recommendation(about)
 
 
-class SummaryForm(OptimisticLockForm):
+class SummaryForm(PrefilledForm):
     public_summary = forms.CharField(
         widget=textarea(3),
         label="Public summary",
@@ -185,17 +190,15 @@ class SummaryForm(OptimisticLockForm):
         help_text="Only for an exempt item.",
     )
 
-    def configure(self, about: AgendaItem) -> None:
-        self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
 
+class ActionForm(ActionModelForm):
+    owner = forms.ModelChoiceField(selectable_people(), required=False, empty_label="Not specified")
 
-class ActionForm(BaseActionForm):
-    text = forms.CharField(widget=textarea(2), label="Action")
-    owner_title = forms.CharField(
-        max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
-    )
-    owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner", empty_label="Not specified")
-    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
+    class Meta(ActionModelForm.Meta):
+        model = MeetingAction
+        fields = ["text", "owner_title", "owner", "due_on"]
+        labels = {"text": "Action", "owner_title": "Responsible post"}
+        help_texts = {"owner_title": "Job title or role. This is published."}
 
 
 class RecommendForm(BaseActionForm):
@@ -337,15 +340,6 @@ class CloseActionForm(LaterMeetingForm):
 
     def clean_state(self) -> MeetingAction.State:
         return MeetingAction.State(self.cleaned_data["state"])
-
-
-class AssignForm(BaseActionForm):
-    text = forms.CharField(widget=textarea(2), label="Action")
-    owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner")
-    owner_title = forms.CharField(
-        max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
-    )
-    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
 
 
 class HandOverForm(BaseActionForm):

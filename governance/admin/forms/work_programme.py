@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import BaseActionForm
+from governance.admin.forms.base import ActionModelForm, BaseActionForm
 from governance.admin.forms.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.meetings import work_programme
 from governance.models import (
@@ -67,12 +67,10 @@ class RecurringItemsForm(BaseActionForm):
         self.initial["agenda_items"] = [each.pk for each in previous.usual]
 
 
-class MoveForm(BaseActionForm):
-    decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
-    decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
-
-    def configure(self, about: PlannedDecision) -> None:
-        self.initial.update(decide_from=about.decide_from, decide_to=about.decide_to)
+class MoveForm(ActionModelForm):
+    class Meta(ActionModelForm.Meta):
+        model = PlannedDecision
+        fields = ["decide_from", "decide_to"]
 
 
 def _upcoming_meetings(body: Any) -> Any:
@@ -82,16 +80,14 @@ def _upcoming_meetings(body: Any) -> Any:
     return coming.select_related("body").order_by("starts_at")
 
 
-class PlanForm(BaseActionForm):
-    title = forms.CharField(max_length=255)
+class PlanForm(ActionModelForm):
     about_it = forms.CharField(required=False, widget=textarea(3), label="Description")
-    is_key = forms.BooleanField(required=False, label="Key decision")
-    decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
-    decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
-    in_private = forms.BooleanField(required=False, label="To be taken in private")
-    private_reason = forms.CharField(required=False, widget=textarea(2), label="Reason for private session")
-    consulted = forms.CharField(required=False, widget=textarea(2), label="Consultation")
-    contact = forms.CharField(max_length=200, required=False)
+    field_order = ["title", "about_it"]
+
+    class Meta(ActionModelForm.Meta):
+        model = PlannedDecision
+        fields = ["title", "is_key", "decide_from", "decide_to", "in_private", "private_reason", "consulted", "contact"]
+        labels = {"in_private": "To be taken in private"}
 
 
 class NoticeForm(BaseActionForm):

@@ -7,7 +7,7 @@ from governance.admin.forms.bodies import AmendMemberForm, AmendTermsForm, Amend
 from governance.admin.forms.decisions import MakePublicForm, WithdrawForm
 from governance.admin.forms.editions import AmendDocumentForm, AmendEditionForm
 from governance.admin.forms.implications import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
-from governance.admin.forms.meeting_actions import AssignForm, HandOverForm, SubmitPrivatelyForm
+from governance.admin.forms.meeting_actions import ActionForm, HandOverForm, SubmitPrivatelyForm
 from governance.admin.forms.work_programme import ListPlannedForm, PlanItemForm
 from governance.admin.views.actions.base import GovernanceAction
 from governance.approvals.actions import submit
@@ -38,7 +38,7 @@ BODY = {
         action_items.assign_action,
         "body",
         action_items.validate_action,
-        form=AssignForm,
+        form=ActionForm,
     ),
     "reassign": GovernanceAction(
         "Reassign actions",
