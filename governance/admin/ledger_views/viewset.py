@@ -107,7 +107,7 @@ class LedgerViewSet(ModelViewSet):
         """Call the action. `row` is None when adding. `values` has the form's fields, `by` and any parent."""
         raise NotImplementedError
 
-    def get_form_class(self, for_update: bool = False) -> type[BaseActionForm]:
+    def get_form_class(self, for_update: bool = False) -> type[Any]:
         return self.form_class or modelform_factory(self.model, ActionModelForm, fields=self.form_fields)
 
     def get_url(self, name: str, *args: Any) -> str:
