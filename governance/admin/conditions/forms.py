@@ -18,8 +18,7 @@ from governance.admin.forms.fields import (
     textarea,
 )
 from governance.admin.forms.implications import ImplicationReviewMixin
-from governance.decisions import shortfalls, text_changes
-from governance.decisions.actions import delegated
+from governance.decisions import mandates, shortfalls, text_changes
 from governance.documents import amendments, implications
 from governance.models import AgendaItem, Condition, Decision, Person, Pin
 from governance.states import Outcome
@@ -99,7 +98,7 @@ class DischargeForm(BaseActionForm):
                 reverse("governance_admin:meetings"),
             )
             return
-        chairs = Person.objects.filter(appointments__body=body, appointments__post__in=delegated.CHAIRS).distinct()
+        chairs = Person.objects.filter(appointments__body=body, appointments__post__in=mandates.CHAIRS).distinct()
         is_chair = about.discharging == Condition.Discharging.CHAIR
         set_queryset(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
         self.fields["decided_by"].required = self.fields["agenda_item"].required = False

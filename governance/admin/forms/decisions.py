@@ -24,8 +24,8 @@ from governance.admin.forms.fields import (
     textarea,
 )
 from governance.admin.forms.implications import ImplicationReviewMixin
-from governance.decisions import confirmation_summary, shortfalls, text_changes
-from governance.decisions.actions import delegated, duty_overrides
+from governance.decisions import confirmation_summary, mandates, shortfalls, text_changes
+from governance.decisions.actions import duty_overrides
 from governance.documents import amendments, text_diff
 from governance.meetings.actions import private_session
 from governance.models import (
@@ -200,7 +200,7 @@ class CorrectionForm(BaseActionForm):
         set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
         # Any decision-making body can delegate to an officer. A chair or member may decide only where the law
         # allows.
-        given = delegated.lawful_bases(about.body, timezone.localdate()) | {Basis.DELEGATED}
+        given = mandates.lawful_bases(about.body, timezone.localdate()) | {Basis.DELEGATED}
         set_choices(self, "basis", [(each.value, each.label) for each in INDIVIDUAL_BASES if each in given])
 
 
@@ -361,7 +361,7 @@ class BetweenMeetingsForm(BaseActionForm):
         if not any(self.shortfalls.values()):
             del self.fields["shortfall_reason"]
         # Offer only the bases that are lawful for this type of body.
-        lawful_bases = delegated.lawful_bases(about, timezone.localdate())
+        lawful_bases = mandates.lawful_bases(about, timezone.localdate())
         set_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in lawful_bases])
         if Basis.WRITTEN_PROCEDURE not in lawful_bases:
             for name in WRITTEN_VOTE_FIELDS:

@@ -10,7 +10,7 @@ from typing import Any
 from django.utils import timezone
 
 from governance import permissions
-from governance.decisions import text_changes
+from governance.decisions import mandates, text_changes
 from governance.decisions.actions import amend, delegated, record, send_changes
 from governance.decisions.actions import base as decision_base
 from governance.documents import amendments
@@ -257,7 +257,7 @@ def _validate_discharger(
                     code="discharge_reserved_to_body",
                 )
             ]
-        case Condition.Discharging.CHAIR if not (decided_by and delegated.is_chair(decided_by, body, day)):
+        case Condition.Discharging.CHAIR if not (decided_by and mandates.is_chair(decided_by, body, day)):
             return [
                 ErrorDetail(
                     f"This condition must be signed off by the chair of the {body}.", code="discharge_reserved_to_chair"

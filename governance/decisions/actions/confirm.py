@@ -19,9 +19,9 @@ from django.utils import timezone
 
 from governance import emails, permissions
 from governance.approvals.actions import advance
-from governance.decisions import text_changes
+from governance.decisions import mandates, text_changes
 from governance.decisions.actions import base as decision_base
-from governance.decisions.actions import delegated, send_changes
+from governance.decisions.actions import send_changes
 from governance.documents import amendments
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError, raise_if_errors
@@ -207,7 +207,7 @@ def _confirm(
 
 def validate_chair_available(body: Body) -> list[str]:
     """Return errors if the body has no chair who can sign in to confirm its decisions."""
-    chairs = delegated.chairs(body, timezone.localdate())
+    chairs = mandates.chairs(body, timezone.localdate())
     if not chairs:
         return [
             ErrorDetail(
@@ -225,7 +225,7 @@ def validate_chair_available(body: Body) -> list[str]:
 
 
 def _validate_confirmer(decision: Decision, by: Person) -> list[str]:
-    if delegated.is_chair(by, decision.body, timezone.localdate()):
+    if mandates.is_chair(by, decision.body, timezone.localdate()):
         return []
     if decision.decided_by_id is None:
         error = ErrorDetail(f"Only the chair of the {decision.body} can confirm this decision.", code="not_chair")

@@ -8,24 +8,30 @@ import json
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime
 from itertools import chain
-from threading import Lock
 from typing import Any
 
-import numpy as np
 from elasticsearch import BadRequestError, Elasticsearch, NotFoundError
 from elasticsearch.helpers import streaming_bulk
 from elasticsearch_dsl import A, MultiSearch, Q, Search
 from elasticsearch_dsl.query import Bool, MatchAll, Query, Term
 
 from search.backends.base import IndexedDocument, Lexicon, Title
+from search.backends.elasticsearch.candidates import (
+    Candidate,
+    demote_off_topic,
+    interleave,
+    parse_candidates,
+    rerank,
+    sort_candidates,
+)
 from search.backends.elasticsearch.client import WRITE_TIMEOUT_SECONDS, translate_errors
+from search.backends.elasticsearch.lexicon import LexiconCache
 from search.backends.elasticsearch.mapping import (
     MAX_RESULT_WINDOW,
     SCHEMA,
-    decode_embeddings,
     key,
     mapping,
     serialize_document,
@@ -36,7 +42,6 @@ from search.backends.elasticsearch.queries import (
     Counts,
     RequestQueries,
     and_,
-    multiplier,
     not_,
     query_key,
     semantic_query,
@@ -44,7 +49,8 @@ from search.backends.elasticsearch.queries import (
 )
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
-from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH, EmbeddedEngine
+from search.backends.embedded.backend import EmbeddedEngine
+from search.backends.embedded.ordering import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
@@ -59,39 +65,12 @@ from search.query import (
     SearchRequest,
     SearchResult,  # fmt: skip
 )
-from search.ranking import weights
 from search.semantic import embeddings
 
 MAX_FACET_CODES = 1000
 BATCH_SIZE = 500
 # How often a rebuild retries a batch that an overloaded cluster turns away. Other writes wait in the outbox instead.
 REBUILD_RETRIES = 3
-LEXICON_PAGE_SIZE = 10_000
-# How long to cache the lexicon, which changes with every document.
-LEXICON_CACHE_SECONDS = 1.0
-
-
-@dataclass(frozen=True, slots=True)
-class _Candidate:
-    """A matching document and its sort keys."""
-
-    id: str
-    fingerprint: str
-    matched: frozenset[str]  # The names of the queries that it matches.
-    order: tuple[Any, ...]  # The sort key.
-    score: float
-    score_at: int | None  # The position of the negated score in `order`.
-    alike: frozenset[int] = frozenset()
-    about: str = ""  # The embedding, encoded as characters.
-    is_duplicate: bool = False
-    left: float = 1.0  # The product of the document's boosts and penalties.
-    nearness: float = 0.0  # Cosine similarity to the query.
-
-    def scored(self, score: float) -> "_Candidate":
-        if self.score_at is None:
-            return self
-        order = (*self.order[: self.score_at], -score, *self.order[self.score_at + 1 :])
-        return replace(self, order=order, score=score)
 
 
 class ClusterEngine:
@@ -104,7 +83,7 @@ class ClusterEngine:
         self.client = client
         # Each schema version has its own index, so old and new web processes can run side by side.
         self.alias = f"{name}-{storage.SCHEMA}.{SCHEMA}"
-        self._lexicon = _Lexicon(client, self.alias)
+        self._lexicon = LexiconCache(client, self.alias)
 
     # Searching
 
@@ -118,7 +97,7 @@ class ClusterEngine:
             first = matches.results[:PAGE_SIZE]
             if matches.fill:
                 room = PAGE_SIZE if matches.total >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
-                fill = _demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
+                fill = demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
                 inserted = len({candidate.id for candidate in fill} - {candidate.id for candidate in first})
             first = fill or first
             if len(first) < BACKFILL_THRESHOLD:
@@ -204,20 +183,20 @@ class ClusterEngine:
         responses = [response.to_dict() for response in searches.execute()]
         counts, *responses = responses
         ordered = [
-            _parse_candidates(response, tier, score_at=score_at)
+            parse_candidates(response, tier, score_at=score_at)
             for (tier, _), response in zip(tiers, responses, strict=False)
         ]
         rest = responses[len(tiers) :]
-        filling = _parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=score_at) if fill else []
-        merged = _interleaved(*ordered) if is_interleaved else _in_order(chain(*ordered))
+        filling = parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=score_at) if fill else []
+        merged = interleave(*ordered) if is_interleaved else sort_candidates(chain(*ordered))
         if query_vector is not None:
-            merged, filling = (_rerank(query_vector, line, near=request.near) for line in (merged, filling))
+            merged, filling = (rerank(query_vector, line, near=request.near) for line in (merged, filling))
         return _Matches(
             total=sum(response["hits"]["total"]["value"] for response in responses[: len(tiers)]),
             results=merged,
             fill=filling,
-            decisions=_parse_candidates(rest.pop(0), 0, score_at=2) if queries.decisions_beside else [],
-            similar=_parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=2) if similar else [],
+            decisions=parse_candidates(rest.pop(0), 0, score_at=2) if queries.decisions_beside else [],
+            similar=parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=2) if similar else [],
             facets=_facet_counts(counts),
         )
 
@@ -233,7 +212,7 @@ class ClusterEngine:
         if near and (request.sort == "near" or not queries.is_scored):
             order = ["closed", "anywhere", _distance_sort(near), "_score", "sort_title", "id"]
             return self._search(queries.scored(query, counts, near=None), size, order)
-        # The distance does not affect this sort. It is returned for `_rerank`.
+        # The distance does not affect this sort. It is returned for `rerank`.
         told = [_distance_sort(near)] if near else []
         return self._search(queries.scored(query, counts, near=near), size, [*_RELEVANCE_SORT, *told])
 
@@ -246,7 +225,7 @@ class ClusterEngine:
             buckets[query_key(query)].bucket(facet, A("terms", field=f"codes.{facet}", size=MAX_FACET_CODES))
         return search
 
-    def _cards(self, candidates: Sequence[_Candidate], replica: EmbeddedEngine | None) -> dict[str, embedded_hits.Card]:
+    def _cards(self, candidates: Sequence[Candidate], replica: EmbeddedEngine | None) -> dict[str, embedded_hits.Card]:
         """Return the candidates' cards by ID, omitting any that have just been deleted."""
         cards = replica.cards({candidate.id: candidate.fingerprint for candidate in candidates}) if replica else {}
         if keys := [key(candidate.id) for candidate in candidates if candidate.id not in cards]:
@@ -457,78 +436,15 @@ class _BulkLoader:
         return batch
 
 
-class _Lexicon:
-    """An index's vocabulary, reloaded when the index changes."""
-
-    def __init__(self, client: Elasticsearch, alias: str) -> None:
-        self.client, self.alias = client, alias
-        self._lock = Lock()
-        self._read_at = 0.0
-        self._version: tuple[Any, ...] = ()
-        self._text_words: set[str] = set()
-        self._other_name_words: set[str] = set()
-        self._lexicon = Lexicon(frozenset(), frozenset())
-
-    def expire(self) -> None:
-        self._read_at = 0.0
-
-    def now(self) -> Lexicon:
-        with self._lock:
-            if self._version and time.monotonic() - self._read_at < LEXICON_CACHE_SECONDS:
-                return self._lexicon
-            version = self._fetch_version()
-            if version != self._version:
-                self._read()
-                self._version = version
-                if (
-                    self._text_words | self._other_name_words
-                ) != self._lexicon.words or self._lexicon.only_named != self._other_name_words - self._text_words:
-                    self._lexicon = Lexicon(
-                        frozenset(self._text_words | self._other_name_words),
-                        frozenset(self._other_name_words - self._text_words),
-                    )
-            self._read_at = time.monotonic()
-            return self._lexicon
-
-    def version(self) -> tuple[Any, ...]:
-        """Return the version of the index that the vocabulary was read from."""
-        self.now()
-        return self._version
-
-    def _fetch_version(self) -> tuple[Any, ...]:
-        search = Search(using=self.client, index=self.alias).extra(size=0, track_total_hits=True)
-        search.aggs.metric("changed", "max", field="changed")
-        search.aggs.bucket("indices", "terms", field="_index")
-        response = search.execute().to_dict()
-        indices = tuple(bucket["key"] for bucket in response["aggregations"]["indices"]["buckets"])
-        return indices, response["aggregations"]["changed"]["value"], response["hits"]["total"]["value"]
-
-    def _read(self) -> None:
-        self._text_words = set(self._all("words_said"))
-        self._other_name_words = set(self._all("words_named"))
-
-    def _all(self, name: str) -> Iterator[str]:
-        after: dict[str, Any] = {}
-        while True:
-            search = Search(using=self.client, index=self.alias).extra(size=0)
-            sources = [{"word": {"terms": {"field": name}}}]
-            search.aggs.bucket("words", "composite", size=LEXICON_PAGE_SIZE, sources=sources, **after)
-            response = search.execute().to_dict()["aggregations"]["words"]
-            yield from (bucket["key"]["word"] for bucket in response["buckets"])
-            if "after_key" not in response:
-                return
-            after = {"after": response["after_key"]}
-
-
 @dataclass(frozen=True, slots=True)
 class _Matches:
     """The results and partial matches for a request, in order, up to the requested page."""
 
     total: int
-    results: list[_Candidate]
-    fill: list[_Candidate]
-    decisions: list[_Candidate]
-    similar: list[_Candidate]  # The best semantic matches among the other documents, if the page may need them.
+    results: list[Candidate]
+    fill: list[Candidate]
+    decisions: list[Candidate]
+    similar: list[Candidate]  # The best semantic matches among the other documents, if the page may need them.
     facets: dict[str, tuple[FacetCount, ...]]
 
 
@@ -569,84 +485,6 @@ def _action(source: str, document: SearchDocument) -> dict[str, Any]:
     return {"_id": key(document.id), "_source": serialize_document(source, document)}
 
 
-def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | None) -> list[_Candidate]:
-    """Return a response's candidates in order, with near-duplicates demoted."""
-    candidates = []
-    for hit in response["hits"]["hits"]:
-        order: list[Any] = [tier, *hit["sort"]]
-        score = 0.0
-        if score_at is not None:
-            score = float(order[score_at])
-            order[score_at] = -score
-        if score_at == 4:
-            order[3] = float(order[3])  # A document with no location has the string "Infinity".
-        fields = hit.get("fields", {})
-        [embedding] = fields.get("meaning", [""])
-        alike = frozenset(fields.get("alike", ()))
-        [document_id], [fingerprint] = fields["id"], fields["fingerprint"]
-        matched = hit.get("matched_queries", ())
-        candidates.append(
-            _Candidate(
-                document_id, fingerprint, frozenset(matched), tuple(order), score, score_at, alike, embedding,
-                left=multiplier(matched),
-            )
-        )  # fmt: skip
-    seen: set[int] = set()
-    first = []
-    for candidate in candidates[:RERANK_DEPTH]:
-        is_duplicate = not seen.isdisjoint(candidate.alike)
-        first.append(
-            replace(candidate.scored(weights().twin * candidate.score), is_duplicate=True)
-            if is_duplicate
-            else candidate
-        )
-        seen |= candidate.alike
-    return [*_in_order(first), *candidates[RERANK_DEPTH:]]
-
-
-def _rerank(query_vector: embeddings.Vector, candidates: list[_Candidate], *, near: Near | None) -> list[_Candidate]:
-    """Rerank the top candidates by combined lexical and semantic score."""
-    first, rest = candidates[:RERANK_DEPTH], candidates[RERANK_DEPTH:]
-    multipliers = np.array([candidate.left * (weights().twin if candidate.is_duplicate else 1) for candidate in first])
-    if near:
-        miles = np.array(
-            [float(candidate.order[-1]) for candidate in first]
-        )  # No location gives the string "Infinity".
-        multipliers /= 1 + np.where(np.isinf(miles), 0, miles) / weights().miles_that_halve
-    similarities = embeddings.cosine_similarity(query_vector, decode_embeddings(candidate.about for candidate in first))
-    scores = embeddings.hybrid_score(np.array([candidate.score for candidate in first]), multipliers, similarities)
-    rescored = [
-        replace(candidate.scored(score), nearness=similarity)
-        for candidate, score, similarity in zip(first, scores.tolist(), similarities.tolist(), strict=True)
-    ]
-    return [*_demote_off_topic(rescored), *rest]
-
-
-def _demote_off_topic(candidates: list[_Candidate]) -> list[_Candidate]:
-    """Sort the candidates, moving those that match the words but not the meaning to the partial-match tier."""
-    off_topic = embeddings.off_topic(np.array([candidate.nearness for candidate in candidates]))
-    return _in_order(
-        replace(candidate, order=(PARTIAL_TIER, *candidate.order[1:])) if is_off_topic else candidate
-        for candidate, is_off_topic in zip(candidates, off_topic, strict=True)
-    )
-
-
-def _in_order(candidates: Iterable[_Candidate]) -> list[_Candidate]:
-    return sorted(candidates, key=lambda candidate: candidate.order)
-
-
-def _interleaved(placed: list[_Candidate], anywhere: list[_Candidate]) -> list[_Candidate]:
-    """Alternate the nearest results with those available anywhere. Closed listings come last."""
-    keyed = []
-    for group, candidates in enumerate((placed, anywhere)):
-        at = {0: 0, 1: 0}
-        for candidate in candidates:
-            closed = int(candidate.order[1])
-            keyed.append(((closed, at[closed], group), candidate))
-            at[closed] += 1
-    return [candidate for _, candidate in sorted(keyed, key=lambda pair: pair[0])]
-
-
 def _facet_counts(response: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
     counted = {}
     for among in response["aggregations"].values():
@@ -657,7 +495,7 @@ def _facet_counts(response: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]
     return {facet: counted[facet] for facet in FACETS if facet in counted}
 
 
-def _hit(queries: RequestQueries, candidate: _Candidate, card: embedded_hits.Card, *, only_fills: bool) -> Hit:
+def _hit(queries: RequestQueries, candidate: Candidate, card: embedded_hits.Card, *, only_fills: bool) -> Hit:
     return embedded_hits.build_hit(
         candidate.id,
         [card[name] for name in embedded_hits.SINGLE],

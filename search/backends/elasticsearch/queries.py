@@ -1,6 +1,6 @@
 """Translate a search request into cluster queries for matching, counting and scoring.
 
-The rules mirror the embedded backend's (`embedded.backend._find`, `matching` and `boosts`).
+The rules mirror the embedded backend's (`embedded.evaluation`, `matching` and `boosts`).
 """
 
 import json
@@ -16,7 +16,6 @@ from elasticsearch_dsl import Q
 from elasticsearch_dsl.query import Bool, Exists, FunctionScore, MatchAll, MatchNone, MatchPhrase, Query, Range, Term
 
 from search.backends.elasticsearch.mapping import ZERO
-from search.backends.embedded.backend import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.embedded.boosts import (
     GENERAL_CODES,
     INDEPENDENT_FACETS,
@@ -28,6 +27,7 @@ from search.backends.embedded.boosts import (
     mismatch_penalty,
 )
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
+from search.backends.embedded.ordering import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.next_occurrence import windows
 from search.documents import CONJUNCTIVE_FACETS, FACETS, half_hours, slots
 from search.lib import analysis, dates

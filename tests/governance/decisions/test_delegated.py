@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from governance.admin.forms.decisions import BetweenMeetingsForm
 from governance.audit import integrity
 from governance.bodies.actions import appointments
+from governance.decisions import mandates
 from governance.decisions.actions import confirm
-from governance.decisions.actions import delegated as delegated_actions
 from governance.ledger import visibility
 from governance.meetings.actions import private_session, schedule
 from governance.models import (
@@ -393,10 +393,10 @@ def test_every_valid_mandate_is_lawful(every_kind, data):
     day = timezone.localdate() - timedelta(days=data.draw(st.integers(-2, 4000)))
     mandate = Mandate(basis=basis, decided_by=decider, clause=clause)
 
-    if delegated_actions.validate_mandate(before.body, mandate, on=day):
+    if mandates.validate_mandate(before.body, mandate, on=day):
         return
 
-    assert basis in delegated_actions.lawful_bases(before.body, day)
+    assert basis in mandates.lawful_bases(before.body, day)
     assert day >= LONG_AGO
     assert clause.strip()
     assert {
