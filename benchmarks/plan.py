@@ -40,16 +40,16 @@ def _build_plans() -> list[Any]:
 
     from governance.documents.actions import editions
     from governance.models import Document
-    from governance.models.delivery.plan import academic_year_of
     from governance.plan import selectors
     from governance.plan.actions import content, progress, years
+    from signpost.dates import AcademicYear
     from tests.governance.support import approval_rounds
 
     cast, plans = approval_rounds.boards(), []
     document = editions.create_document(
         title="Plan", slug="benchmark", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=cast.lead
     )
-    for start_year, size in enumerate(SIZES, start=academic_year_of(timezone.localdate())):
+    for start_year, size in enumerate(SIZES, start=AcademicYear.containing(timezone.localdate()).begins):
         with transaction.atomic():
             year = years.start_year(document=document, start_year=start_year, copy_previous=False, by=cast.lead)
             priorities = [content.add_priority(year=year, title="A priority", by=cast.lead) for _ in range(PRIORITIES)]

@@ -30,12 +30,12 @@ class Sha256:
         return value
 
 
-class AcademicYear(StringConverter):
+class AcademicYearConverter(StringConverter):
     regex = "[0-9]{4}-[0-9]{2}"
 
 
 register_converter(Sha256, "sha256")
-register_converter(AcademicYear, "academic_year")
+register_converter(AcademicYearConverter, "academic_year")
 
 app_name = "governance"
 urlpatterns = [

@@ -1,6 +1,49 @@
-"""Format dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
+"""Academic years, and dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
 
+import re
+from dataclasses import dataclass
 from datetime import date, time
+
+_FIRST_MONTH = 9
+_YEAR_SLUG = re.compile(r"(20\d\d)-(\d\d)")
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class AcademicYear:
+    """An academic year, 1 September to 31 August, identified by the calendar year in which it begins."""
+
+    begins: int
+
+    @classmethod
+    def containing(cls, day: date) -> "AcademicYear":
+        """Return the academic year that contains `day`."""
+        return cls(day.year if day.month >= _FIRST_MONTH else day.year - 1)
+
+    @classmethod
+    def from_slug(cls, slug: str) -> "AcademicYear":
+        """Parse a slug such as “2025-26”. Raises ValueError for any other format, or non-consecutive years."""
+        if not (match := _YEAR_SLUG.fullmatch(slug)) or cls(int(match[1])).slug != slug:
+            raise ValueError(f"“{slug}” is not an academic year. Use the format 2025-26.")
+        return cls(int(match[1]))
+
+    @property
+    def first(self) -> date:
+        return date(self.begins, _FIRST_MONTH, 1)
+
+    @property
+    def last(self) -> date:
+        return date(self.begins + 1, 8, 31)
+
+    @property
+    def before(self) -> "AcademicYear":
+        return AcademicYear(self.begins - 1)
+
+    @property
+    def slug(self) -> str:
+        return f"{self.begins}-{(self.begins + 1) % 100:02}"
+
+    def __str__(self) -> str:
+        return f"{self.begins}/{(self.begins + 1) % 100:02}"
 
 
 def format_date(value: date | None) -> str:

@@ -14,8 +14,8 @@ import search.indexing.actions
 from cms.demo import accounts, area, pages, translations
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
-    boards,
     consultations,
+    documents,
     engagement,
     evidence,
     executive,
@@ -119,7 +119,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     report("boards, meetings and decisions")
     real_today = timezone.localdate()  # governance always uses the real date and ignores the TODAY setting
     with mute_notifications():
-        boards.load(real_today)
+        documents.load(real_today)
         executive.load(real_today)
         oversight.load(real_today)
         meetings.load(real_today)

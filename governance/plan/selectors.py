@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from governance.documents import approval_status
 from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority, ProgressUpdate
-from governance.models.delivery.plan import academic_year_of
+from signpost.dates import AcademicYear
 
 Status = ProgressUpdate.Status
 
@@ -116,7 +116,7 @@ def current_year(as_at: date | None = None, *, years: list[PlanYear] | None = No
     Pass the result of `approved_years` as `years` to avoid querying it twice.
     """
     years = approved_years(as_at) if years is None else years
-    start_year = academic_year_of(as_at or timezone.localdate())
+    start_year = AcademicYear.containing(as_at or timezone.localdate()).begins
     return next((year for year in years if year.start_year == start_year), years[0] if years else None)
 
 
@@ -162,14 +162,16 @@ def overdue_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
 
 def actions_owned_by(person: Person) -> list[ActionProgress]:
     """Return a person's actions in approved plans, from last academic year on. The newest year comes first."""
-    last_year = academic_year_of(timezone.localdate()) - 1
+    last_year = AcademicYear.containing(timezone.localdate()).begins - 1
     owned = _approved_actions().filter(owner=person, priority__year__start_year__gte=last_year)
     return _with_progress(owned, None)
 
 
 def updates_due() -> list[ActionProgress]:
     """Return the actions in this academic year's approved plan that are due an update today."""
-    current = _approved_actions().filter(priority__year__start_year=academic_year_of(timezone.localdate()))
+    current = _approved_actions().filter(
+        priority__year__start_year=AcademicYear.containing(timezone.localdate()).begins
+    )
     return [each for each in _with_progress(current.select_related("owner__user"), None) if each.is_update_due]
 
 

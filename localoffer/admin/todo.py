@@ -31,8 +31,7 @@ from localoffer.models import (
 )
 from localoffer.models.services import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
 from localoffer.permissions import has_active_permission
-from search.lib.dates import AcademicYear
-from signpost.dates import format_date, format_day_month
+from signpost.dates import AcademicYear, format_date, format_day_month
 from signpost.reserved_urls import PAGE_MOVED_ACTION
 
 TERM_DATES_NOTICE = timedelta(days=120)
@@ -260,7 +259,7 @@ def count_school_term_tasks(*, today: date) -> Iterator[tuple[int, str, str, str
 
 def find_overdue_reports(*, today: date) -> Iterator[tuple[str, str, str]]:
     """Yield (noun, description, URL name) for annual publications that are due."""
-    last = AcademicYear.of(today).before
+    last = AcademicYear.containing(today).before
     begun = OfferReview.objects.filter(begins=last.begins).exists()
     begun = begun or Comment.objects.received_between(last.first, last.last).exists()
     if begun and not AnnualReport.objects.filter(begins=last.begins).exists():

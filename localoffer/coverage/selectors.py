@@ -17,8 +17,8 @@ from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
 from localoffer.models.services import ServiceQuerySet
 from search.lib import dates
-from search.lib.dates import AcademicYear
 from signpost.caching.lookups import cache_until_changed
+from signpost.dates import AcademicYear
 
 # The checklist rows that each generated page covers.
 REPORT_ROWS = ("LO48", "LO52")
@@ -33,7 +33,7 @@ def get_generated_pages(today: date) -> Iterator[tuple[str, str, str]]:
     Last academic year's report counts once published; the one before counts for a year from its publication. The
     short breaks statement counts while it is complete and not overdue for review.
     """
-    last = AcademicYear.of(today).before
+    last = AcademicYear.containing(today).before
     is_current = Q(begins=last.begins) | Q(begins=last.before.begins, frozen_on__gt=today - REPORT_INTERVAL)
     report = AnnualReport.objects.latest_versions().filter(is_current).first()
     if report:

@@ -9,8 +9,8 @@ from django.db.models import Count
 
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.privacy.masking import masked_comment
-from search.lib.dates import AcademicYear
 from signpost.caching.lookups import cache_until_changed
+from signpost.dates import AcademicYear
 
 PAGE_SIZE = 20
 
@@ -61,7 +61,7 @@ def get_latest_change() -> Comment | None:
 
 def count_comments(*, today: date) -> Counts:
     """Count the comments in the current academic year."""
-    year = AcademicYear.of(today)
+    year = AcademicYear.containing(today)
     comments = Comment.objects.received_between(year.first, year.last)
     by_state = dict(comments.order_by().values_list("state").annotate(Count("pk")))
     by_ground = dict(comments.exclude(ground="").order_by().values_list("ground").annotate(Count("pk")))

@@ -19,7 +19,7 @@ from wagtail.models import Page
 
 from localoffer.lib.outline import Report, deserialize_report
 from localoffer.models.base import History, Tracked
-from search.lib.dates import AcademicYear
+from signpost.dates import AcademicYear
 
 
 class Duty(models.TextChoices):

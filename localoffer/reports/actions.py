@@ -17,8 +17,7 @@ from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import ShortBreaks, build_statement_paper, get_short_breaks
 from search.lib import dates
-from search.lib.dates import AcademicYear
-from signpost.dates import format_date
+from signpost.dates import AcademicYear, format_date
 from signpost.errors import ErrorDetail
 
 # Values of governance's `Document.Kind`.

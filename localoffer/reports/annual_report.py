@@ -16,10 +16,9 @@ from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import summarise_freshness
-from search.lib.dates import AcademicYear
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from search.unmet_needs.report import FACETS, SUPPRESSED, unmet_needs
-from signpost.dates import format_date
+from signpost.dates import AcademicYear, format_date
 
 REPORTED_FACETS = ("need", "topic")
 YOU_SAID = "You said"

@@ -13,12 +13,12 @@ from localoffer.reports.governance_port import get_boards
 from localoffer.reports.selectors import PublicReport, get_public_report
 from localoffer.reports.short_breaks import build_statement_paper, get_short_breaks, split_lines
 from search.lib import dates
-from search.lib.dates import AcademicYear
+from signpost.dates import AcademicYear
 
 
 @require_safe
 def annual_reports(request: HttpRequest) -> HttpResponse:
-    context = {"reports": AnnualReport.objects.latest_versions(), "year": AcademicYear.of(dates.today())}
+    context = {"reports": AnnualReport.objects.latest_versions(), "year": AcademicYear.containing(dates.today())}
     return render(request, "localoffer/reports/annual_reports.html", context)
 
 

@@ -7,10 +7,10 @@ from datetime import date
 import numpy as np
 
 from search import registry
-from search.lib.dates import AcademicYear
 from search.models import UnmetNeed
 from search.unmet_needs.disclosure_control import suppression_mask, with_margins
 from search.unmet_needs.summary import age_band_names
+from signpost.dates import AcademicYear
 
 # The axes that a table can be grouped by, in display order.
 AXES = {"area": "Area", "age_band": "Age", "month": "Month", "year": "School year"}
@@ -47,7 +47,7 @@ def choices() -> dict[str, dict[str, str]]:
         "area": {value: value or "No area given" for value in sorted(set(rows.values_list("area", flat=True)))},
         "age_band": age_band_names() | {"": "No age given"},
         "month": {f"{value:%Y-%m}": f"{value:%B %Y}" for value in months},
-        "year": {year.slug: str(year) for year in dict.fromkeys(map(AcademicYear.of, months))},
+        "year": {year.slug: str(year) for year in dict.fromkeys(map(AcademicYear.containing, months))},
     }
 
 
@@ -110,7 +110,7 @@ def _columns(
 
 def _time(month: date, years: Sequence[str]) -> tuple[int, int]:
     """Return the indices of a month's academic year, and of the month within it."""
-    year = AcademicYear.of(month)
+    year = AcademicYear.containing(month)
     return years.index(year.slug), (month.month - year.first.month) % MONTHS
 
 

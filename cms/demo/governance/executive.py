@@ -17,7 +17,7 @@ CLAUSE = f"Constitution, part 3: what the Cabinet Member decides. {INVENTED}"
 
 
 def load(today: date) -> None:
-    """Run after `boards.load()`. Each step has its own date, the last about two weeks ago."""
+    """Run after `documents.load()`. Each step has its own date, the last about two weeks ago."""
     cabinet, scrutiny = (Body.objects.get(slug=slug) for slug in ("cabinet-member", "scrutiny-board-2"))
     clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=cabinet)
     # Count from a Tuesday, so that the decision, the call-in and its hearing all fall on weekdays.

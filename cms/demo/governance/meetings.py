@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from cms.demo.dates import weekday
-from cms.demo.governance.boards import record_health_inequalities
+from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import conditions, confirm
@@ -36,7 +36,7 @@ HOW_TO_ATTEND = (
 
 
 def load(today: date) -> None:
-    """Run after `boards.load()`."""
+    """Run after `documents.load()`."""
     _describe_bodies()
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     health = Body.objects.get(slug="health-and-wellbeing-board")

@@ -28,7 +28,7 @@ LONDON = ZoneInfo("Europe/London")
 
 
 def load(today: date) -> None:
-    """Run after `boards.load()` and before the condition is discharged."""
+    """Run after `documents.load()` and before the condition is discharged."""
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     clerk, lead = (
         Person.objects.get(appointments__post=post, appointments__body=board)

@@ -15,9 +15,9 @@ from governance.models import Body, Document
 from localoffer.feedback.subjects import get_subject
 from localoffer.models import Comment, CommentState, Consultation, ConsultedGroup, OfferReview, OfferSettings
 from localoffer.reports import actions as report_actions
-from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need, months_before
 from search.unmet_needs.summary import SearchSummary
+from signpost.dates import AcademicYear
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/last_year.json")
@@ -25,7 +25,7 @@ FILE = package_path("cms.demo", "data/last_year.json")
 
 def load(day: date) -> None:
     """Run after the guides, boards and accounts have been loaded."""
-    year, data = AcademicYear.of(day).before, json.loads(FILE.read_text())
+    year, data = AcademicYear.containing(day).before, json.loads(FILE.read_text())
     for row in data["comments"]:
         _build_comment(row, year).save()
     for row in data["unmet_needs"]:

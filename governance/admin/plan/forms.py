@@ -17,11 +17,10 @@ from governance.models import (
     Priority,
     ProgressUpdate,
 )
-from governance.models.delivery.plan import academic_year_of
 from governance.plan import listings, selectors, validators
 from governance.plan.actions import content, years
 from governance.plan.permissions import has_active_account
-from signpost.dates import format_date
+from signpost.dates import AcademicYear, format_date
 
 
 def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
@@ -49,7 +48,7 @@ class StartYearForm(forms.Form):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        this_year = academic_year_of(timezone.localdate())
+        this_year = AcademicYear.containing(timezone.localdate()).begins
         offered = range(this_year - 1, this_year + 4)
         set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
         self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)

@@ -12,14 +12,7 @@ from governance.models.base import Ledgered
 from governance.models.bodies import Person
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
-from signpost.dates import format_date
-
-FIRST_MONTH = 9
-
-
-def academic_year_of(day: date) -> int:
-    """Return the calendar year in which the academic year that contains `day` starts."""
-    return day.year if day.month >= FIRST_MONTH else day.year - 1
+from signpost.dates import AcademicYear, format_date
 
 
 class PlanYear(Ledgered):
@@ -44,20 +37,20 @@ class PlanYear(Ledgered):
     @property
     def slug(self) -> str:
         """The year in a URL: "2024-25"."""
-        return f"{self.start_year}-{(self.start_year + 1) % 100:02d}"
+        return AcademicYear(self.start_year).slug
 
     @property
     def label(self) -> str:
         """The year in text: "2024/25"."""
-        return self.slug.replace("-", "/")
+        return str(AcademicYear(self.start_year))
 
     @property
     def starts_on(self) -> date:
-        return date(self.start_year, FIRST_MONTH, 1)
+        return AcademicYear(self.start_year).first
 
     @property
     def ends_on(self) -> date:
-        return date(self.start_year + 1, FIRST_MONTH - 1, 31)
+        return AcademicYear(self.start_year).last
 
 
 class Ambition(Ledgered):

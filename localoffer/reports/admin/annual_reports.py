@@ -35,8 +35,8 @@ from localoffer.reports.exports import csv_response, pdf_response
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.selectors import get_public_report
 from search.lib import dates
-from search.lib.dates import AcademicYear
 from signpost.admin_actions import AdminAction
+from signpost.dates import AcademicYear
 
 DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
 
@@ -57,9 +57,9 @@ def get_year_rows() -> list[YearRow]:
     """
     reports = {item.begins: item for item in AnnualReport.objects.latest_versions()}
     reviews = {item.begins: item for item in OfferReview.objects.all()}
-    current = AcademicYear.of(dates.today()).begins
+    current = AcademicYear.containing(dates.today()).begins
     first_comment = Comment.objects.aggregate(first=Min("received_on"))["first"]
-    known = [*reports, *reviews, *([AcademicYear.of(first_comment).begins] if first_comment else ())]
+    known = [*reports, *reviews, *([AcademicYear.containing(first_comment).begins] if first_comment else ())]
     first = min([current - 2, *known])
     return [
         YearRow(AcademicYear(begins), reports.get(begins), reviews.get(begins))
@@ -99,7 +99,7 @@ class BaseYearView(BaseReportView):
             self.year = AcademicYear.from_slug(kwargs["year"])
         except ValueError as error:
             raise Http404 from error
-        if self.year > AcademicYear.of(dates.today()):
+        if self.year > AcademicYear.containing(dates.today()):
             raise Http404
 
     def get_page_title(self) -> str:

@@ -1,8 +1,9 @@
 """Demo URLs for every public template. Add one for each new template; the accessibility tests visit them all."""
 
-from search.lib.dates import AcademicYear, today
+from search.lib.dates import today
+from signpost.dates import AcademicYear
 
-LAST_YEAR = AcademicYear.of(today()).before
+LAST_YEAR = AcademicYear.containing(today()).before
 
 PUBLIC = [
     "/",

@@ -7,8 +7,8 @@ from django.utils import timezone
 from governance.bodies.actions import registers
 from governance.documents.actions import editions
 from governance.models import Document, Milestone, Person, PlanAction, PlanYear, Priority
-from governance.models.delivery.plan import academic_year_of
 from governance.plan.actions import content, years
+from signpost.dates import AcademicYear
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.approval_rounds import BY, Boards
 
@@ -28,7 +28,9 @@ def draft_plan(cast: Boards) -> Plan:
         title="SEND action plan", slug="action-plan", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=BY
     )
     owner = registers.save_record(row=Person(name="Olu Owner", user=officers.account("owner")), by=BY)
-    year = years.start_year(document=document, start_year=academic_year_of(timezone.localdate()), by=cast.lead)
+    year = years.start_year(
+        document=document, start_year=AcademicYear.containing(timezone.localdate()).begins, by=cast.lead
+    )
     content.add_ambition(year=year, text="Meaningful employment", by=cast.lead)
     priority = content.add_priority(year=year, title="Adulthood", origin="Raised by families", by=cast.lead)
     action = content.add_action(

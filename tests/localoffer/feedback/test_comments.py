@@ -24,9 +24,8 @@ from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
-from search.lib.dates import AcademicYear
 from signpost import throttling
-from signpost.dates import format_date
+from signpost.dates import AcademicYear, format_date
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
@@ -608,7 +607,7 @@ def test_get_request_does_not_withdraw(client: Client) -> None:
 
 @given(st.dates(min_value=date(1900, 1, 1), max_value=date(2200, 1, 1)))
 def test_academic_year_contains_its_date(day: date) -> None:
-    year = AcademicYear.of(day)
+    year = AcademicYear.containing(day)
     assert year.first <= day <= year.last
 
 

@@ -43,9 +43,9 @@ from localoffer.models import (
 from localoffer.reports.actions import correct_report, create_report_draft, freeze_report
 from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.exports import as_csv
-from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need
 from search.unmet_needs.summary import SearchSummary
+from signpost.dates import AcademicYear
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in

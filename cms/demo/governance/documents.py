@@ -1,0 +1,445 @@
+"""Demo documents, and the meetings and decisions that approve them.
+
+Data dated up to March 2025 comes from the council's public paper of 13 March 2025 and cites it. The rest is invented
+and marked as such. Later dates are relative to the load date.
+"""
+
+from collections.abc import Sequence
+from datetime import date, time, timedelta
+from typing import Any
+
+from django.utils import timezone
+
+from cms.demo.dates import as_of, weekday
+from cms.demo.governance import engagement, plan, text_changes, workshops
+from cms.demo.governance.boards import COMMAND, INVENTED, LONDON, create_bodies, create_people, moment
+from cms.demo.governance.texts import (
+    ACTION_PLAN,
+    DRAFT_STRATEGY,
+    JSNA_EXCERPT,
+    PLAN_EXCERPT,
+    SCRUTINY_RECOMMENDATION,
+    SEF_APPROVAL,
+    SEF_EXCERPT,
+    Text,
+)
+from cms.demo.images import image_block
+from cms.models import ActionPlanPage, StrategiesPage, StrategyPage
+from governance.approvals.actions import default_route, submit
+from governance.bodies.actions import registers
+from governance.decisions.actions import confirm, record
+from governance.documents.actions import editions, implications
+from governance.documents.implications import HEALTH_INEQUALITIES
+from governance.documents.pages import GovernedPage
+from governance.imports.actions import historic
+from governance.meetings.actions import agenda, attendance, papers, schedule
+from governance.models import (
+    AgendaItem,
+    Attendance,
+    Body,
+    Condition,
+    Document,
+    Edition,
+    Indicator,
+    Person,
+    Route,
+    Seat,
+    Submission,
+)
+from governance.rules.types import NewCondition, Resolution
+from governance.states import EditionState, Outcome
+from signpost.dates import AcademicYear
+
+PAPER = "Briefing note to the Education and Children’s Services Scrutiny Board (2), 13 March 2025"
+ROUTE_ASSUMPTION = (
+    "The paper says only that the draft will “then be presented for approval”. The two boards are those that "
+    "approved the self-evaluation in 2024, and are assumed here."
+)
+LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
+
+
+def load(today: date) -> None:
+    """Load the governance data, from the March 2025 workshop to a meeting three weeks from now."""
+    people = create_people()
+    bodies = create_bodies(people)
+    documents = _create_documents(bodies)
+    route = _create_route(bodies, name="Board, then Health and Wellbeing Board")
+    assumed = default_route.create_default_route(
+        workshop_body=bodies["workshop"],
+        partnership_board=bodies["board"],
+        health_board=bodies["health"],
+        assumption=ROUTE_ASSUMPTION,
+        by=COMMAND,
+    )
+    _load_historic_records(bodies, documents, people)
+    _load_approved_plan(bodies, documents, route, people, today)
+    _load_draft_strategy(bodies, documents, assumed, people, today)
+
+
+def _create_documents(bodies: dict[str, Body]) -> dict[str, Document]:
+    definitions = {
+        "strategy": (
+            "SEND and Alternative Provision strategy",
+            Document.Kind.STRATEGY,
+            "What the council, the NHS, schools and families want to change for children and young people with SEND.",
+            36,
+        ),
+        "jsna": (
+            "SEND Joint Strategic Needs Assessment (JSNA)",
+            Document.Kind.JSNA,
+            "The facts: how many children and young people have which needs, and how that is changing.",
+            24,
+        ),
+        "sef": (
+            "SEND self-evaluation (SEF)",
+            Document.Kind.SEF,
+            "Where the partnership says honestly what works and what does not. Looked at again every year.",
+            12,
+        ),
+        "action-plan": (
+            "SEND and Alternative Provision action plan",
+            Document.Kind.ACTION_PLAN,
+            "What will be done this school year, priority by priority.",
+            12,
+        ),
+    }
+    return {
+        slug: editions.create_document(
+            title=title,
+            slug=slug,
+            kind=kind,
+            overseen_by=bodies["board"],
+            summary=summary,
+            review_months=months,
+            by=COMMAND,
+        )
+        for slug, (title, kind, summary, months) in definitions.items()
+    }
+
+
+def _create_route(bodies: dict[str, Body], *, name: str) -> Route:
+    accepts = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
+    stages = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
+    return registers.create_route(name=name, stages=stages, by=COMMAND)
+
+
+def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:
+    """Load only the facts that the briefing note states."""
+    historic.import_edition(
+        document=documents["strategy"],
+        slug="2019-to-2022",
+        title="SEND Strategy 2019 to 2022: lifting the cloud of limitation",
+        state=EditionState.IN_FORCE,
+        period="2019 to 2022",
+        period_ends=date(2022, 12, 31),
+        excerpt="The current SEND and AP strategy is under review (paragraph 5.1).",
+        source=PAPER,
+        by=COMMAND,
+    )
+    historic.import_edition(
+        document=documents["jsna"],
+        slug="2024",
+        title="SEND and AP Joint Strategic Needs Assessment 2024",
+        state=EditionState.IN_FORCE,
+        period="2024 (month not stated)",
+        excerpt=JSNA_EXCERPT,
+        source=PAPER,
+        by=COMMAND,
+    )
+    evaluation = historic.import_edition(
+        document=documents["sef"],
+        slug="2024",
+        title="Revised SEND and AP Self Evaluation Framework",
+        state=EditionState.IN_FORCE,
+        period="2024",
+        excerpt=SEF_EXCERPT,
+        source=PAPER,
+        by=COMMAND,
+    )
+    for body, date_stated in (("board", "June 2024"), ("health", "")):
+        historic.record_imported_decision(
+            edition=evaluation,
+            body=bodies[body],
+            outcome=Outcome.APPROVED,
+            date_stated=date_stated,
+            wording=SEF_APPROVAL,
+            source=PAPER,
+            by=COMMAND,
+        )
+    plan_2024 = historic.import_edition(
+        document=documents["action-plan"],
+        slug="2024-25",
+        title="Local area SEND and AP action plan for the academic year 2024/25",
+        state=EditionState.IN_FORCE,
+        period="2024/25",
+        period_ends=date(2025, 8, 31),
+        excerpt=PLAN_EXCERPT,
+        source=PAPER,
+        by=COMMAND,
+    )
+    plan.load_2024(plan_2024)
+    scrutiny = schedule.record_historic_meeting(
+        body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
+    )
+    agenda.list_item(
+        meeting=scrutiny,
+        title="SEND and Alternative Provision Strategy Refresh",
+        recommendation=SCRUTINY_RECOMMENDATION,
+        by=people["clerk"],
+    )
+
+
+def _load_approved_plan(
+    bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
+) -> None:
+    """Load an invented action plan that both boards have approved."""
+    year = AcademicYear.containing(today)
+    first = today - timedelta(weeks=14)
+    with as_of(moment(first - timedelta(weeks=3))):
+        edition = _create_draft(
+            documents["action-plan"],
+            ActionPlanPage,
+            ACTION_PLAN,
+            slug=year.slug,
+            title=f"SEND and AP action plan {year}",
+            period=str(year),
+            period_ends=year.last,
+            author=people["lead"],
+        )
+        plan.draft_current_year(edition, year.begins, today, people)
+        submit.submit_edition(edition=edition, route=route, by=people["lead"])
+    for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
+        submission = edition.passages.get().submissions.latest("stage")
+        item = _schedule_submission(
+            submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}"
+        )
+        _decide(
+            item, people["clerk"], people[chair], wording=f"That the {edition.title} be approved.", late_member=True
+        )
+    plan.report_current_year(edition, today)
+
+
+def _illustrated_strategy() -> Text:
+    """Return the draft strategy with an image in its first section and a chart after its priorities."""
+    body = list(DRAFT_STRATEGY.body)
+    indicator = Indicator.objects.get(slug="supported-internships")
+    after_priorities = [block["type"] for block in body].index("priorities") + 1
+    body.insert(after_priorities, {"type": "indicator_chart", "value": {"indicator": str(indicator.pk)}})
+    body.insert(2, image_block("meeting", "Families and professionals worked on the priorities together."))
+    return Text(DRAFT_STRATEGY.summary, body)
+
+
+def _load_draft_strategy(
+    bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
+) -> None:
+    """Load the new strategy: a workshop in March 2025, one approval six weeks ago, and the next board in three
+    weeks.
+    """
+    with as_of(moment(today - timedelta(weeks=9))):
+        edition = _create_draft(
+            documents["strategy"],
+            StrategyPage,
+            _illustrated_strategy(),
+            slug="refresh",
+            title="Draft SEND and AP Strategy (title not stated)",
+            title_stated=False,
+            author=people["lead"],
+            predecessor=documents["strategy"].editions.get(slug="2019-to-2022"),
+        )
+        workshop = schedule.record_historic_meeting(
+            body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
+        )
+        agenda.list_item(
+            meeting=workshop,
+            title="Shared priorities for the new SEND and AP strategy",
+            purpose=AgendaItem.Purpose.DISCUSS,
+            edition=edition,
+            by=people["clerk"],
+        )
+        workshops.load(edition, people["lead"])
+        engagement.log_engagements(edition, people["lead"], timezone.localdate())
+        submission = submit.submit_edition(
+            edition=edition, route=route, by=people["lead"], engagement_reason=engagement.GAP_REASON
+        )
+    item = _schedule_submission(
+        submission,
+        bodies["board"],
+        today - timedelta(weeks=6),
+        people["clerk"],
+        title="Draft SEND and AP Strategy",
+        late_reason=LATE_PAPERS,
+    )
+    _decide(
+        item,
+        people["clerk"],
+        people["chair"],
+        wording="That the draft SEND and AP Strategy be approved and sent to the Health and Wellbeing Board.",
+        interest=True,
+        conditions=[
+            NewCondition(
+                text="The costs are agreed with the Head of Finance.",
+                owner=people["chair"],
+                owner_title="Chair of the Board",
+                due_on=today - timedelta(weeks=3),
+                discharging=Condition.Discharging.CHAIR,
+            ),
+            NewCondition(
+                text="An easy-read version is ready before the Health and Wellbeing Board meets.",
+                owner_title="Head of SEND",
+                due_on=today + timedelta(weeks=2),
+            ),
+            NewCondition(
+                text="The strategy says how families will hear about progress.",
+                owner_title="Head of SEND",
+                due_on=today - timedelta(weeks=4),
+                discharging=Condition.Discharging.CHAIR,
+                changes_text=True,
+            ),
+        ],
+    )
+    text_changes.load(edition, people, moment(weekday(today - timedelta(weeks=5))))
+    submission = edition.passages.get().submissions.latest("stage")
+    _schedule_submission(
+        submission,
+        bodies["health"],
+        today + timedelta(weeks=3),
+        people["clerk"],
+        title="Draft SEND and AP Strategy",
+        is_held=False,
+    )
+
+
+def _create_draft(
+    document: Document,
+    page_type: type[GovernedPage],
+    text: Text,
+    *,
+    slug: str,
+    title: str,
+    author: Person,
+    **edition_fields: Any,
+) -> Edition:
+    """Create an edition and its page, written by `author`."""
+    index_page = StrategiesPage.objects.get()
+    page = index_page.add_child(
+        instance=page_type(
+            title=title,
+            slug=f"{document.slug}-{slug}",
+            summary=text.summary,
+            body=text.body,
+            live=False,
+            owner=author.user,
+        )
+    )
+    page.save_revision(user=author.user)
+    edition = editions.create_edition(
+        document=document,
+        slug=slug,
+        title=title,
+        page=page,
+        provenance=Edition.Provenance.INVENTED,
+        source=INVENTED,
+        by=COMMAND,
+        **edition_fields,
+    )
+    record_health_inequalities(edition, author)
+    return edition
+
+
+def record_health_inequalities(edition: Edition, lead: Person) -> None:
+    """Add the statement that both boards require in their papers."""
+    implications.record_implication(
+        edition=edition,
+        kind=edition.document.overseen_by.implication_types.get(name=HEALTH_INEQUALITIES),
+        text="It aims to improve life outcomes for children and young people with additional needs, starting with the "
+        "areas where families wait longest for help.",
+        signed_off_by_post="Director of Public Health",
+        signed_off_on=timezone.localdate(),
+        by=lead,
+    )
+
+
+def _schedule_submission(
+    submission: Submission,
+    body: Body,
+    day: date,
+    clerk: Person,
+    *,
+    title: str,
+    is_held: bool = True,
+    late_reason: str = "",
+) -> AgendaItem:
+    """Schedule a meeting with two standing items and the submission, and return the submission's agenda item.
+
+    The papers of a held meeting are published on time, unless there is a `late_reason`.
+    """
+    day = weekday(day)
+    prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
+    with as_of(prepared_at):
+        meeting = schedule.schedule_meeting(
+            body=body,
+            starts_at=moment(day),
+            place="Council House, Committee Room 2",
+            source=INVENTED,
+            by=clerk,
+        )
+        for usual in ("Apologies and declarations of interest", "Minutes of the last meeting and matters arising"):
+            agenda.list_item(meeting=meeting, title=usual, by=clerk)
+        item = agenda.list_item(
+            meeting=meeting,
+            submission=submission,
+            title=title,
+            recommendation="That the Board approve the text as put before it.",
+            by=clerk,
+        )
+        if is_held:
+            papers.publish_papers(meeting=meeting, short_notice_reason=late_reason, by=clerk)
+    return item
+
+
+def _decide(
+    item: AgendaItem,
+    clerk: Person,
+    chair: Person,
+    *,
+    wording: str,
+    late_member: bool = False,
+    interest: bool = False,
+    conditions: Sequence[NewCondition] = (),
+) -> None:
+    """Hold the meeting, record attendance, then record and confirm the item's decision."""
+    with as_of(item.meeting.starts_at + timedelta(hours=3)):
+        schedule.hold_meeting(meeting=item.meeting, by=clerk)
+        item.refresh_from_db()
+        members = list(item.meeting.body.memberships.order_by("pk"))
+        for number, member in enumerate(members):
+            attendance.record_attendance(
+                meeting=item.meeting,
+                membership=member,
+                state=Attendance.State.APOLOGIES if number in {4, 9} else Attendance.State.PRESENT,
+                arrived_at=time(14, 25) if late_member and number == 2 else None,
+                by=clerk,
+            )
+        attendance.record_item_time(agenda_item=item, taken_at=time(14, 40), by=clerk)
+        if interest:
+            voluntary = next(member for member in members if member.seat == Seat.VOLUNTARY)
+            attendance.declare_interest(
+                agenda_item=item, membership=voluntary, nature="Works for a charity named in the draft.", by=clerk
+            )
+        decision = record.record_decision(
+            agenda_item=item,
+            submission=item.submission,
+            resolution=Resolution(
+                outcome=Outcome.APPROVED_WITH_CONDITIONS if conditions else Outcome.APPROVED,
+                wording=wording,
+                conditions=conditions,
+                reasons="It answers what families and schools asked for, and its cost is within the agreed budget.",
+                alternatives="To keep the present text for another year. "
+                "Not chosen, since it no longer matches what children need.",
+                minute_number=f"{item.number}.1",
+                shortfall_reason=item.meeting.short_notice_reason,
+                decided_on=item.meeting.starts_at.astimezone(LONDON).date(),
+            ),
+            by=clerk,
+        )
+        confirm.confirm_decision(decision=decision, by=chair)
