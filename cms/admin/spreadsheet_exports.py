@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.encoding import is_protected_type
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
-from governance.lib.csv_export import strip_control_characters
+from signpost.exports.control_characters import strip_control_characters
 from signpost.tables.csv_safety import escape_formula
 
 _wagtail_preprocess_field_value = SpreadsheetExportMixin.preprocess_field_value

@@ -4,7 +4,7 @@ from django.http import HttpRequest
 from wagtail.models import Site
 
 from cms.models import SiteSettings
-from governance.exports.letterhead import Letterhead, register
+from signpost.exports.letterhead import Letterhead, register
 
 
 def register_site() -> None:

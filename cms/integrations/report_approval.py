@@ -1,11 +1,10 @@
-"""Connect Local Offer reports to governance: create draft editions, report their approval status and render PDFs."""
+"""Connect Local Offer reports to governance: create draft editions and report their approval status."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
-from django.http import HttpRequest
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.text import slugify
@@ -15,19 +14,16 @@ from cms.models import EditionPage, StrategiesPage
 from governance.documents import approval_status
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
-from governance.exports import letterhead, outline
-from governance.exports.registry import FORMATS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
 from localoffer.exceptions import ActionError as LocalOfferError
-from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paragraph, Part, Report, Table
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import ApprovalStatus
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table
 
 # The system creates the draft, and the document's lead officer submits it.
 BY = System("local-offer")
-PDF = FORMATS["pdf"]
 
 
 def register() -> None:
@@ -39,7 +35,7 @@ class GovernanceBoards:
 
     @transaction.atomic
     def place(
-        self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None
+        self, kind: str, period: str, paper: Outline, by: AbstractBaseUser, *, follows: Page | None = None
     ) -> Page:
         """Create a draft edition, with its page, for the document of this kind. Raises the Local Offer's ActionError.
 
@@ -57,7 +53,7 @@ class GovernanceBoards:
         slug = slugify(period.replace("/", "-"))
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
-        page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.parts)))
+        page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.printed_parts)))
         if errors := editions.validate_create_edition(document=document, slug=slug):
             raise LocalOfferError(" ".join(errors), code="draft_not_created")
         index_page.add_child(instance=page)
@@ -86,32 +82,6 @@ class GovernanceBoards:
             return ApprovalStatus("Awaiting approval.")
         return ApprovalStatus("")
 
-    def pdf(self, paper: Report, standing: str, request: HttpRequest) -> bytes | None:
-        if not PDF.is_available():
-            return None
-        parts = tuple(element for part in paper.parts for element in _to_outline(part))
-        return PDF.render(
-            outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request)
-        )
-
-    def can_print(self) -> bool:
-        return PDF.is_available()
-
-
-def _to_outline(part: Part) -> Iterator[outline.Part]:
-    match part:
-        case Heading(text, level):
-            yield outline.Heading(text, level)
-        case Paragraph(text):
-            yield outline.Paragraph(text)
-        case Bullets(lines):
-            yield outline.Bullets(lines)
-        case Table(caption, columns, rows):
-            yield outline.Table(caption, columns, rows)
-        case CommentExtract(_, title, fields):
-            yield outline.Heading(title, 3)
-            yield from (paragraph for label, text in fields for paragraph in outline.paragraphs(text, label=label))
-
 
 def _to_blocks(parts: Iterable[Part]) -> Iterator[dict[str, Any]]:
     """Convert parts to StreamField blocks. Top-level headings and tables get a block each; the rest becomes rich
@@ -139,18 +109,11 @@ def _to_html(part: Part) -> SafeString:
             return format_html("<h3>{}</h3>", text)
         case Bullets(lines):
             return format_html("<ul>{}</ul>", format_html_join("", "<li>{}</li>", ((line,) for line in lines)))
-        case CommentExtract(_, title, fields):
-            rows = ((f"{each.label}: " if each.label else "", each.text) for each in _lines(fields))
-            return format_html("<h3>{}</h3>{}", title, format_html_join("", "<p><b>{}</b>{}</p>", rows))
+        case Paragraph(text, label) if label:
+            return format_html("<p><b>{}: </b>{}</p>", label, text)
         case Paragraph(text):
             return format_html("<p>{}</p>", text)
-        case Table():
-            raise ValueError("A table is a block of its own.")
-
-
-def _lines(fields: Iterable[tuple[str, str]]) -> Iterator[outline.Paragraph]:
-    for label, text in fields:
-        yield from outline.paragraphs(text, label=label)
+    raise ValueError(f"A part of kind “{part.kind}” cannot be rich text.")
 
 
 def _table(table: Table) -> dict[str, Any]:

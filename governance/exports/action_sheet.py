@@ -1,10 +1,10 @@
 """The action sheet: each action from a meeting, with its owner and due date."""
 
 from governance.exports import formatting
-from governance.exports.outline import Outline, Paragraph, Part, Table
 from governance.meetings import work_programme
 from governance.models import Meeting, MeetingAction
 from signpost.dates import format_date
+from signpost.exports.outline import Outline, Paragraph, Part, Table
 
 
 def action_sheet(meeting: Meeting) -> Outline:

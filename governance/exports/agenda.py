@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.exports import formatting
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 from governance.files import snapshot_html
 from governance.meetings import papers, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper
 from governance.rules import exempt_information
 from governance.states import CALLED_OFF
 from signpost.dates import format_date
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 
 
 def agenda(meeting: Meeting) -> Outline:

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from governance.data_protection import retention
-from governance.exports.outline import Heading, Paragraph, Part, Table
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
 from governance.models.redaction.columns import ERASED
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
 from signpost.dates import format_time
+from signpost.exports.outline import Heading, Paragraph, Part, Table
 
 # In order of precedence.
 ROLES = {Post.CHAIR: "Chair", Post.VICE_CHAIR: "Vice-Chair"}

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from governance.decisions import shortfalls, text_changes
 from governance.exports import formatting
-from governance.exports.outline import Heading, Outline, Paragraph, Part, paragraphs
 from governance.models import Decision, Meeting
 from governance.rules import exempt_information, voting
 from signpost.dates import format_weekday_date
+from signpost.exports.outline import Heading, Outline, Paragraph, Part, paragraphs
 
 
 def notice(meeting: Meeting) -> Outline:

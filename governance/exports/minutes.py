@@ -7,14 +7,14 @@ from django.db.models import Prefetch, QuerySet
 
 from governance.decisions import shortfalls, text_changes
 from governance.exports import attendance_list, formatting
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
-from governance.exports.outline import parse_text as as_parts
 from governance.ledger import checkpoints
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
 from signpost.dates import format_date
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
+from signpost.exports.outline import parse_text as as_parts
 
 _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
 _RECORD, _CHECKPOINT = "Verification", "Audit trail checkpoint"

@@ -1,18 +1,16 @@
-"""The printable documents of a meeting, their file formats, and when each becomes public."""
+"""The printable documents of a meeting, and when each becomes public."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from importlib import import_module
 
 from governance.exports.action_sheet import action_sheet
 from governance.exports.agenda import agenda, pack
 from governance.exports.decision_notice import notice
-from governance.exports.letterhead import Letterhead
 from governance.exports.minutes import minutes
-from governance.exports.outline import Outline
 from governance.models import Decision, Meeting
 from governance.models.redaction.reader import as_the_public
 from governance.states import MeetingState
+from signpost.exports.outline import Outline
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,28 +25,6 @@ class ExportType:
         """Build the outline with public redactions, whoever requests it."""
         with as_the_public():
             return self.build(Meeting.objects.select_related("body").get(pk=meeting.pk))
-
-
-@dataclass(frozen=True, slots=True)
-class FileFormat:
-    """A download format. Its module is imported lazily, because the libraries are large and PDF needs Pango."""
-
-    label: str
-    media_type: str
-    module: str
-
-    def is_available(self) -> bool:
-        try:
-            import_module(self.module)
-        except OSError as error:
-            # A system library that fails to load, such as Pango, sets no errno. A missing or unreadable file does.
-            if error.errno is not None:
-                raise
-            return False
-        return True
-
-    def render(self, outline: Outline, letterhead: Letterhead) -> bytes:
-        return import_module(self.module).render(outline, letterhead)
 
 
 def _is_published(meeting: Meeting) -> bool:
@@ -75,12 +51,6 @@ KINDS: dict[str, ExportType] = {
     "minutes": ExportType("Minutes", minutes, _has_minutes),
     "notice": ExportType("Decision notice", notice, _has_decided),
     "actions": ExportType("Action sheet", action_sheet, _was_held),
-}
-FORMATS: dict[str, FileFormat] = {
-    "pdf": FileFormat("PDF", "application/pdf", "governance.exports.to_pdf"),
-    "docx": FileFormat(
-        "Word", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", "governance.exports.to_docx"
-    ),
 }
 
 

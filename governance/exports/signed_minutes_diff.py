@@ -10,12 +10,12 @@ from docx.oxml.xmlchemy import BaseOxmlElement
 
 from governance.documents import text_diff
 from governance.documents.text_diff import Change, Paragraph
-from governance.exports import to_docx
-from governance.exports.letterhead import Letterhead
 from governance.exports.minutes import is_generated_line, of_version
 from governance.files import storage
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
+from signpost.exports import to_docx
+from signpost.exports.letterhead import Letterhead
 
 # Minutes signed under release 1 carry these labels, which are not amendments.
 _FORMER_LABELS = {

@@ -2,9 +2,9 @@
 
 from governance.decisions import text_changes
 from governance.exports import formatting
-from governance.exports.outline import Outline, Paragraph, Part, Table
 from governance.lib.dates import format_moment
 from governance.models import Decision, Pin
+from signpost.exports.outline import Outline, Paragraph, Part, Table
 
 
 def build_outline(decision: Decision, version: Pin) -> Outline:

@@ -11,7 +11,6 @@ from django.template.defaultfilters import pluralize
 from governance.approvals.selectors import workshop_as_at
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, parse_text
 from governance.indicators.series import Line, Series
 from governance.models import BoardReport, Citation, Document, Edition, PlanYear, StakeholderGroup, Workshop
 from governance.models.redaction.reader import as_the_public, redacted
@@ -19,6 +18,7 @@ from governance.plan import selectors as plan_selectors
 from governance.plan.selectors import PriorityProgress
 from governance.reports import sections, selectors
 from signpost.dates import format_date, format_weekday_date
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, parse_text
 
 EVIDENCE = {Document.Kind.JSNA: "Joint Strategic Needs Assessment (JSNA)", Document.Kind.SEF: "self-evaluation (SEF)"}
 

@@ -1,10 +1,10 @@
 """Render an outline in the file format that an extension names."""
 
-from governance.exports import to_html
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Outline
-from governance.exports.registry import FORMATS
-from governance.exports.to_docx import InvalidTemplateError
+from signpost.exports import to_html
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline
+from signpost.exports.to_docx import InvalidTemplateError
 
 
 class FormatError(ValueError):

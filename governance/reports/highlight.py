@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from governance.exports.outline import Heading, Outline, Paragraph, Part, Table, parse_text
 from governance.models import BoardReport, PlanYear
 from governance.models.redaction.reader import as_the_public, redacted
 from governance.plan import selectors as plan_selectors
@@ -11,6 +10,7 @@ from governance.plan.selectors import STATUS_LABELS, PriorityProgress
 from governance.reports import sections, selectors, status_changes
 from governance.reports.status_changes import Coverage, StatusChange
 from signpost.dates import format_date
+from signpost.exports.outline import Heading, Outline, Paragraph, Part, Table, parse_text
 
 # Actions stay overdue from one report to the next, so a report need not list them all.
 MAX_OVERDUE = 6

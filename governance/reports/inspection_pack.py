@@ -13,9 +13,7 @@ from django.utils.text import slugify
 
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import DocumentOverview
-from governance.exports import minutes, to_html
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Outline
+from governance.exports import minutes
 from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
@@ -23,6 +21,9 @@ from governance.models import Decision, Meeting, PinnedFile
 from governance.models.redaction.reader import as_the_public, is_file_withheld
 from governance.reports import pack_pages, selectors
 from governance.rules import exempt_information
+from signpost.exports import to_html
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline
 from signpost.photos.location import remove_location
 from signpost.resources import package_path
 

@@ -12,7 +12,6 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import DocumentOverview
 from governance.exports import decision_notice
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 from governance.files import snapshot_html
 from governance.indicators.selectors import load_series
 from governance.indicators.values import NO_FIGURE, format_value, suppress
@@ -22,6 +21,7 @@ from governance.plan import selectors as plan_selectors
 from governance.reports import sections, selectors
 from governance.rules import exempt_information
 from signpost.dates import format_date
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 
 
 def summary(as_at: date) -> Outline:

@@ -5,7 +5,6 @@ from datetime import date
 
 from django.utils.text import get_text_list
 
-from governance.exports.outline import Bullets, Image, Part, Table
 from governance.imports.actions.historic import NOT_STATED
 from governance.indicators.charts import render_chart
 from governance.indicators.series import Series
@@ -13,6 +12,7 @@ from governance.models import Decision, Edition
 from governance.plan.selectors import ActionProgress, PriorityProgress
 from governance.reports import selectors
 from signpost.dates import format_date
+from signpost.exports.outline import Bullets, Image, Part, Table
 
 NO_PLAN = "No approved action plan applied on this date."
 

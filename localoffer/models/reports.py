@@ -17,9 +17,10 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.models import Page
 
-from localoffer.lib.outline import Report, deserialize_report
+from localoffer.lib.stored_reports import deserialize_report
 from localoffer.models.base import History, Tracked
 from signpost.dates import AcademicYear
+from signpost.exports.outline import Outline
 
 
 class Duty(models.TextChoices):
@@ -217,7 +218,7 @@ class AnnualReport(models.Model):
         return AcademicYear(self.begins)
 
     @property
-    def paper(self) -> Report:
+    def paper(self) -> Outline:
         return deserialize_report(self.values)
 
 

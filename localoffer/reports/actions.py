@@ -10,8 +10,8 @@ from django.db import transaction
 from wagtail.log_actions import log
 
 from localoffer.exceptions import ActionError
-from localoffer.lib.outline import serialize_report
 from localoffer.lib.personal_data import find_personal_data
+from localoffer.lib.stored_reports import serialize_report
 from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.governance_port import get_boards

@@ -11,7 +11,6 @@ from datetime import date
 from django.db.models import Count, QuerySet
 
 from localoffer.coverage.selectors import Checklist, CoverageStatus, get_checklist
-from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paragraph, Part, Report, Table
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
@@ -19,16 +18,17 @@ from localoffer.reviews.selectors import summarise_freshness
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from search.unmet_needs.report import FACETS, SUPPRESSED, unmet_needs
 from signpost.dates import AcademicYear, format_date
+from signpost.exports.outline import Bullets, CommentExtract, Heading, Outline, Paragraph, Part, Table
 
 REPORTED_FACETS = ("need", "topic")
 YOU_SAID = "You said"
 SUPPRESSED_LABEL = f"fewer than {MIN_PUBLISHED_COUNT}, or withheld"
 
 
-def build_annual_report(year: AcademicYear, *, today: date) -> Report:
+def build_annual_report(year: AcademicYear, *, today: date) -> Outline:
     """Return the report for `year`. Comments and unmet needs cover that year; the rest is as of `today`."""
     comments, coverage = _CommentsSection(year), get_checklist(with_listings=False)
-    return Report(
+    return Outline(
         title=f"Local Offer annual report {year}",
         subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",
         summary=f"What families told us about the Local Offer in the school year {year}, what we answered and what "

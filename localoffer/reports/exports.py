@@ -2,39 +2,63 @@
 
 import csv
 import io
+from collections.abc import Iterator
+from dataclasses import replace
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.text import slugify
 
-from localoffer.lib.outline import Report, as_rows
-from localoffer.reports.governance_port import get_boards
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import get_letterhead
+from signpost.exports.outline import Bullets, CommentExtract, Heading, Outline, Paragraph, Table
 from signpost.tables.csv_safety import escape_formula
 
 COLUMNS = ("part", "what", "column", "value")
+PDF = FORMATS["pdf"]
 
 
-def as_csv(paper: Report) -> str:
+def as_csv(paper: Outline) -> str:
     """Return CSV with a heading row, then one figure or text per row."""
     file = io.StringIO()
     rows = csv.writer(file)
     rows.writerow(COLUMNS)
-    rows.writerows([escape_formula(cell) for cell in row] for row in as_rows(paper))
+    rows.writerows([escape_formula(cell) for cell in row] for row in _as_rows(paper))
     return file.getvalue()
 
 
-def csv_response(paper: Report) -> HttpResponse:
+def _as_rows(paper: Outline) -> Iterator[tuple[str, str, str, str]]:
+    """Yield (section, row heading, column, value) for each figure or piece of text."""
+    section = ""
+    for part in paper.parts:
+        match part:
+            case Heading(text):
+                section = text
+            case Paragraph(text):
+                yield section, "", "", text
+            case Bullets(lines):
+                yield from ((section, "", "", line) for line in lines)
+            case Table():
+                for first, *cells in part.rows:
+                    for column, cell in zip(part.columns[1:], cells, strict=True):
+                        yield section, first, column, cell
+            case CommentExtract():
+                for label, comment_text in part.words:
+                    yield section, f"Comment {part.comment}: {part.title}", label, comment_text
+
+
+def csv_response(paper: Outline) -> HttpResponse:
     return _attachment_response(paper, as_csv(paper).encode("utf-8-sig"), "csv", "text/csv; charset=utf-8")
 
 
-def pdf_response(paper: Report, status_note: str, request: HttpRequest) -> HttpResponse:
+def pdf_response(paper: Outline, status_note: str, request: HttpRequest) -> HttpResponse:
     """Return the report as a PDF download. Raises Http404 if PDF rendering is unavailable."""
-    content = get_boards().pdf(paper, status_note, request)
-    if content is None:
+    if not PDF.is_available():
         raise Http404
-    return _attachment_response(paper, content, "pdf", "application/pdf")
+    content = PDF.render(replace(paper, standing=status_note), get_letterhead(request))
+    return _attachment_response(paper, content, "pdf", PDF.media_type)
 
 
-def _attachment_response(paper: Report, content: bytes, extension: str, media_type: str) -> HttpResponse:
+def _attachment_response(paper: Outline, content: bytes, extension: str, media_type: str) -> HttpResponse:
     response = HttpResponse(content, content_type=media_type)
     response["Content-Disposition"] = f'attachment; filename="{slugify(paper.title)}.{extension}"'
     return response

@@ -7,10 +7,9 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from django.contrib.auth.base_user import AbstractBaseUser
-from django.http import HttpRequest
 from wagtail.models import Page
 
-from localoffer.lib.outline import Report
+from signpost.exports.outline import Outline
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,18 +22,12 @@ class ApprovalStatus:
 
 class Boards(Protocol):
     def place(
-        self, kind: str, period: str, paper: Report, by: AbstractBaseUser, *, follows: Page | None = None
+        self, kind: str, period: str, paper: Outline, by: AbstractBaseUser, *, follows: Page | None = None
     ) -> Page:
         """Create a draft of `paper` for approval. `follows` is the version that it corrects. Raises ActionError."""
 
     def standing(self, page: Page) -> ApprovalStatus:
         """Return the approval status of a draft."""
-
-    def pdf(self, paper: Report, standing: str, request: HttpRequest) -> bytes | None:
-        """Render `paper` on the council's letterhead, with `standing` first. Return None if PDFs are unavailable."""
-
-    def can_print(self) -> bool:
-        """Return whether PDF rendering is available."""
 
 
 _registered: list[Boards] = []

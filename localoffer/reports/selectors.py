@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass, replace
 
-from localoffer.lib.outline import CommentExtract, Report
 from localoffer.models import AnnualReport, Comment
 from localoffer.privacy.masking import masked_comment
 from localoffer.reports.annual_report import YOU_SAID
 from localoffer.reports.governance_port import ApprovalStatus, get_boards
 from signpost.dates import format_date
+from signpost.exports.outline import CommentExtract, Outline
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,7 +15,7 @@ class PublicReport:
     """A published report without the comments that are no longer public. `left_out` counts those comments."""
 
     report: AnnualReport
-    paper: Report
+    paper: Outline
     left_out: int
     standing: ApprovalStatus | None
     # The previous and next versions.
@@ -59,7 +59,8 @@ def get_public_report(report: AnnualReport) -> PublicReport:
     omitted = [part for part in quoted if part.comment not in current or not _is_unchanged(current[part.comment], part)]
     standing = get_boards().standing(report.page) if report.page else None
     left_out = len({part.comment for part in omitted})
-    return PublicReport(report, paper.without(omitted), left_out, standing, report.before, report.after)
+    paper = replace(paper, parts=tuple(part for part in paper.parts if part not in omitted))
+    return PublicReport(report, paper, left_out, standing, report.before, report.after)
 
 
 def _describe_correction(report: AnnualReport) -> str:

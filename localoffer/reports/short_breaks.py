@@ -13,11 +13,11 @@ from uuid import UUID
 
 from django.db.models import F, QuerySet
 
-from localoffer.lib.outline import Bullets, Heading, Paragraph, Part, Report
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from search.lib import dates
 from signpost.dates import format_date
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part
 
 BREAKS_SHOWN = 20  # for each type and tier
 EVENING_BEGINS = time(17)
@@ -161,11 +161,11 @@ def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
         yield ShortBreakKind.DAY
 
 
-def build_statement_paper(short_breaks: ShortBreaks) -> Report:
+def build_statement_paper(short_breaks: ShortBreaks) -> Outline:
     """Return the statement as a document for approval or printing."""
     statement = short_breaks.statement
     day = format_date(statement.reviewed_on)
-    return Report(
+    return Outline(
         title="Short breaks statement",
         subtitle=f"Reviewed on {day}" if day else "",
         summary="The short breaks available for disabled children and their carers, who is eligible and how to apply.",

@@ -13,11 +13,11 @@ from governance.admin.conditions.forms import SendChangesForm
 from governance.decisions import text_changes
 from governance.decisions.actions import amend, send_changes
 from governance.documents import amendments, draft_diff
-from governance.exports import letterhead
-from governance.exports import registry as export_registry
 from governance.exports import text_changes as text_changes_export
 from governance.models import Decision, Edition, Person, Pin
 from governance.redaction import permissions as redaction_permissions
+from signpost.exports import letterhead
+from signpost.exports.formats import FORMATS
 
 
 @form_view
@@ -66,7 +66,7 @@ def download_changes(request: HttpRequest, pk: int) -> HttpResponse:
     sent = _get_sent_version(decision)
     if sent is None:
         raise Http404
-    outline, word = text_changes_export.build_outline(decision, sent), export_registry.FORMATS["docx"]
+    outline, word = text_changes_export.build_outline(decision, sent), FORMATS["docx"]
     response = HttpResponse(word.render(outline, letterhead.get_letterhead(request)), content_type=word.media_type)
     response["Content-Disposition"] = f'attachment; filename="{outline.file_name}.docx"'
     return response

@@ -19,11 +19,11 @@ from governance.admin.form_pages import apply_changes
 from governance.admin.reports.forms import AsAtForm, AttachForm, ReportForm
 from governance.admin.views.meetings.context import parts
 from governance.exceptions import ActionError
-from governance.exports import letterhead
-from governance.exports.outline import Outline
-from governance.exports.registry import FORMATS
 from governance.models import BoardReport, Person
 from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors
+from signpost.exports import letterhead
+from signpost.exports.formats import FORMATS
+from signpost.exports.outline import Outline
 
 BUILDERS = {BoardReport.Kind.BRIEFING_NOTE: briefing_note.build, BoardReport.Kind.HIGHLIGHT: highlight.build}
 INVALID_DATE = "Enter a real date, such as 2025-03-13."

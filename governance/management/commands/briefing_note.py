@@ -4,12 +4,12 @@ from typing import Any
 
 from django.core.management.base import CommandError, CommandParser
 
-from governance.exports import letterhead
 from governance.management.arguments import iso_date
 from governance.models import BoardReport
 from governance.reports import briefing_note, formats, selectors
 from signpost.cli.base import QuickStartCommand
 from signpost.dates import format_date
+from signpost.exports import letterhead
 
 
 class Command(QuickStartCommand):

@@ -8,11 +8,11 @@ from django.template.defaultfilters import pluralize
 from django.utils import timezone
 from tqdm import tqdm
 
-from governance.exports import letterhead
 from governance.management.arguments import iso_date
 from governance.reports import inspection_pack
 from signpost.cli.base import QuickStartCommand
 from signpost.dates import format_date
+from signpost.exports import letterhead
 
 
 class Command(QuickStartCommand):

@@ -11,13 +11,13 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.decisions import follow_up, shortfalls
-from governance.exports import letterhead
 from governance.lib import csv_export
 from governance.models import Decision
 from governance.public import selectors as public_selectors
 from governance.public.cache import cache_as_public
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
+from signpost.exports import letterhead
 from signpost.resources import package_path
 
 COLUMNS = ["id", "title", "body", "meeting_date", "outcome", "adopted", "page_url", "fingerprint", "record", "notice"]

@@ -20,7 +20,6 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
-from localoffer.lib.outline import Report
 from localoffer.models import AnnualReport, Comment, ConsultedGroup, OfferReview
 from localoffer.reports.actions import (
     correct_report,
@@ -31,12 +30,12 @@ from localoffer.reports.actions import (
     validate_report_draft,
 )
 from localoffer.reports.annual_report import build_annual_report
-from localoffer.reports.exports import csv_response, pdf_response
-from localoffer.reports.governance_port import get_boards
+from localoffer.reports.exports import PDF, csv_response, pdf_response
 from localoffer.reports.selectors import get_public_report
 from search.lib import dates
 from signpost.admin_actions import AdminAction
 from signpost.dates import AcademicYear
+from signpost.exports.outline import Outline
 
 DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
 
@@ -119,7 +118,7 @@ class BaseYearView(BaseReportView):
         return None if "now" in self.request.GET else self.report
 
     @cached_property
-    def paper(self) -> Report:
+    def paper(self) -> Outline:
         return self.shown.paper if self.shown else build_annual_report(self.year, today=dates.today())
 
     @property
@@ -151,7 +150,7 @@ class ReportView(BaseYearView, TemplateView):
             review_url=self._review_url(review),
             review=review,
             files=[("CSV", self.year_url(self.file_url_name, "csv"))]
-            + ([("PDF", self.year_url(self.file_url_name, "pdf"))] if get_boards().can_print() else []),
+            + ([("PDF", self.year_url(self.file_url_name, "pdf"))] if PDF.is_available() else []),
             **kwargs,
         )
 

@@ -13,7 +13,6 @@ from governance.bodies.actions import registers
 from governance.documents import implications
 from governance.documents.actions.implications import record_implication
 from governance.exceptions import ActionError
-from governance.exports.outline import Paragraph
 from governance.ledger import visibility
 from governance.models import Access, BoardReport, Document, RouteStage, Workshop
 from governance.public.selectors import get_route_steps
@@ -22,6 +21,7 @@ from governance.rules import approval_routes
 from governance.rules.types import Privacy
 from governance.states import EditionState, Outcome
 from signpost.errors import error_codes
+from signpost.exports.outline import Paragraph
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers

@@ -12,11 +12,11 @@ from governance.data_protection import retention
 from governance.data_protection.actions import dispose
 from governance.exceptions import ActionError
 from governance.exports import minutes as printed
-from governance.exports.outline import Paragraph
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Person, RetentionRule, Seat
 from signpost.dates import format_date
 from signpost.errors import error_codes
+from signpost.exports.outline import Paragraph
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers

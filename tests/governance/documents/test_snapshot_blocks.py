@@ -19,13 +19,13 @@ from governance.audit import integrity
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
-from governance.exports import registry as export_registry
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Outline, PinnedText
 from governance.files import images, snapshot_html
 from governance.ledger.canonical_json import canonical
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline, PinnedText
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY
@@ -184,7 +184,7 @@ def paper(draft, image):
 
 
 def test_word_output_has_the_images_and_every_block(paper):
-    word = WordFile(BytesIO(export_registry.FORMATS["docx"].render(paper, Letterhead("", ""))))
+    word = WordFile(BytesIO(FORMATS["docx"].render(paper, Letterhead("", ""))))
 
     assert [shape._inline.docPr.get("descr") for shape in word.inline_shapes] == [ALT]
     assert [each.text for each in word.paragraphs if each.text][-7:] == [
@@ -200,10 +200,10 @@ def test_word_output_has_the_images_and_every_block(paper):
 
 @pytest.mark.slow
 def test_pdf_output_has_the_images_and_open_accordions(paper):
-    if not export_registry.FORMATS["pdf"].is_available():
+    if not FORMATS["pdf"].is_available():
         pytest.skip("Pango is not installed.")
 
-    (page,) = PdfReader(BytesIO(export_registry.FORMATS["pdf"].render(paper, Letterhead("", "")))).pages
+    (page,) = PdfReader(BytesIO(FORMATS["pdf"].render(paper, Letterhead("", "")))).pages
 
     assert len(page.images) == 1
     assert "The council." in page.extract_text()

@@ -4,9 +4,9 @@ import pytest
 
 from governance.bodies.actions import appointments, registers
 from governance.exports.attendance_list import build_attendance
-from governance.exports.outline import Table
 from governance.meetings.actions import attendance
 from governance.models import Attendance, Membership, Person, Seat
+from signpost.exports.outline import Table
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
 

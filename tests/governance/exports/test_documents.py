@@ -14,11 +14,8 @@ from PIL import Image
 from pypdf import PdfReader
 
 from governance.exports import registry as export_registry
-from governance.exports import to_docx
 from governance.exports.formatting import format_condition as in_words
-from governance.exports.letterhead import Letterhead
 from governance.exports.minutes import generate_draft
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
 from governance.ledger import chain, checkpoints
 from governance.meetings.actions import action_items, papers, schedule
 from governance.meetings.actions import agenda as agenda_actions
@@ -26,6 +23,10 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Condition, LegalKind, MeetingAction
 from governance.scrutiny.actions import recommendations
 from governance.states import Outcome
+from signpost.exports import formats, to_docx
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.localoffer.support.local_server import serving
@@ -61,10 +62,10 @@ def decided(send_board, item):
 @pytest.fixture
 def pdf():
     """The PDF format. Skips the test if Pango is missing, except in CI, where it must be installed."""
-    if not export_registry.FORMATS["pdf"].is_available():
+    if not FORMATS["pdf"].is_available():
         stop = pytest.fail if os.environ.get("CI") else pytest.skip
         stop("Pango is not installed.")
-    return export_registry.FORMATS["pdf"]
+    return FORMATS["pdf"]
 
 
 def docx_text(docx):
@@ -361,7 +362,7 @@ def test_public_documents_can_be_downloaded(client, decided, pdf, form):
     response = client.get(f"/meetings/{meeting.pk}/notice.{form}")
 
     assert response.status_code == 200
-    assert response["Content-Type"] == export_registry.FORMATS[form].media_type
+    assert response["Content-Type"] == FORMATS[form].media_type
     assert response["Content-Disposition"].startswith('attachment; filename="decision-notice')
     assert client.get(f"/meetings/{meeting.pk}/notice.odt").status_code == 404
     assert client.get(f"/meetings/{meeting.pk}/nonsense.{form}").status_code == 404
@@ -379,7 +380,7 @@ def test_a_missing_system_library_hides_only_the_download_that_needs_it(client, 
         if name.endswith("to_pdf"):
             raise OSError("cannot load library 'libpango-1.0-0'")
 
-    monkeypatch.setattr(export_registry, "import_module", import_module)
+    monkeypatch.setattr(formats, "import_module", import_module)
     url = f"/meetings/{decided.agenda_item.meeting.pk}/notice"
     text = client.get(f"{url}/").content.decode()
 
@@ -390,10 +391,10 @@ def test_a_missing_system_library_hides_only_the_download_that_needs_it(client, 
 
 @pytest.mark.parametrize("error", [ImportError("No module named 'docx'"), FileNotFoundError(2, "No such file")])
 def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
-    monkeypatch.setattr(export_registry, "import_module", Mock(side_effect=error))
+    monkeypatch.setattr(formats, "import_module", Mock(side_effect=error))
 
     with pytest.raises(type(error)):
-        export_registry.FORMATS["docx"].is_available()
+        FORMATS["docx"].is_available()
 
 
 def test_private_decision_wording_is_not_printed(send_board, decided):

@@ -19,9 +19,9 @@ from governance import verify
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exports.minutes import minutes
-from governance.exports.outline import as_text
 from governance.ledger import chain, checkpoints, merkle, signing_keys
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
+from signpost.exports.outline import as_text
 from tests.factories.governance import BY, decide, item, record, settle
 from tests.governance.ledger.test_chain import execute_without_triggers, export_ledger
 

@@ -17,7 +17,6 @@ from governance.audit import integrity
 from governance.data_protection.actions import dispose, erase
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import ActionError
-from governance.exports import letterhead
 from governance.files import storage
 from governance.indicators.actions import save_indicator
 from governance.meetings.actions import agenda, papers, schedule
@@ -29,6 +28,7 @@ from governance.redaction import actions as redaction_actions
 from governance.redaction import report_files
 from governance.reports import actions as report_actions
 from governance.reports import briefing_note, formats, inspection_pack
+from signpost.exports import letterhead
 from tests import answers
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -9,14 +9,14 @@ from PIL import Image as Picture
 from pypdf import PdfReader
 
 from governance.exceptions import ActionError
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Heading, Image, Outline, as_text
-from governance.exports.registry import FORMATS
 from governance.imports.actions import historic
 from governance.models import BoardReport, Document, Withholding
 from governance.redaction.actions import withhold
 from governance.reports import briefing_note, formats, highlight
 from governance.states import Outcome
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Heading, Image, Outline, as_text
 from tests.errors import raises_code
 from tests.factories.governance import BY
 from tests.governance.reports.conftest import past_edition, save

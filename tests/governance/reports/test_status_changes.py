@@ -5,10 +5,10 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from governance.exports.outline import Table, as_text
 from governance.models import BoardReport, Document, PlanAction, ProgressUpdate
 from governance.plan.actions import progress, years
 from governance.reports import actions, highlight
+from signpost.exports.outline import Table, as_text
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.governance.reports.conftest import past_edition, save

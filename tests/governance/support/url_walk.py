@@ -12,6 +12,7 @@ from governance.admin.views.actions import registry as action_registry
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
 from governance.exports import registry as export_registry
 from governance.models import AgendaItem, LedgerEntry, LedgerPayload
+from signpost.exports.formats import FORMATS
 
 
 def admin_urls_for(item: AgendaItem, *, words: str) -> list[str]:
@@ -43,7 +44,7 @@ def _section_urls(item: AgendaItem) -> Iterator[str]:
 def _export_urls(item: AgendaItem) -> Iterator[str]:
     for kind in export_registry.KINDS:
         yield reverse("governance_admin:printed", args=[item.meeting_id, kind])
-        for form in export_registry.FORMATS:
+        for form in FORMATS:
             yield reverse("governance_admin:printed-file", args=[item.meeting_id, kind, form])
 
 

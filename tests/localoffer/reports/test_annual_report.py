@@ -24,7 +24,7 @@ from localoffer.coverage.selectors import get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.respond import answer, record_change
 from localoffer.feedback.actions.submit import withdraw
-from localoffer.lib.outline import deserialize_report, serialize_report
+from localoffer.lib.stored_reports import deserialize_report, serialize_report
 from localoffer.models import (
     AnnualReport,
     Comment,

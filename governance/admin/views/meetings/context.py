@@ -22,7 +22,6 @@ from governance.admin.views.meetings import next_step
 from governance.audit import timeline
 from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
-from governance.exports.outline import Outline, Part
 from governance.meetings import papers, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
@@ -43,6 +42,7 @@ from governance.models import (
 from governance.redaction import permissions as redaction_permissions
 from governance.rules import quorum
 from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, SubmissionState
+from signpost.exports.outline import Outline, Part
 
 # Actions on the meeting itself, in the order in which they usually arise.
 MEETING_ACTIONS = ("publish", "edit", "postpone", "cancel", "inquorate", "adjourn", "not-held")

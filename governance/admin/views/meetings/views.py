@@ -32,7 +32,6 @@ from governance.decisions import confirmation_summary, text_changes
 from governance.decisions.actions import confirm as confirm_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.exports import letterhead
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
 from governance.lib import dates
@@ -58,6 +57,8 @@ from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum, terms_of_reference
 from signpost.errors import ErrorDetail
+from signpost.exports import letterhead
+from signpost.exports.formats import FORMATS
 
 
 @read_only_view
@@ -216,7 +217,7 @@ def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
         kind=kind,
         outline=outline,
         parts=parts(outline),
-        forms=export_registry.FORMATS,
+        forms=FORMATS,
         is_public=kind in export_registry.get_public_kinds(meeting),
     )
 

@@ -17,9 +17,9 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
 
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
-from governance.lib.csv_export import strip_control_characters
+from signpost.exports.control_characters import strip_control_characters
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
 from signpost.photos.location import remove_location
 
 IMAGE_WIDTH = Cm(8)
@@ -82,7 +82,7 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     word.add_paragraph(outline.subtitle, style="Subtitle")
     if outline.standing:
         word.add_paragraph().add_run(outline.standing).bold = True
-    for part in outline.parts:
+    for part in outline.printed_parts:
         _add(word, part)
     file = BytesIO()
     word.save(file)

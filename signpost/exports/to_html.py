@@ -5,8 +5,8 @@ from functools import cache
 
 from django.template.loader import render_to_string
 
-from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Outline
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline
 from signpost.resources import package_path
 
 # A heading, and the text and relative path of each link under it.
@@ -16,9 +16,9 @@ LinkGroup = tuple[str, Sequence[tuple[str, str]]]
 def render(outline: Outline, letterhead: Letterhead, links: Sequence[LinkGroup] = ()) -> bytes:
     """Return the bytes of the file. `links` are listed after the outline."""
     context = {"outline": outline, "letterhead": letterhead, "links": links, "stylesheet": _stylesheet()}
-    return render_to_string("governance/exports/standalone.html", context).encode()
+    return render_to_string("exports/standalone.html", context).encode()
 
 
 @cache
 def _stylesheet() -> str:
-    return package_path("governance.exports", "print.css").read_text()
+    return package_path("signpost.exports", "print.css").read_text()

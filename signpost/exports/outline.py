@@ -4,19 +4,21 @@ from base64 import b64encode
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, fields, replace
 from itertools import groupby
-from typing import Any, TypeAlias
+from typing import Any, ClassVar, TypeAlias
 
 
 @dataclass(frozen=True, slots=True)
 class Heading:
     """A heading below the title: level 2 or 3."""
 
+    kind: ClassVar[str] = "heading"
     text: str
     level: int = 2
 
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
+    kind: ClassVar[str] = "paragraph"
     text: str
     # A bold prefix, such as "Resolved".
     label: str = ""
@@ -26,7 +28,8 @@ class Paragraph:
 
 @dataclass(frozen=True, slots=True)
 class Bullets:
-    items: tuple[str, ...]
+    kind: ClassVar[str] = "bullets"
+    lines: tuple[str, ...]
     is_numbered: bool = False
 
 
@@ -34,6 +37,7 @@ class Bullets:
 class Image:
     """A PNG image, such as a chart. `alt` says in words what it shows, and `caption` is printed below it."""
 
+    kind: ClassVar[str] = "image"
     png: bytes
     alt: str
     caption: str
@@ -47,6 +51,7 @@ class Image:
 class Table:
     """A table with its column headings; `caption` says what it shows."""
 
+    kind: ClassVar[str] = "table"
     caption: str
     columns: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
@@ -56,10 +61,22 @@ class Table:
 class PinnedText:
     """The full text of a snapshot. `html` was sanitised when the snapshot was made."""
 
+    kind: ClassVar[str] = "pinned_text"
     html: str
 
 
-Part: TypeAlias = Heading | Paragraph | Bullets | Image | Table | PinnedText
+@dataclass(frozen=True, slots=True)
+class CommentExtract:
+    """Part of a published comment. `words` holds (label, text) pairs such as “You said” and “We will”."""
+
+    kind: ClassVar[str] = "said"
+    comment: int
+    title: str
+    words: tuple[tuple[str, str], ...]
+
+
+# Published annual reports store each part's `kind` and field names, so do not rename them.
+Part: TypeAlias = Heading | Paragraph | Bullets | Image | Table | PinnedText | CommentExtract
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +87,24 @@ class Outline:
     subtitle: str
     parts: tuple[Part, ...]
     standing: str = ""
+    # An introduction for the document's web page. It is not printed.
+    summary: str = ""
+
+    @property
+    def printed_parts(self) -> Iterator[Part]:
+        """The parts, with each comment extract set out as a heading and paragraphs."""
+        for part in self.parts:
+            if isinstance(part, CommentExtract):
+                yield Heading(part.title, 3)
+                for label, text in part.words:
+                    yield from paragraphs(text, label=label)
+            else:
+                yield part
+
+    @property
+    def comments(self) -> set[int]:
+        """The numbers of the comments that it quotes."""
+        return {part.comment for part in self.parts if isinstance(part, CommentExtract)}
 
     @property
     def file_name(self) -> str:
@@ -92,7 +127,7 @@ def map_text(node: Any, transform: Callable[[str], str]) -> Any:
 
 def as_text(outline: Outline) -> str:
     """Return the outline as editable plain text, which `parse_text()` can read back."""
-    return "\n".join(line for part in outline.parts for line in _lines(part)).strip()
+    return "\n".join(line for part in outline.printed_parts for line in _lines(part)).strip()
 
 
 def _lines(part: Part) -> list[str]:
@@ -101,8 +136,8 @@ def _lines(part: Part) -> list[str]:
             return ["", f"# {text}"]
         case Paragraph(text, label):
             return [f"{label}: {text}" if label else text]
-        case Bullets(items):
-            return [f"- {item}" for item in items]
+        case Bullets(lines):
+            return [f"- {line}" for line in lines]
         case Table():
             rows = ((first, ", ".join(filter(None, rest))) for first, *rest in part.rows)
             return [f"{part.caption}:", *(f"- {': '.join(filter(None, row))}" for row in rows)]

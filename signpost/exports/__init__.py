@@ -1,0 +1,1 @@
+"""The outline of a printable document, and its HTML, PDF and Word output."""

@@ -1,0 +1,37 @@
+"""The file formats in which an outline can be downloaded."""
+
+from dataclasses import dataclass
+from importlib import import_module
+
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline
+
+
+@dataclass(frozen=True, slots=True)
+class FileFormat:
+    """A download format. Its module is imported lazily, because the libraries are large and PDF needs Pango."""
+
+    label: str
+    media_type: str
+    module: str
+
+    def is_available(self) -> bool:
+        try:
+            import_module(self.module)
+        except OSError as error:
+            # A system library that fails to load, such as Pango, sets no errno. A missing or unreadable file does.
+            if error.errno is not None:
+                raise
+            return False
+        return True
+
+    def render(self, outline: Outline, letterhead: Letterhead) -> bytes:
+        return import_module(self.module).render(outline, letterhead)
+
+
+FORMATS: dict[str, FileFormat] = {
+    "pdf": FileFormat("PDF", "application/pdf", "signpost.exports.to_pdf"),
+    "docx": FileFormat(
+        "Word", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", "signpost.exports.to_docx"
+    ),
+}
