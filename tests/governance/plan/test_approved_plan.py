@@ -155,7 +155,9 @@ def test_an_update_is_due_after_the_interval_until_the_action_is_complete(plan):
 
 def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on_commit_callbacks):
     output = StringIO()
-    with later((plan.year.ends_on - timezone.localdate()).days), django_capture_on_commit_callbacks(execute=True):
+    # A day early, because after 11pm in winter the same hour in summer time falls on the next day.
+    days = max((plan.year.ends_on - timezone.localdate()).days - 1, 0)
+    with later(days), django_capture_on_commit_callbacks(execute=True):
         call_command("remind", stdout=output)
         assert reminders.remind_owners(by=approval_rounds.BY) == 0
 
