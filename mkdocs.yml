@@ -35,6 +35,7 @@ nav:
       - operations/running.md
       - operations/search-cluster.md
       - operations/backup.md
+      - operations/upgrade.md
   - Reference:
       - reference/settings.md
       - reference/commands.md
