@@ -6,6 +6,7 @@ class CmsConfig(AppConfig):
     verbose_name = "Site"
 
     def ready(self) -> None:
+        from cms import compat
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
         from cms.integrations import (
@@ -25,6 +26,7 @@ class CmsConfig(AppConfig):
         sqlite_lookups.install()
         table_versions.install()
         sites.install()
+        compat.add_renamed_members()
         council_area.register()
         consultation_comments.register()
         decision_search.register()

@@ -1,14 +1,50 @@
-"""Adapters for release 1 functions whose replacements take different arguments. `signpost/renamed.csv` points here."""
+"""Release 1's methods and properties, and adapters for the names in `signpost/renamed.csv` that need more than an alias."""
 
+import warnings
 from collections.abc import Callable
 from datetime import date
+from pkgutil import resolve_name
 from typing import Any
 
 from django.apps import apps
+from django.db.models import QuerySet
 
 from governance.signals import record_changed
+from localoffer.models import Service, fields
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
+from signpost.renamed import renamed_members
+
+
+class RenamedMember:
+    """A descriptor that forwards an old attribute to its new name, or to an adapter at `module:function`."""
+
+    def __init__(self, old: str, new: str) -> None:
+        self.old, self.new = old, new
+
+    def __get__(self, instance: Any, owner: type) -> Any:
+        if instance is not None:  # Django inspects every attribute of some classes, which must not warn
+            self._warn()
+        if ":" in self.new:
+            return resolve_name(self.new).__get__(instance, owner)
+        return getattr(owner if instance is None else instance, self.new)
+
+    def __set__(self, instance: Any, value: Any) -> None:
+        self._warn()
+        setattr(instance, self.new, value)
+
+    def _warn(self) -> None:
+        warnings.warn(f"{self.old} is now {self.new}.", DeprecationWarning, stacklevel=3)
+
+
+def add_renamed_members() -> None:
+    """Add each old member to its class and, for a queryset, to the managers that copied its methods."""
+    managers = {type(manager) for model in apps.get_models() for manager in model._meta.managers}
+    for old, new in renamed_members().items():
+        location, _, name = old.rpartition(".")
+        owner = resolve_name(location)
+        for cls in (owner, *(manager for manager in managers if owner in manager._queryset_class.__mro__)):
+            setattr(cls, name, RenamedMember(old, new))
 
 
 def date_in_words(day: date) -> str:
@@ -33,3 +69,21 @@ def announce(kind: str, pk: int) -> None:
 
 def while_unchanged(work: Callable[..., Any]) -> Callable[..., Any]:
     return cache_until_changed(work)
+
+
+def flagged(services: QuerySet[Service]) -> QuerySet[Service]:
+    return services.filter(flagged_on__isnull=False)
+
+
+def gone(services: QuerySet[Service]) -> QuerySet[Service]:
+    """Return listings that were imported and have since been removed from every source."""
+    return services.exclude(sources__gone_on__isnull=True)
+
+
+def never_confirmed(services: QuerySet[Service]) -> QuerySet[Service]:
+    return services.filter(checked_on__isnull=True)
+
+
+class LinesFormField(fields.LinesFormField):
+    def __init__(self, *, each: Callable[[str], str], **kwargs: Any) -> None:
+        super().__init__(clean_line=each, **kwargs)

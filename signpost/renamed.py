@@ -4,6 +4,9 @@
 one name (`old.module:name,new.module:name`); a name's own row takes precedence. Using an old name issues a
 DeprecationWarning.
 
+A renamed method or property has a row `module:Class.old_name,new_name`, with the class's current location. `cms.compat`
+adds these to their classes once the models have loaded.
+
 Only the standard library is imported here, because `python -m governance.verify` must run without Django.
 """
 
@@ -20,12 +23,24 @@ from typing import Any
 
 
 @cache
+def _rows() -> dict[str, str]:
+    lines = resources.files("signpost").joinpath("renamed.csv").read_text().splitlines()
+    return {row["old"]: row["new"] for row in csv.DictReader(lines)}
+
+
+def renamed_members() -> dict[str, str]:
+    """Return {"module:Class.old_name": the new name, or the location of an adapter}."""
+    return {old: new for old, new in _rows().items() if "." in old.partition(":")[2]}
+
+
+@cache
 def renamed_modules() -> dict[str, dict[str, str]]:
     """Return {old module: {old name: new location}}. The name "" stands for the whole module."""
     modules: dict[str, dict[str, str]] = {}
-    for row in csv.DictReader(resources.files("signpost").joinpath("renamed.csv").read_text().splitlines()):
-        module, _, name = row["old"].partition(":")
-        modules.setdefault(module, {})[name] = row["new"]
+    for old, new in _rows().items():
+        module, _, name = old.partition(":")
+        if "." not in name:
+            modules.setdefault(module, {})[name] = new
     return modules
 
 
