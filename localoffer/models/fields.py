@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from wagtail.blocks import StreamValue
 
+from localoffer.lib.guide_body.value import GuideBody, GuideBodyConverter
 from localoffer.lib.markdown_blocks import MarkdownConverter
 from signpost.blocks import ContentField
 
@@ -110,6 +111,23 @@ class MarkdownContentField(ContentField):
     def get_db_prep_save(self, value: Any, connection: Any) -> Any:
         """Convert a string given to `QuerySet.update()`."""
         return super().get_db_prep_save(self.to_python(value) if isinstance(value, str) else value, connection)
+
+
+class GuideBodyField(MarkdownContentField):
+    """A MarkdownContentField whose value is a `GuideBody`."""
+
+    # Django's list includes "", and comparing with that would write the Markdown at every save.
+    empty_values = [None]
+
+    def to_python(self, value: Any) -> GuideBody:
+        if isinstance(value, str) and not _is_stream_json(value):
+            value = GuideBodyConverter(self.stream_block).blocks(value)
+        stream = super().to_python(value)
+        if isinstance(stream, GuideBody):
+            return stream
+        body = GuideBody(self.stream_block, [])
+        vars(body).update(vars(stream))  # Wagtail has no hook for choosing the value's class
+        return body
 
 
 def _is_stream_json(text: str) -> bool:

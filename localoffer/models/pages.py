@@ -14,7 +14,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.models import Page, PageManager
 from wagtail.query import PageQuerySet
 
-from localoffer.models.fields import Lines, MarkdownContentField
+from localoffer.models.fields import GuideBodyField, Lines
 from localoffer.models.services import AGE
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
@@ -119,7 +119,7 @@ class GuidePage(CachedPrivacyMixin, Page):
         help_text="The page gets an “Exit this page” button. "
         "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
-    body = MarkdownContentField()
+    body = GuideBodyField()
 
     objects = PageManager.from_queryset(GuideQuerySet)()
 
@@ -189,7 +189,7 @@ class GuidePage(CachedPrivacyMixin, Page):
     @property
     def html(self) -> str:
         """The rendered body. External links send no referrer, which could reveal what a family was reading."""
-        return _EXTERNAL_LINK.sub('<a rel="noopener noreferrer" ', str(self.body))
+        return _EXTERNAL_LINK.sub('<a rel="noopener noreferrer" ', self.body.render_as_block())
 
     @property
     def plain_text(self) -> str:

@@ -1,6 +1,7 @@
 """Guides as StreamField blocks: conversion from Markdown, the migration, and import and export with files."""
 
 import json
+import pickle
 from importlib import import_module
 from io import BytesIO
 from types import SimpleNamespace
@@ -19,8 +20,8 @@ from wagtail.images.models import Image
 from wagtail.models import Revision
 
 from localoffer.guides.exporter import export_guides
-from localoffer.guides.html_to_markdown import html_to_markdown
 from localoffer.guides.importer import import_guides
+from localoffer.lib.guide_body.html_to_markdown import html_to_markdown
 from localoffer.models import GuideIndexPage, GuidePage
 from tests.factories.files import has_location, located_photo
 
@@ -64,6 +65,38 @@ def rendered(markdown):
 
 def types(guide):
     return [child.block_type for child in guide.body]
+
+
+def test_the_body_acts_as_its_markdown_but_iterates_as_blocks():
+    markdown = "## Help\n\nAsk for **help** & [advice](/advice/).\n\n- Don't wait"
+    guide = published(markdown)
+    body = guide.body
+
+    assert str(body) == f"{body}" == body == markdown
+    assert "**help** &" in body
+    assert "<p>" not in body
+    assert (body.lower(), body.splitlines()) == (markdown.lower(), markdown.splitlines())
+    assert (body.count("elp"), body.index("Ask")) == (2, 9)
+    assert "(" + body + ")" == f"({markdown})"
+    assert types(guide) == ["heading", "paragraph"]
+    assert (len(body), body.index(body[1]), body[1] in body) == (2, 1, True)
+    assert pickle.loads(pickle.dumps(body)) == markdown
+    assert guide.get_latest_revision_as_object().body == markdown
+    assert '<h2 id="help">' in guide.html
+
+
+def test_editing_the_body_as_a_string_keeps_the_other_blocks(folder):
+    imported(folder, "Take the bus.\n\n![A coach](bus.png)\n\n```quote\ntext: A bus & <more>\nattribution: Sam\n```")
+    guide = GuidePage.objects.get()
+    before = guide.html
+
+    guide.body = guide.body.replace("bus.", "train.", 1)
+    assert guide.html == before.replace("the bus.", "the train.")
+
+    guide.body += "\n\n## More"
+    guide.body += [("paragraph", "<p>Text</p>")]
+    guide.save_revision().publish()
+    assert types(GuidePage.objects.get()) == ["paragraph", "image", "quote", "heading", "paragraph"]
 
 
 def test_assigned_markdown_becomes_blocks():

@@ -9,7 +9,7 @@ from wagtail.contrib.typed_table_block.blocks import TypedTable, TypedTableBlock
 from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.images.blocks import ImageChooserBlock
 
-from localoffer.guides.html_to_markdown import escape, html_to_markdown, link_target
+from localoffer.lib.guide_body.html_to_markdown import escape, html_to_markdown, link_target
 
 # Returns the path to write for an image or a document.
 PathOf = Callable[[Any], str]
@@ -19,28 +19,41 @@ def write_body(body: blocks.StreamValue, path_of: PathOf) -> str:
     return "\n\n".join(filter(None, (_write_block(child, path_of) for child in body)))
 
 
-def _write_block(child: blocks.StreamValue.StreamChild, path_of: PathOf) -> str:
+def write_text_block(child: blocks.StreamValue.StreamChild) -> str | None:
+    """Return the Markdown for a block, or None if it holds a file or Markdown cannot express it."""
     value = child.value
     match child.block_type:
         case "heading":
-            return "## " + escape(value).replace("#", "\\#")
+            return "## " + escape(value or "").replace("#", "\\#")
         case "paragraph":
             return html_to_markdown(value.source)
+        case "quote" if not value["attribution"]:
+            return "\n".join(f"> {line}".rstrip() for line in html_to_markdown(value["text"].source).split("\n"))
+        case "table":
+            return _pipe_table(value) or None
+    return None
+
+
+def write_fence(name: str, source: str) -> str:
+    fence = "```"
+    while fence in source:
+        fence += "`"
+    return f"{fence}{name}\n{source}{fence}"
+
+
+def _write_block(child: blocks.StreamValue.StreamChild, path_of: PathOf) -> str:
+    if (markdown := write_text_block(child)) is not None:
+        return markdown
+    value = child.value
+    match child.block_type:
         case "image" if value["image"]:
             return f"![{escape(value['alt'])}]({link_target(path_of(value['image']), value['caption'] or '')})"
         case "image" | "attachment" if child.block_type == "image" or not value:
             return ""  # deleted from the library, so the page does not show it either
-        case "quote" if not value["attribution"]:
-            return "\n".join(f"> {line}".rstrip() for line in html_to_markdown(value["text"].source).split("\n"))
-        case "table" if table := _pipe_table(value):
-            return table
     source = yaml.dump(
         _plain(child.block, value, path_of), Dumper=_Dumper, allow_unicode=True, sort_keys=False, width=10**9
-    ).removesuffix("...\n")
-    fence = "```"
-    while fence in source:
-        fence += "`"
-    return f"{fence}{child.block_type}\n{source}{fence}"
+    )
+    return write_fence(child.block_type, source.removesuffix("...\n"))
 
 
 def _pipe_table(table: TypedTable) -> str:

@@ -1,0 +1,1 @@
+"""Write the blocks of a guide as Markdown."""
