@@ -44,6 +44,7 @@ nav:
       - reference/limits.md
       - reference/states.md
       - reference/apis.md
+      - reference/python-api.md
       - reference/import-formats.md
       - reference/ledger.md
       - reference/performance.md
