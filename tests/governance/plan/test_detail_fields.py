@@ -4,6 +4,7 @@ import json
 from io import BytesIO
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from governance.documents import approval_status
@@ -46,6 +47,15 @@ def test_it_is_imported_approved_shown_and_copied(cast, lead, client):
         assert "2 March 2026" in html
     copy = years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
     assert copy.priorities.get().actions.get(number=2).details == action.details
+
+
+def test_it_is_in_the_import_preview(cast, lead):
+    year = plans.draft_plan(cast).year
+    file = SimpleUploadedFile("actions.csv", csv_file(year, "02/03/2026").getvalue())
+
+    preview = lead.post(reverse("plan_import_admin:upload", args=[year.pk]), {"file": file})
+
+    assert "Reminded on: 2 March 2026" in preview.text
 
 
 def test_an_action_cannot_be_added_with_an_undeclared_field(cast):
