@@ -19,6 +19,7 @@ from governance.admin import urls as admin_urls
 from governance.admin.consultations import viewsets as consultations
 from governance.admin.coproduction import viewsets as coproduction
 from governance.admin.plan import owner_views
+from governance.admin.plan import viewsets as plan
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.views import dashboard, editions
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
@@ -70,6 +71,8 @@ def governance_viewsets() -> list[ViewSet]:
         coproduction.EngagementViewSet(),
         coproduction.ThemeViewSet(),
         coproduction.StakeholderGroupViewSet(),
+        plan.YearViewSet(),
+        plan.ActionViewSet(),
         scrutiny.ScrutinyViewSet(),
         workshops.WorkshopViewSet(),
     ]
@@ -82,7 +85,6 @@ def governance_urls() -> list[URLResolver]:
         path("board-reports/", include("governance.admin.reports.urls")),
         path("evidence/", include("governance.admin.evidence.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
-        path("plan/", include("governance.admin.plan.urls")),
         path("indicators/", include("governance.admin.indicators.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
     ]

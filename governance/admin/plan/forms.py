@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from governance.admin.forms.base import ActionModelForm, BaseActionForm
 from governance.admin.forms.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
 from governance.models import (
     Ambition,
@@ -28,7 +29,7 @@ def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) 
         form.add_error(field, forms.ValidationError(error, code=code))
 
 
-class StartYearForm(forms.Form):
+class StartYearForm(BaseActionForm):
     intro = "This creates a draft edition. The public sees the plan once the boards have approved it."
 
     document = forms.ModelChoiceField(
@@ -46,8 +47,7 @@ class StartYearForm(forms.Form):
         error_messages={"required": "Select whether to copy the previous plan."},
     )
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+    def configure(self, about: PlanYear) -> None:
         this_year = AcademicYear.containing(timezone.localdate()).begins
         offered = range(this_year - 1, this_year + 4)
         set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
@@ -65,8 +65,7 @@ class StartYearForm(forms.Form):
         return self.cleaned_data
 
 
-class YearForm(forms.Form):
-    summary = forms.CharField(required=False, widget=textarea(3), help_text="Shown at the top of the public plan page.")
+class YearForm(ActionModelForm):
     update_interval_days = forms.IntegerField(
         label="Days between progress updates",
         min_value=7,
@@ -74,45 +73,45 @@ class YearForm(forms.Form):
         help_text="Owners are reminded when an update is due.",
     )
 
+    class Meta(ActionModelForm.Meta):
+        model = PlanYear
+        fields = ["summary", "update_interval_days"]
+        help_texts = {"summary": "Shown at the top of the public plan page."}
 
-class ItemForm(forms.ModelForm):
-    """Add or edit an item of the plan. `instance` is required, and knows its parent even when it is new."""
+
+class ItemForm(ActionModelForm):
+    """Add or edit an item of the plan. `about` knows its parent even when it is new."""
 
     def clean(self) -> dict[str, Any]:
-        # ModelForm.clean() is skipped: its uniqueness check cannot see the parent, which is not a form field.
         if due_on := self.cleaned_data.get("due_on"):
-            errors = validators.validate_due_date(due_on, content.year_of(self.instance))
+            errors = validators.validate_due_date(due_on, content.year_of(self.about))
             _add_errors(self, "due_on", errors, "outside_year")
-        return self.cleaned_data
+        return super().clean()
 
 
 class AmbitionForm(ItemForm):
-    class Meta:
+    class Meta(ActionModelForm.Meta):
         model = Ambition
         fields = content.EDITABLE_FIELDS[Ambition]
         widgets = {"text": textarea(2)}
 
 
 class PriorityForm(ItemForm):
-    class Meta:
+    class Meta(ActionModelForm.Meta):
         model = Priority
         fields = content.EDITABLE_FIELDS[Priority]
-        widgets = {"description": textarea(3), "origin": textarea(2)}
+        widgets = {"origin": textarea(2)}
         help_texts = {"origin": "For example, “Identified by young people and families”."}
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if self.instance.pk is None:
-            self.initial["number"] = content.next_number(self.instance.year.priorities.all())
+    def configure(self, about: Priority) -> None:
+        if about.pk is None:
+            self.initial["number"] = content.next_number(about.year.priorities.all())
 
     def clean(self) -> dict[str, Any]:
         if (number := self.cleaned_data.get("number")) is not None:
-            errors = validators.validate_priority_number(number, self.instance.year, exclude_pk=self.instance.pk)
+            errors = validators.validate_priority_number(number, self.about.year, exclude_pk=self.about.pk)
             _add_errors(self, "number", errors, "invalid_number")
         return super().clean()
-
-
-OWNER_HELP_TEXT = "Reports progress. They need an account, such as one with the Action owner role."
 
 
 class OwnerChoiceField(forms.ModelChoiceField):
@@ -120,30 +119,32 @@ class OwnerChoiceField(forms.ModelChoiceField):
         return person.name if has_active_account(person) else f"{person.name} (no account)"
 
 
-class ActionForm(ItemForm):
-    field_order = ["title", "description", "owner"]
-
-    class Meta:
+class OwnerForm(ActionModelForm):
+    class Meta(ActionModelForm.Meta):
         model = PlanAction
-        fields = content.EDITABLE_FIELDS[PlanAction]
-        widgets = {"description": textarea(3), "due_on": DayInput()}
-        help_texts = {"owner": OWNER_HELP_TEXT}
+        fields: tuple[str, ...] = ("owner",)
+        help_texts = {"owner": "Reports progress. They need an account, such as one with the Action owner role."}
         field_classes = {"owner": OwnerChoiceField}
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+    def configure(self, about: PlanAction) -> None:
         set_queryset(self, "owner", selectable_people().select_related("user"))
 
 
+class ActionForm(ItemForm, OwnerForm):
+    field_order = ["title", "description", "owner"]
+
+    class Meta(OwnerForm.Meta):
+        fields = content.EDITABLE_FIELDS[PlanAction]
+
+
 class MilestoneForm(ItemForm):
-    class Meta:
+    class Meta(ActionModelForm.Meta):
         model = Milestone
         fields = content.EDITABLE_FIELDS[Milestone]
-        widgets = {"due_on": DayInput()}
 
 
 class MeasureForm(ItemForm):
-    class Meta:
+    class Meta(ActionModelForm.Meta):
         model = Measure
         fields = content.EDITABLE_FIELDS[Measure]
         help_texts = {
@@ -194,17 +195,17 @@ class ProgressUpdateForm(forms.Form):
         return self.cleaned_data
 
 
-class OwnerForm(forms.Form):
-    owner = OwnerChoiceField(selectable_people().select_related("user"), required=False, help_text=OWNER_HELP_TEXT)
-
-
-class ListingsForm(forms.Form):
+class ListingsForm(BaseActionForm):
     listing_ids = forms.CharField(
         label="Local Offer listings",
         required=False,
         widget=textarea(5),
         help_text="Paste the link to each listing that this action produced, one on each line.",
     )
+
+    def configure(self, about: PlanAction) -> None:
+        linked = listings.find_by_ids(about.listing_ids).values()
+        self.initial["listing_ids"] = "\n".join(self.request.build_absolute_uri(each.url) for each in linked)
 
     def clean_listing_ids(self) -> list[str]:
         by_url = {url: listings.find_by_url(url) for url in self.cleaned_data["listing_ids"].split()}
@@ -213,9 +214,12 @@ class ListingsForm(forms.Form):
         return [listing.id for listing in by_url.values() if listing]
 
 
-class RemoveForm(forms.Form):
-    """Ask for confirmation."""
+class RemoveItemForm(BaseActionForm):
+    def configure(self, about: content.PlanItem) -> None:
+        children = {Priority: ", with its actions and measures", PlanAction: ", with its milestones"}
+        self.intro = f"“{about}” will be removed from the plan{children.get(type(about), '')}."
 
-    def __init__(self, *args: Any, intro: str, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.intro = intro
+
+class RemoveUpdateForm(BaseActionForm):
+    def configure(self, about: ProgressUpdate) -> None:
+        self.intro = f"This update will be removed from the public plan: “{about.text}”"

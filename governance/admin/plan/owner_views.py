@@ -21,7 +21,7 @@ from governance.admin.base import (
 )
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
-from governance.admin.plan.base import crumbs_to, detail_url
+from governance.admin.plan.navigation import crumbs_to, detail_url
 from governance.admin.views.my_papers import ACTIONS
 from governance.models import Person, PlanAction, ProgressUpdate
 from governance.plan import selectors
@@ -89,9 +89,7 @@ def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     crumbs, next_url = _navigation(progress_update.action, by)
     return process_form(
         request,
-        forms.RemoveForm(
-            post_data(request), intro=f"This update will be removed from the public plan: “{progress_update.text}”"
-        ),
+        forms.RemoveUpdateForm(post_data(request), about=progress_update),
         partial(progress_actions.remove_update, update=progress_update, by=cast(Person, by)),
         title="Remove update",
         crumbs=crumbs,

@@ -151,7 +151,7 @@ def test_a_draft_is_not_public(client, plan):
 
 @pytest.mark.slow
 def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
-    add = reverse("plan_admin:add", args=["action", plan.priority.pk])
+    add = reverse("plan_admin:add-item", args=["action", plan.priority.pk])
     assert add in officers.text(lead.get(reverse("plan_admin:priority", args=[plan.priority.pk])))
 
     refused = lead.post(add, {"title": "Travel training", "due_on": "2001-01-01"})
@@ -163,25 +163,25 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
     assert "added a plan action" in officers.text(added)
 
     action = PlanAction.objects.get(number=2)
-    lead.post(reverse("plan_admin:edit", args=["action", action.pk]), {"title": "Buses", "due_on": plan.year.ends_on})
+    lead.post(
+        reverse("plan_admin:edit-item", args=["action", action.pk]), {"title": "Buses", "due_on": plan.year.ends_on}
+    )
     assert selectors.actions().get(pk=action.pk).title == "Buses"
 
-    lead.post(reverse("plan_admin:remove", args=["action", action.pk]))
+    lead.post(reverse("plan_admin:remove-item", args=["action", action.pk]))
     assert list(selectors.actions()) == [plan.action]
 
 
 @pytest.mark.slow
 def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
-    form = lead.get(reverse("plan_admin:start-year")).context["form"]
-    year = lead.post(reverse("plan_admin:start-year"), form.initial | {"copy_previous": "no"}, follow=True).context[
-        "year"
-    ]
+    form = lead.get(reverse("plan_admin:add")).context["form"]
+    year = lead.post(reverse("plan_admin:add"), form.initial | {"copy_previous": "no"}, follow=True).context["year"]
     assert year.start_year == plan.year.start_year + 1
 
     lead.post(reverse("plan_admin:edit-year", args=[year.pk]), {"summary": "Next steps", "update_interval_days": 30})
-    lead.post(reverse("plan_admin:add", args=["ambition", year.pk]), {"text": "Inclusive city"})
-    lead.post(reverse("plan_admin:add", args=["priority", year.pk]), {"number": 1, "title": "Transport"})
-    add_measure = reverse("plan_admin:add", args=["measure", year.priorities.get().pk])
+    lead.post(reverse("plan_admin:add-item", args=["ambition", year.pk]), {"text": "Inclusive city"})
+    lead.post(reverse("plan_admin:add-item", args=["priority", year.pk]), {"number": 1, "title": "Transport"})
+    add_measure = reverse("plan_admin:add-item", args=["measure", year.priorities.get().pk])
     refused = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 140})
     added = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 70}, follow=True)
 
@@ -203,11 +203,11 @@ def travel_plan(cast):
 
 
 def test_a_new_year_offers_only_the_plans_document_and_asks_whether_to_copy(plan, travel_plan):
-    form = forms.StartYearForm()
+    form = forms.StartYearForm(about=None)
 
     assert list(form.fields["document"].queryset) == [plan.year.edition.document]
-    assert forms.StartYearForm(form.initial).has_error("copy_previous", "required")
-    copying = forms.StartYearForm(form.initial | {"copy_previous": "yes"})
+    assert forms.StartYearForm(form.initial, about=None).has_error("copy_previous", "required")
+    copying = forms.StartYearForm(form.initial | {"copy_previous": "yes"}, about=None)
     assert copying.is_valid()
     assert copying.cleaned_data["copy_previous"] is True
 
@@ -220,10 +220,10 @@ def test_a_new_year_does_not_copy_another_documents_plan(cast, plan, travel_plan
 
 def test_an_owner_with_no_account_is_marked_and_saved_with_a_warning(lead, plan):
     person = registers.save_record(row=Person(name="Nia Noaccount"), by=approval_rounds.BY)
-    for form in (forms.OwnerForm(), forms.ActionForm(instance=plan.action)):
+    for form in (forms.OwnerForm(about=plan.action), forms.ActionForm(about=plan.action)):
         assert {"Nia Noaccount (no account)", "Olu Owner"} <= {label for _, label in form.fields["owner"].choices}
 
-    url = reverse("plan_admin:edit", args=["action", plan.action.pk])
+    url = reverse("plan_admin:edit-item", args=["action", plan.action.pk])
     fields = {"title": "Internships", "due_on": plan.year.ends_on}
     assert "no active account" not in lead.post(url, fields | {"owner": plan.owner.pk}, follow=True).text
     assert "Nia Noaccount has no active account" in lead.post(url, fields | {"owner": person.pk}, follow=True).text

@@ -273,3 +273,18 @@ def test_only_the_two_officers_get_links_to_redact(data):
     assert link in text_at(protection, reverse("governance_admin:disclosure") + "?name=Wombat")
     assert link in text_at(protection, reverse("governance_admin:record", args=["planaction", data["action"].pk]))
     assert link not in text_at(officers.signed_in(data["cast"].lead), page)
+
+
+def test_the_plan_list_does_not_find_or_export_a_redacted_summary(data):
+    document, start_year = data["plan"].year.edition.document, data["plan"].year.start_year + 2
+    year = years.start_year(document=document, start_year=start_year, by=data["cast"].lead)
+    years.edit_year(year=year, summary="The Numbat family.", update_interval_days=90, by=BY)
+    stranger = officers.signed_in(making.board("Schools Forum").lead, role="Lead officer")
+    url = reverse("plan_admin:index")
+    assert list(stranger.get(url, {"q": "numbat"}).context["object_list"]) == [year]
+    assert "Numbat" in stranger.get(url, {"export": "csv"}).text
+
+    withhold(data, year, "summary")
+
+    assert not stranger.get(url, {"q": "numbat"}).context["object_list"]
+    assert "Numbat" not in stranger.get(url, {"export": "csv"}).text

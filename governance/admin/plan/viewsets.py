@@ -1,0 +1,196 @@
+"""List the plan's years, and add, edit and remove what is in them."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.db.models import Model, QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.urls import URLPattern, path
+from wagtail.admin import messages
+
+from governance.admin.base import Crumb, form_view, get_blocking_errors
+from governance.admin.forms.base import BaseActionForm
+from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.plan import forms, owner_views, views
+from governance.admin.plan.navigation import crumbs_to, detail_url
+from governance.documents.actions import editions
+from governance.models import Ambition, Document, Measure, Milestone, Person, PlanAction, PlanYear, Priority
+from governance.plan import selectors
+from governance.plan.actions import content, progress, years
+from governance.plan.permissions import has_active_account, validate_plan_editor
+
+NO_DOCUMENT = "There is no action plan document yet. Add one under Governance, then Strategies and plans."
+NO_ACCOUNT = (
+    "{name} has no active account, so they cannot update this action or be reminded. "
+    "Ask an administrator to give them one, or choose another owner."
+)
+
+
+class PlanViewSet(LedgerViewSet):
+    """Forms that lead back to the page of the row that they saved."""
+
+    url_prefix = "plan"
+
+    def get_crumbs(self, row: Any) -> list[Crumb]:
+        return crumbs_to(row if row.pk else None)
+
+    def get_success_url(self, row: Any, result: Any) -> str:
+        return detail_url(content.parent_of(result) if getattr(result, "is_removed", False) else result)
+
+    def _process(
+        self, request: HttpRequest, row: Model, form_class: type[BaseActionForm], run: Callable[..., Any], **page: Any
+    ) -> HttpResponse:
+        def save_and_warn(**values: Any) -> Any:
+            saved = run(**values)
+            if (owner := values.get("owner")) and not has_active_account(owner):
+                messages.warning(request, NO_ACCOUNT.format(name=owner.name))
+            return saved
+
+        return super()._process(request, row, form_class, save_and_warn, **page)
+
+
+class YearViewSet(PlanViewSet):
+    model = PlanYear
+    name = "plan_admin"
+    menu_label = "Action plan"
+    intro = "Each academic year has its own plan of priorities, actions and targets."
+    noun = "draft plan"
+    row_argument = "year"
+    add_title = "Start a new year"
+    edit_path = None
+    form_class = forms.StartYearForm
+    list_display = ["plan", "edition", "status"]
+    list_export = [*list_display, "summary"]
+    search_fields = ["edition__title", "summary"]
+    screens = [
+        FormScreen(
+            "edit-year",
+            "<int:pk>/edit/",
+            forms.YearForm,
+            years.edit_year,
+            validate=lambda year, by: validate_plan_editor(edition=year.edition, by=by),
+            title="Edit plan details",
+            button="Save details",
+            success="Details saved.",
+        )
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[PlanYear]:
+        return PlanYear.objects.select_related("edition")
+
+    def plan_column(self, row: PlanYear) -> str:
+        return str(row)
+
+    def status_column(self, row: PlanYear) -> str:
+        return row.edition.get_state_display()
+
+    def get_row_url(self, row: PlanYear, by: Person | None) -> str:
+        return detail_url(row)
+
+    def can_add(self, by: Person | None) -> bool:
+        """Offer the form even with no document, because it says how to add one."""
+        return not get_blocking_errors(editions.validate_begin_edition, by=by)
+
+    def validate(self, row: PlanYear, by: Person) -> list[str]:
+        has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
+        return editions.validate_begin_edition(by=by) or ([] if has_document else [NO_DOCUMENT])
+
+    def save(self, row: None, **values: Any) -> PlanYear:
+        return years.start_year(**values)
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            *super().get_urlpatterns(),
+            path("<int:pk>/", views.year, name="year"),
+            path("priorities/<int:pk>/", views.priority, name="priority"),
+            path("actions/<int:pk>/", views.action, name="action"),
+            path("actions/<int:pk>/update/", owner_views.update, name="update"),
+            path("updates/<int:pk>/remove/", owner_views.remove_update, name="remove-update"),
+            path("my-actions/", owner_views.my_actions, name="my-actions"),
+            path("add/<slug:item_type>/<int:pk>/", item_view, {"verb": "add"}, name="add-item"),
+            path("edit/<slug:item_type>/<int:pk>/", item_view, {"verb": "edit"}, name="edit-item"),
+            path("remove/<slug:item_type>/<int:pk>/", item_view, {"verb": "remove"}, name="remove-item"),
+        ]
+
+
+class ActionViewSet(PlanViewSet):
+    """Changes to an action that need no approval."""
+
+    model = PlanAction
+    name = "plan_actions_admin"
+    row_argument = "action"
+    index_path = add_path = edit_path = None
+    screens = [
+        FormScreen(
+            "owner",
+            "actions/<int:pk>/owner/",
+            forms.OwnerForm,
+            progress.assign_owner,
+            title="Change owner",
+            button="Save owner",
+            success="Owner saved.",
+        ),
+        FormScreen(
+            "listings",
+            "actions/<int:pk>/listings/",
+            forms.ListingsForm,
+            progress.link_listings,
+            title="Link Local Offer listings",
+            button="Save listings",
+            success="Listings saved.",
+        ),
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[PlanAction]:
+        return selectors.actions()
+
+
+class ItemViewSet(PlanViewSet):
+    """One type of item that the boards approve. The types share their URL patterns, so `item_view` routes to them."""
+
+    row_argument = "item"
+    add: Callable[..., content.PlanItem]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
+        return self.model.objects.filter(is_removed=False)
+
+    def get_crumbs(self, row: content.PlanItem) -> list[Crumb]:
+        return crumbs_to(content.parent_of(row))
+
+    def validate(self, row: content.PlanItem, by: Person) -> list[str]:
+        return content.validate_change(item=row, by=by)
+
+    def save(self, row: content.PlanItem | None, **values: Any) -> content.PlanItem:
+        if row is None:
+            return self.add(**values)
+        changes = {name: values[name] for name in content.EDITABLE_FIELDS[self.model]}
+        return content.edit_item(item=row, changes=changes, by=values["by"])
+
+    def remove(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+        title, success = f"Remove {self.noun}", f"{self.noun.capitalize()} removed."
+        screen = FormScreen(
+            "", "", forms.RemoveItemForm, content.remove_item, title=title, button=title, success=success
+        )
+        return self.run_screen(request, by, screen, pk=pk)
+
+
+ITEM_VIEWSETS = {
+    noun: ItemViewSet(noun=noun, model=model, parent_field=parent_field, form_class=form_class, add=add)
+    for noun, model, parent_field, form_class, add in [
+        ("ambition", Ambition, "year", forms.AmbitionForm, content.add_ambition),
+        ("priority", Priority, "year", forms.PriorityForm, content.add_priority),
+        ("action", PlanAction, "priority", forms.ActionForm, content.add_action),
+        ("milestone", Milestone, "action", forms.MilestoneForm, content.add_milestone),
+        ("measure", Measure, "priority", forms.MeasureForm, content.add_measure),
+    ]
+}
+
+
+@form_view
+def item_view(request: HttpRequest, by: Person | None, verb: str, item_type: str, pk: int) -> HttpResponse:
+    """Add, edit or remove an item. When adding, `pk` is the parent's."""
+    if (viewset := ITEM_VIEWSETS.get(item_type)) is None:
+        raise Http404
+    if verb == "add":
+        return viewset.edit(request, by, parent_pk=pk)
+    return viewset.edit(request, by, pk=pk) if verb == "edit" else viewset.remove(request, by, pk)
