@@ -1,7 +1,8 @@
 # Run `make` to list the targets.
 
+# The first supported Python, or else python3, so that its check can say what is needed.
 PYTHON ?= $(shell for p in python3 python3.14 python3.13 python3.12 python3.11; do \
-	command -v $$p >/dev/null && $$p -c 'import sys; sys.exit(sys.version_info < (3, 11))' && echo $$p && break; done)
+	$$p ops/check_python.py >/dev/null 2>&1 && echo $$p && exit; done; echo python3)
 PORT ?= 8000
 BIN := .venv/bin
 export PORT
@@ -13,7 +14,10 @@ help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .venv/installed: requirements.txt
-	@test -n "$(PYTHON)" || { echo "Signpost needs Python 3.11 or newer. Install it, then run this again."; exit 1; }
+	@if [ -e $(BIN)/python ]; then \
+		$(BIN)/python ops/check_python.py || { echo "Delete .venv, which that Python made, then run this again."; exit 1; }; \
+	elif command -v $(firstword $(PYTHON)) >/dev/null; then $(PYTHON) ops/check_python.py; \
+	else echo "$(PYTHON) was not found. Install Python 3.11 to 3.14, then run this again."; exit 1; fi
 	test -x $(BIN)/pip || $(PYTHON) -m venv .venv
 	$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements.txt
 	@touch $@
@@ -80,7 +84,7 @@ bench: .venv/installed-dev ## Run the benchmarks
 		sh -ec 'for file in benchmarks/*.py; do $(BIN)/python -m "benchmarks.$$(basename $$file .py)"; done'
 
 cluster: ## Run a local three-node search cluster until Ctrl-C (needs Java 17 and Maven)
-	@test -n "$(PYTHON)" && exec $(PYTHON) -m ops.cluster 3
+	@exec $(PYTHON) -m ops.cluster 3
 
 lock: .venv/installed-dev ## Regenerate the lock files from requirements*.in
 	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements.in -o requirements.txt

@@ -1,0 +1,94 @@
+"""The Makefile chooses a supported Python or explains what is needed, and the lock has a version for each platform."""
+
+import platform
+import re
+import shutil
+import subprocess
+import sys
+
+import pytest
+from packaging.requirements import Requirement
+
+from ops import check_python
+from tests.databases import ROOT
+
+
+@pytest.mark.parametrize(
+    ("system", "machine", "release", "newest_python", "onnxruntime"),
+    [
+        ("Linux", "aarch64", "6.1.0-18-arm64", (3, 14), "1.32.0"),
+        ("Windows", "AMD64", "11", (3, 14), "1.32.0"),
+        ("Darwin", "arm64", "23.6.0", (3, 14), "1.32.0"),
+        ("Darwin", "x86_64", "24.1.0", (3, 13), "1.23.2"),
+        ("Darwin", "arm64", "22.6.0", (3, 13), "1.23.2"),
+        ("Darwin", "x86_64", "21.6.0", (3, 12), "1.19.2"),
+        ("Darwin", "arm64", "21.6.0", (3, 12), "1.19.2"),
+    ],
+)
+def test_the_check_and_the_lock_agree(monkeypatch, system, machine, release, newest_python, onnxruntime):
+    pretend(monkeypatch, system=system, machine=machine, release=release, libc_ver=("glibc", "2.28"))
+    environment = {
+        "sys_platform": system.lower(),
+        "platform_machine": machine,
+        "platform_version": f"{system} Kernel Version {release}: Mon Jul 29",
+    }
+    lines = re.findall(r"^(onnxruntime==.*) \\$", (ROOT / "requirements.txt").read_text(), re.MULTILINE)
+    pins = [str(pin.specifier) for pin in map(Requirement, lines) if pin.marker.evaluate(environment)]
+
+    assert check_python.get_newest_python() == newest_python
+    assert pins == [f"=={onnxruntime}"]
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"system": "Darwin", "release": "20.6.0"},
+        {"system": "Linux", "libc_ver": ("glibc", "2.17")},
+        {"system": "Linux", "libc_ver": ("", "")},
+        {"system": "Windows", "machine": "ARM64"},
+    ],
+)
+def test_an_unsupported_platform_is_told_what_is_needed(monkeypatch, values):
+    pretend(monkeypatch, **values)
+
+    assert check_python.PLATFORMS in check_python.find_error()
+
+
+def pretend(monkeypatch, **values):
+    for name, value in values.items():
+        monkeypatch.setattr(platform, name, lambda value=value: value)
+
+
+def write_python(path, version):
+    """Write a stand-in that runs the check as this version, and stops at any other command after printing it."""
+    check = (
+        f"import platform, runpy; platform.python_version = lambda: '{version}'; runpy.run_path('$1', None, '__main__')"
+    )
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(
+        f'#!/bin/sh\n[ "$1" = ops/check_python.py ] && exec {sys.executable} -c "{check}"\necho "{version} ran $*"; exit 1\n'
+    )
+    path.chmod(0o755)
+
+
+@pytest.mark.parametrize(
+    ("pythons", "arguments", "expected"),
+    [
+        ({"bin/python3": "3.15.0", "bin/python3.12": "3.12.4"}, [], "3.12.4 ran -m venv"),
+        ({"bin/python3": "3.15.0"}, [], "is CPython 3.15.0"),
+        ({"bin/python3": "3.12.4", "bin/old": "3.9.6"}, ["PYTHON=old"], "is CPython 3.9.6"),
+        ({"bin/python3": "3.12.4", ".venv/bin/python": "3.15.0"}, [], "Delete .venv"),
+        ({}, [], "Install Python"),
+    ],
+)
+def test_make_chooses_a_supported_python_or_stops(tmp_path, pythons, arguments, expected):
+    for name in ("Makefile", "requirements.txt", "ops"):
+        (tmp_path / name).symlink_to(ROOT / name)
+    for name, version in pythons.items():
+        write_python(tmp_path / name, version)
+
+    command, environment = [shutil.which("make"), "setup", *arguments], {"PATH": str(tmp_path / "bin")}
+    result = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True)
+
+    assert expected in result.stdout + result.stderr
+    assert (" ran " in result.stdout) == (" ran " in expected)
