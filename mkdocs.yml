@@ -55,4 +55,5 @@ nav:
       - explanation/search.md
       - explanation/decisions.md
   - contributing.md
+  - upgrading-dependencies.md
   - glossary.md

@@ -19,13 +19,12 @@ class CmsConfig(AppConfig):
         )
         from cms.translations import signal_handlers as translation_signal_handlers
         from signpost import sqlite_lookups
-        from signpost.caching import sites, table_versions
+        from signpost.caching import table_versions
 
         csp_choosers.install()
         spreadsheet_exports.install()
         sqlite_lookups.install()
         table_versions.install()
-        sites.install()
         compat.add_renamed_members()
         council_area.register()
         consultation_comments.register()

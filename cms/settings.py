@@ -63,17 +63,17 @@ INSTALLED_APPS = [
     "search",
     "signpost",  # for its templates
     "wagtail.contrib.forms",
-    "cms.admin.wagtail_apps.RedirectsConfig",
+    "wagtail.contrib.redirects",
     "wagtail.contrib.settings",
     "wagtail.contrib.simple_translation",
     "wagtail.contrib.typed_table_block",
     "wagtail.embeds",
-    "cms.admin.wagtail_apps.LocalesConfig",
+    "wagtail.locales",
     "wagtail.sites",
     "cms.accounts.apps.UsersConfig",  # wagtail.users
-    "cms.admin.wagtail_apps.SnippetsConfig",
-    "cms.admin.wagtail_apps.DocumentsConfig",
-    "cms.admin.wagtail_apps.ImagesConfig",
+    "wagtail.snippets",
+    "wagtail.documents",
+    "cms.media.apps.ImagesConfig",  # wagtail.images
     "wagtail.search",
     "wagtail.admin",
     "wagtail",
@@ -118,7 +118,7 @@ MIDDLEWARE = [
     "governance.middleware.PreservePostMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
-    "csp.middleware.CSPMiddleware",
+    "cms.middleware.headers.ContentSecurityPolicyMiddleware",
     "cms.middleware.headers.HeadersMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
@@ -153,6 +153,7 @@ TEMPLATES = [
 # Database, search and background tasks
 
 DATABASES = {"default": env.db("DATABASE_URL", default=f"sqlite:///{DATA_DIR / 'signpost.sqlite3'}")}
+DATABASES["default"]["ENGINE"] = DATABASES["default"]["ENGINE"].replace("django.db.backends", "signpost.db")
 if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
     DATABASES["default"]["OPTIONS"] = {
         # Take the write lock at the start, so that two officers cannot both see an item as undecided.
@@ -166,7 +167,10 @@ else:
     # milliseconds.
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
 CACHES = {
-    "default": {"BACKEND": "cms.operations.server.cache.DefaultCache"},
+    "default": {
+        "BACKEND": "cms.operations.server.cache.DefaultCache",
+        "KEY_FUNCTION": "cms.operations.server.cache.make_default_key",
+    },
     # Rate limits, and the results of `localoffer.listings.text_checks`.
     "shared": {"BACKEND": "cms.operations.server.cache.SharedCache", "LOCATION": "signpost_cache"},
     "pages": {
@@ -362,6 +366,7 @@ LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
     "formatters": {"line": {"()": "cms.operations.logs.formatting.LogFormatter"}},
+    "filters": {"probes": {"()": "cms.operations.server.probes.NotReadyFilter"}},
     "handlers": {
         "console": {"class": "logging.StreamHandler", "formatter": "line"},
         "operator": {"class": "cms.operations.logs.error_emails.OperatorEmailHandler"},
@@ -369,6 +374,7 @@ LOGGING = {
     "root": {"handlers": ["console", "operator"], "level": "WARNING"},
     "loggers": {
         "django": {"handlers": ["console", "operator"], "level": "WARNING", "propagate": False},
+        "django.request": {"filters": ["probes"]},
         # It logs a traceback for every failed attempt. The search app logs an outage in one line.
         "elastic_transport": {"level": "ERROR"},
     },

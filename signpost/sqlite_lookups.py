@@ -10,7 +10,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from django.db.backends.base.base import BaseDatabaseWrapper
+from django.db.models import Field, ForeignObject
 from django.db.models.expressions import ColPairs
+from django.db.models.fields.related_lookups import RelatedIn
 from django.db.models.fields.tuple_lookups import TupleIn
 from django.db.models.lookups import In
 from django.db.models.sql.compiler import SQLCompiler
@@ -21,28 +23,34 @@ MAX_BOUND_VALUES = 500
 JSON_ARRAY_VALUES = "(SELECT +value FROM json_each(%s))"
 
 
-def _compile_in(self: Any, compiler: SQLCompiler, connection: BaseDatabaseWrapper) -> tuple[str, Sequence[Any]]:
-    """Bind a long list of strings or integers as one JSON array."""
-    if self.rhs_is_direct_value() and not isinstance(self.lhs, ColPairs) and len(self.rhs) > MAX_BOUND_VALUES:
-        placeholders, values = self.process_rhs(compiler, connection)
-        has_no_expressions = placeholders == f"({', '.join(['%s'] * len(values))})"
-        if has_no_expressions and all(isinstance(value, str | int) for value in values):
-            column, params = self.process_lhs(compiler, connection)
-            return f"{column} IN {JSON_ARRAY_VALUES}", (*params, json.dumps(values))
-    sql, params = self.as_sql(compiler, connection)
-    return sql, params
+class LongIn(In):
+    def as_sqlite(self, compiler: SQLCompiler, connection: BaseDatabaseWrapper) -> tuple[str, Sequence[Any]]:
+        """Bind a long list of strings or integers as one JSON array."""
+        if self.rhs_is_direct_value() and not isinstance(self.lhs, ColPairs) and len(self.rhs) > MAX_BOUND_VALUES:
+            placeholders, values = self.process_rhs(compiler, connection)
+            has_no_expressions = placeholders == f"({', '.join(['%s'] * len(values))})"
+            if has_no_expressions and all(isinstance(value, str | int) for value in values):
+                column, params = self.process_lhs(compiler, connection)
+                return f"{column} IN {JSON_ARRAY_VALUES}", (*params, json.dumps(values))
+        return self.as_sql(compiler, connection)
+
+
+class LongRelatedIn(LongIn, RelatedIn):
+    pass
 
 
 def _compile_tuple_in(self: Any, compiler: SQLCompiler, connection: BaseDatabaseWrapper) -> tuple[str, Sequence[Any]]:
     """Compile a lookup on a single column as a plain `IN` instead of a chain of `OR`s."""
     if self.rhs_is_direct_value() and len(self.lhs) == 1:
         (column,) = self.lhs
-        return compiler.compile(In(column, [value for (value,) in self.rhs]))
+        return compiler.compile(LongIn(column, [value for (value,) in self.rhs]))
     sql, params = self.as_sql(compiler, connection)
     return sql, params
 
 
 def install() -> None:
-    """Add the `as_sqlite()` methods, which Django prefers to `as_sql()` on SQLite. Called at start-up."""
-    for lookup, method in ((In, _compile_in), (TupleIn, _compile_tuple_in)):
-        setattr(lookup, "as_sqlite", method)  # noqa: B010 (the type stubs do not declare vendor methods)
+    """Register the lookups. Called at start-up."""
+    Field.register_lookup(LongIn)
+    ForeignObject.register_lookup(LongRelatedIn)
+    # A patch, because prefetching uses this class directly and would ignore a registered lookup.
+    setattr(TupleIn, "as_sqlite", _compile_tuple_in)  # noqa: B010 (the type stubs do not declare vendor methods)

@@ -6,6 +6,7 @@ The base policy is in the settings.
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
+from csp.middleware import CSPMiddleware, PolicyParts
 from django.conf import settings
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
@@ -44,25 +45,37 @@ ADMIN_POLICY: dict[str, list[str]] = {
 
 
 class HeadersMiddleware:
-    """Must come after django-csp's middleware in MIDDLEWARE, which reads the policy updates set here."""
-
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self.get_response(request)
-        view = request.resolver_match.view_name if request.resolver_match else ""
+        view = _get_view_name(request)
         response.headers.setdefault(
             "Permissions-Policy", LOCATION_PERMISSIONS_POLICY if view in LOCATION_VIEWS else PERMISSIONS_POLICY
         )
-        if view in MAP_VIEWS:
-            response._csp_update = {"img-src": [_get_tile_source()]}  # type: ignore[attr-defined]
-        if request.path.startswith("/admin/"):
-            response._csp_update = ADMIN_POLICY  # type: ignore[attr-defined]  # the attribute that django-csp reads
         if {settings.SESSION_COOKIE_NAME, cookie.COOKIE} & request.COOKIES.keys():
             # Stop proxies and shared computers from showing one user's pages to another.
             response.headers.setdefault("Cache-Control", "private, no-cache")
         return response
+
+
+class ContentSecurityPolicyMiddleware(CSPMiddleware):
+    def get_policy_parts(
+        self, request: HttpRequest, response: HttpResponseBase, report_only: bool = False
+    ) -> PolicyParts:
+        parts = super().get_policy_parts(request, response, report_only)
+        if report_only:
+            return parts
+        if request.path.startswith("/admin/"):
+            parts.update = ADMIN_POLICY
+        elif _get_view_name(request) in MAP_VIEWS:
+            parts.update = {"img-src": [_get_tile_source()]}
+        return parts
+
+
+def _get_view_name(request: HttpRequest) -> str:
+    return request.resolver_match.view_name if request.resolver_match else ""
 
 
 def _get_tile_source() -> str:

@@ -17,6 +17,7 @@ from wagtail.images.shortcuts import get_rendition_or_not_found
 from wagtail.models import Site
 
 from signpost.caching.lookups import cache_until_changed
+from signpost.caching.sites import find_site
 from signpost.colours import WHITE, contrast_ratio
 
 DEFAULT_DEMO_NOTICE = "This is a demonstration site. Do not rely on the information on it."
@@ -120,7 +121,7 @@ class SiteSettings(BaseSiteSetting):
     @classmethod
     def for_request(cls, request: HttpRequest) -> "SiteSettings":
         """Return a copy of the cached settings, for display. Use `for_site` to change them."""
-        return deepcopy(_load_settings(Site.find_for_request(request)))
+        return deepcopy(_load_settings(find_site(request)))
 
     @property
     def demo_banner_text(self) -> str:

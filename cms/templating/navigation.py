@@ -13,6 +13,7 @@ from cms.models.footer import default_links
 from governance.documents.pages import GovernedPage
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import PageNode, PageTree, get_page_tree, get_restricted_page_ids
+from signpost.caching.sites import find_site
 from signpost.reserved_urls import is_reserved
 
 
@@ -44,7 +45,7 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     Falls back to the main sections without a request or a database, because error pages use the header too.
     """
     try:
-        site = Site.find_for_request(request)
+        site = find_site(request)
         pages = dict(_get_menu_pages(site)) if site else None
     except (DatabaseError, DisallowedHost):
         pages = None
@@ -88,7 +89,7 @@ def footer_links(request: HttpRequest | None) -> list[Link]:
     """Return the links that editors chose, or the default ones without a request or a database."""
     try:
         if request is not None:
-            return _get_footer_links(Site.find_for_request(request))
+            return _get_footer_links(find_site(request))
     except (DatabaseError, DisallowedHost):
         pass
     return [Link(child["value"]["text"], child["value"]["url"]) for child in default_links()]

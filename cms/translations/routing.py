@@ -13,11 +13,12 @@ from django.urls import LocalePrefixPattern, URLResolver, re_path
 from django.utils.translation import get_language
 from wagtail import urls as wagtail_urls
 from wagtail import views as wagtail_views
-from wagtail.models import Page, Site
+from wagtail.models import Page
 from wagtail.url_routing import RouteResult
 
 from cms.translations.selectors import TRANSLATABLE_TYPES, is_english
 from signpost.caching.page_tree import get_page_tree
+from signpost.caching.sites import find_site
 
 
 class LanguagePrefixPattern(LocalePrefixPattern):
@@ -50,7 +51,7 @@ def serve_page(request: HttpRequest, path: str) -> HttpResponse:
 
 
 def _find_english_page(request: HttpRequest, path: str) -> Page | None:
-    site, tree = Site.find_for_request(request), get_page_tree()
+    site, tree = find_site(request), get_page_tree()
     home = tree.by_pk.get(site.root_page_id) if site else None
     node = tree.by_url_path.get(home.url_path + path) if home else None
     return node.specific_class.objects.filter(pk=node.pk, live=True).first() if node else None

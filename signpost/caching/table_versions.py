@@ -10,12 +10,11 @@ import re
 import secrets
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
-from typing import Any
+from typing import Any, cast
 
 from django.core.signals import request_finished, request_started
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
-from django.db.backends.signals import connection_created
 
 VERSIONS_TABLE = "cms_tableversion"
 # These change all the time, and no cached value may depend on them.
@@ -40,20 +39,19 @@ _TABLE_EXISTS = {
 
 
 def install() -> None:
-    connection_created.connect(_on_connection_created)
     request_started.connect(_on_request_started)
     request_finished.connect(_on_request_finished)
 
 
 def get_versions() -> Mapping[str, str]:
     """Return the version of each table that has ever changed. A request reads them once, unless it writes."""
-    return _get_tracker(connections[DEFAULT_DB_ALIAS]).get_versions()
+    return _get_tracker().get_versions()
 
 
 @contextmanager
 def record_reads() -> Iterator[set[str]]:
     """Yield a set that collects the tables that the block reads."""
-    recorders = _get_tracker(connections[DEFAULT_DB_ALIAS]).recorders
+    recorders = _get_tracker().recorders
     recorders.append(set())
     try:
         yield recorders[-1]
@@ -63,12 +61,37 @@ def record_reads() -> Iterator[set[str]]:
 
 def add_reads(tables: Collection[str]) -> None:
     """Tell each open `record_reads` block that it depends on these tables, although it ran no query on them."""
-    for recorder in _get_tracker(connections[DEFAULT_DB_ALIAS]).recorders:
+    for recorder in _get_tracker().recorders:
         recorder.update(tables)
 
 
+class VersionedDatabaseWrapper(BaseDatabaseWrapper):
+    """The base of the backends in `signpost.db`. Django sends no signal just before a transaction ends."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.version_tracker = _Tracker(self)
+
+    def connect(self) -> None:
+        self.version_tracker.uncommitted.clear()
+        self.version_tracker.stored = None
+        super().connect()
+
+    def commit(self) -> None:
+        self.version_tracker.store_versions()
+        super().commit()
+
+    def rollback(self) -> None:
+        self.version_tracker.uncommitted.clear()
+        super().rollback()
+
+    def savepoint_rollback(self, sid: str) -> None:
+        self.version_tracker.renew_uncommitted()
+        super().savepoint_rollback(sid)
+
+
 class _Tracker:
-    """Watches one connection's statements, commits and rollbacks."""
+    """Watches one connection's statements."""
 
     def __init__(self, connection: BaseDatabaseWrapper) -> None:
         self.connection = connection
@@ -79,10 +102,6 @@ class _Tracker:
         self.stored: dict[str, str] | None = None
         # First in the list, because Django's execute_wrapper() removes the last one when its block ends.
         connection.execute_wrappers.insert(0, self._execute)
-        # Django has no hook that runs inside a transaction just before it ends.
-        self._run_before("commit", self._store_versions)
-        self._run_before("rollback", self.uncommitted.clear)
-        self._run_before("savepoint_rollback", self._renew_uncommitted)
 
     def get_versions(self) -> Mapping[str, str]:
         if self.stored is None or not self.in_request:
@@ -90,15 +109,6 @@ class _Tracker:
                 cursor.execute(f"SELECT name, version FROM {VERSIONS_TABLE}")
                 self.stored = dict(cursor.fetchall())
         return self.stored | self.uncommitted if self.uncommitted else self.stored
-
-    def _run_before(self, method_name: str, hook: Callable[[], None]) -> None:
-        method = getattr(self.connection, method_name)
-
-        def hooked(*args: Any) -> None:
-            hook()
-            method(*args)
-
-        setattr(self.connection, method_name, hooked)
 
     def _execute(self, execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: dict[str, Any]) -> Any:
         text = str(sql)
@@ -114,13 +124,13 @@ class _Tracker:
             if is_unfinished or context["cursor"].rowcount:
                 self.uncommitted[write[1]] = _new_version()
         if self.connection.autocommit:
-            self._store_versions()
+            self.store_versions()
         return result
 
-    def _renew_uncommitted(self) -> None:
+    def renew_uncommitted(self) -> None:
         self.uncommitted.update(dict.fromkeys(self.uncommitted, _new_version()))
 
-    def _store_versions(self) -> None:
+    def store_versions(self) -> None:
         if not self.uncommitted or self.connection.connection is None:
             return
         # Sorted, so that two transactions lock the rows in the same order.
@@ -145,23 +155,14 @@ def _new_version() -> str:
     return secrets.token_hex(8)
 
 
-def _get_tracker(connection: BaseDatabaseWrapper) -> _Tracker:
-    if "version_tracker" not in vars(connection):
-        vars(connection)["version_tracker"] = _Tracker(connection)
-    tracker: _Tracker = vars(connection)["version_tracker"]
-    return tracker
-
-
-def _on_connection_created(connection: BaseDatabaseWrapper, **kwargs: Any) -> None:
-    tracker = _get_tracker(connection)
-    tracker.uncommitted.clear()
-    tracker.stored = None
+def _get_tracker() -> _Tracker:
+    return cast(VersionedDatabaseWrapper, connections[DEFAULT_DB_ALIAS]).version_tracker
 
 
 def _on_request_started(**kwargs: Any) -> None:
-    tracker = _get_tracker(connections[DEFAULT_DB_ALIAS])
+    tracker = _get_tracker()
     tracker.in_request, tracker.stored = True, None
 
 
 def _on_request_finished(**kwargs: Any) -> None:
-    _get_tracker(connections[DEFAULT_DB_ALIAS]).in_request = False
+    _get_tracker().in_request = False

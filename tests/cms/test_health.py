@@ -1,4 +1,5 @@
 import json
+import logging
 
 import pytest
 from django.db import connection
@@ -30,6 +31,16 @@ def test_failing_check_is_named_without_details(client, home, monkeypatch):
     assert response.status_code == 503
     assert response.json()["parts"]["search"] == "not ready"
     assert "secret" not in json.dumps(response.json())
+
+
+def test_a_failed_probe_is_not_logged_as_a_server_error(client, home, monkeypatch, caplog):
+    monkeypatch.setattr(logging.getLogger("django"), "propagate", True)
+    monkeypatch.setitem(health.CHECKS, "search", lambda: 1 / 0)
+
+    assert client.get("/health/ready").status_code == 503
+    client.get("/no-such-page/")
+
+    assert {record.status_code for record in caplog.records if record.name == "django.request"} == {404}
 
 
 def test_a_dropped_trigger_fails_readiness(client, home):

@@ -32,11 +32,11 @@ def test_a_nested_page_with_a_link_reads_only_the_versions_and_itself(client, pa
     assert count_queries(client, "/travel/buses/") == 2
 
 
-def test_publishing_a_page_costs_the_next_request_one_more_query(client, page, site_settings):
+def test_publishing_a_page_costs_the_next_request_the_page_tree_and_root_paths(client, page, site_settings):
     client.get("/travel/buses/")
     Page.objects.filter(slug="travel").update(title="Getting about")
 
-    assert count_queries(client, "/travel/buses/") == 3
+    assert count_queries(client, "/travel/buses/") == 5
     assert "Getting about" in client.get("/travel/buses/").text
 
 

@@ -30,8 +30,9 @@ def test_a_long_list_matches_the_same_rows_as_a_short_one(field):
     assert list(Organization.objects.exclude(**lookup)) == [other]
 
 
-def test_a_long_list_is_one_bound_variable_on_sqlite():
-    query = ServiceAtLocation.objects.filter(pk__in=range(40_000)).query
+@pytest.mark.parametrize("field", ["pk", "location", "location__pk", "service__places"])
+def test_a_long_list_is_one_bound_variable_on_sqlite(field):
+    query = ServiceAtLocation.objects.filter(**{f"{field}__in": range(40_000)}).query
 
     _, params = query.get_compiler(connection=connection).as_sql()
 

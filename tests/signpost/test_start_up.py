@@ -4,7 +4,7 @@ import subprocess
 import sys
 
 HEAVY_LIBRARIES = {
-    "docx", "elasticsearch", "holidays", "icalendar", "matplotlib", "ninja", "onnxruntime", "openpyxl",
+    "docx", "elasticsearch", "holidays", "icalendar", "matplotlib", "onnxruntime", "openpyxl",
     "pypdf", "tokenizers", "weasyprint",
 }  # fmt: skip
 SCRIPT = """

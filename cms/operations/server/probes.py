@@ -1,5 +1,6 @@
 """Answer health probes before any other middleware runs."""
 
+import logging
 from collections.abc import Callable
 
 from django.http import HttpRequest, HttpResponseBase
@@ -20,5 +21,12 @@ class HealthProbeMiddleware:
         response = resolve(request.path_info).func(request)
         response["Content-Length"] = len(response.content)
         response["X-Content-Type-Options"] = "nosniff"
-        response._has_been_logged = True  # Django would log every 503
         return response
+
+
+class NotReadyFilter(logging.Filter):
+    """Drop the error that Django logs for each probe that is answered with a 503."""
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        path = getattr(getattr(record, "request", None), "path_info", None)
+        return not (path in PATHS and getattr(record, "status_code", None) == 503)

@@ -1,0 +1,1 @@
+"""Django's database backends, extended to keep table versions (`signpost.caching.table_versions`)."""
