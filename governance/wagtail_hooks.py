@@ -18,6 +18,7 @@ from governance.admin import menu
 from governance.admin import urls as admin_urls
 from governance.admin.consultations import viewsets as consultations
 from governance.admin.coproduction import viewsets as coproduction
+from governance.admin.evidence import viewsets as evidence
 from governance.admin.plan import owner_views
 from governance.admin.plan import viewsets as plan
 from governance.admin.scrutiny import viewsets as scrutiny
@@ -73,6 +74,11 @@ def governance_viewsets() -> list[ViewSet]:
         coproduction.StakeholderGroupViewSet(),
         plan.YearViewSet(),
         plan.ActionViewSet(),
+        evidence.EvidenceViewSet(),
+        evidence.CriterionViewSet(),
+        evidence.NationalDocumentViewSet(),
+        evidence.FindingViewSet(),
+        evidence.JudgementViewSet(),
         scrutiny.ScrutinyViewSet(),
         workshops.WorkshopViewSet(),
     ]
@@ -83,7 +89,6 @@ def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
         path("board-reports/", include("governance.admin.reports.urls")),
-        path("evidence/", include("governance.admin.evidence.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
         path("indicators/", include("governance.admin.indicators.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),

@@ -6,8 +6,8 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.base import BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import set_queryset, textarea
+from governance.admin.forms.base import ActionModelForm, BaseActionForm
+from governance.admin.forms.fields import raise_errors, set_queryset, textarea
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
 from governance.models.redaction.reader import redacted_rows_filter, redaction_notice
@@ -16,52 +16,60 @@ from governance.states import EditionState
 ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
 
 
-class FindingForm(BaseActionForm):
-    title = forms.CharField(max_length=255, widget=textarea(2), label="Finding", help_text="One sentence.")
-    detail = forms.CharField(required=False, widget=textarea(4))
+class FindingForm(ActionModelForm):
     indicators = forms.ModelMultipleChoiceField(
         Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
     )
 
-    def configure(self, about: Finding | None) -> None:
-        if about:
-            cited = list(about.indicator_links.filter(is_removed=False).values_list("indicator", flat=True))
-            self.initial.update(title=about.title, detail=about.detail, indicators=cited)
+    class Meta(ActionModelForm.Meta):
+        model = Finding
+        fields = ["title", "detail"]
+        widgets = {"title": textarea(2)}
+        help_texts = {"title": "One sentence."}
+
+    def configure(self, about: Finding) -> None:
+        if about.pk:
+            links = about.indicator_links.filter(is_removed=False)
+            self.initial["indicators"] = sorted(links.values_list("indicator", flat=True))
 
 
-class JudgementForm(PrefilledForm):
+class JudgementForm(ActionModelForm):
     rating = forms.ChoiceField(choices=Judgement.Rating, widget=forms.RadioSelect, label="Judgement")
-    reasons = forms.CharField(widget=textarea(5))
+
+    class Meta(ActionModelForm.Meta):
+        model = Judgement
+        fields = ["rating", "reasons"]
 
 
-class CriterionForm(PrefilledForm):
+class CriterionForm(ActionModelForm):
     number = forms.IntegerField(min_value=1, max_value=999)
-    title = forms.CharField(
-        max_length=255,
-        widget=textarea(2),
-        label="Criterion",
-        help_text="The wording also appears beside earlier judgements. If the meaning changes, add a new criterion.",
-    )
+
+    class Meta(ActionModelForm.Meta):
+        model = InspectionCriterion
+        fields = ["number", "title"]
+        widgets = {"title": textarea(2)}
+        help_texts = {
+            "title": "The wording also appears beside earlier judgements. If the meaning changes, add a new criterion."
+        }
 
     def clean_number(self) -> int:
         number: int = self.cleaned_data["number"]
-        criterion: InspectionCriterion | None = self.about if self.about.pk else None
-        if errors := actions.validate_criterion_number(number=number, criterion=criterion):
-            raise forms.ValidationError(errors[0], code="duplicate")
+        criterion = self.about if self.about.pk else None
+        raise_errors(actions.validate_criterion_number(number=number, criterion=criterion), code="duplicate")
         return number
 
 
-class NationalDocumentForm(PrefilledForm):
-    title = forms.CharField(max_length=255)
-    publisher = forms.CharField(max_length=200)
+class NationalDocumentForm(ActionModelForm):
     published_year = forms.IntegerField(min_value=1900, label="Year published")
-    source_url = forms.URLField(max_length=500, required=False, assume_scheme="https", label="Link")
     superseded_by = forms.ModelChoiceField(
         NationalDocument.objects.none(), required=False, empty_label="Not superseded"
     )
 
+    class Meta(ActionModelForm.Meta):
+        model = NationalDocument
+        fields = ["title", "publisher", "published_year", "source_url", "superseded_by"]
+
     def configure(self, about: NationalDocument) -> None:
-        super().configure(about)
         set_queryset(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
 
     def clean_published_year(self) -> int:
@@ -78,7 +86,7 @@ class RemoveForm(BaseActionForm):
             if isinstance(about, InspectionCriterion)
             else "It will also be removed from any priority that cites it."
         )
-        self.intro = f"{effect} The audit trail keeps a copy."
+        self.intro = f"You are removing “{about}”. {effect} The audit trail keeps a copy."
 
 
 class EvidenceField(forms.ModelMultipleChoiceField):

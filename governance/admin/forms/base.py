@@ -65,6 +65,8 @@ def _build_field(column: models.Field, **options: Any) -> forms.Field | None:
         options.setdefault("widget", textarea(3))
     elif type(column) is models.DateField:
         options.setdefault("widget", DayInput())
+    elif isinstance(column, models.URLField):
+        options.setdefault("assume_scheme", "https")
     return column.formfield(**options)
 
 

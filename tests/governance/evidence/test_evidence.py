@@ -86,8 +86,8 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
         for slug in ("public-series", "private-series", "dropped-series")
     )
     data = {"title": "Demand <is> rising", "indicators": [shown.pk, hidden.pk, dropped.pk]}
-    lead.post(reverse("evidence_admin:finding_add", args=[jsna.pk]), data)
-    edit_url = reverse("evidence_admin:finding_edit", args=[jsna.pk, jsna.findings.get().pk])
+    lead.post(reverse("findings_admin:add", args=[jsna.pk]), data)
+    edit_url = reverse("findings_admin:edit", args=[jsna.pk, jsna.findings.get().pk])
     assert (
         "Demand &lt;is&gt; rising"
         in lead.post(edit_url, data | {"indicators": [shown.pk, hidden.pk]}, follow=True).text
@@ -103,7 +103,7 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
 @pytest.mark.slow
 def test_a_second_judgement_replaces_the_first(lead, client, initial_data):
     sef = initial_data["sef"]
-    url = reverse("evidence_admin:judgement", args=[sef.pk, initial_data["criterion"].pk])
+    url = reverse("judgements_admin:record", args=[sef.pk, initial_data["criterion"].pk])
     lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
     assert lead.post(
         url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
@@ -124,6 +124,7 @@ def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded
     url = reverse("evidence_admin:citations", args=[priority.pk])
 
     assert "Cites superseded evidence" in lead.post(url, {"finding": [old.pk, finding.pk]}, follow=True).text
+    assert "2,Cites superseded evidence" in lead.get(reverse("evidence_admin:index"), {"export": "csv"}).text
     page = client.get(priority.get_absolute_url()).text
     assert finding.get_absolute_url() in page
     assert page.count("This evidence has been replaced by") == 1
@@ -147,7 +148,7 @@ def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
     review = actions.save_national_document(title="Review", published_year=2022, **details)
     plan = actions.save_national_document(title="Plan", published_year=2023, **details)
     actions.set_citations(priority=priority, evidence=[review], by=BY)
-    url = reverse("evidence_admin:national_document_edit", args=[review.pk])
+    url = reverse("national_documents_admin:edit", args=[review.pk])
     data = {"title": "Review", "publisher": "DfE", "published_year": 2022, "superseded_by": plan.pk}
 
     assert lead.post(url, data | {"published_year": 2024}).status_code == 422
@@ -169,7 +170,7 @@ def test_withholding_an_edition_hides_its_findings(client, monitoring, jsna, pri
 
 
 def test_removing_a_finding_removes_its_citations(lead, jsna, priority, finding):
-    lead.post(reverse("evidence_admin:remove_finding", args=[finding.pk]))
+    lead.post(reverse("findings_admin:remove", args=[finding.pk]))
     assert not selectors.list_findings(jsna)
     assert selectors.get_priority_evidence(priority) == []
 
@@ -181,5 +182,5 @@ def test_a_new_year_keeps_the_evidence(send_board, priority, finding):
 
 @pytest.mark.slow
 def test_a_criterion_number_is_used_once(lead):
-    response = lead.post(reverse("evidence_admin:criterion_add"), {"number": 99, "title": "Another"})
+    response = lead.post(reverse("criteria_admin:add"), {"number": 99, "title": "Another"})
     assert response.context["form"].has_error("number", "duplicate")

@@ -6,10 +6,11 @@ from django.urls import reverse
 from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
-from governance.models import BoardReport, InspectionCriterion, NationalDocument, Person
+from governance.models import BoardReport, InspectionCriterion, NationalDocument, Person, Priority
 from governance.models.redaction.reader import as_officer
 from governance.redaction.permissions import OfficerRedactor
 from tests.errors import raises_code
+from tests.factories import governance as making
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.slow
@@ -36,8 +37,8 @@ def submit(client, url, edit):
 @pytest.mark.parametrize(
     ("model", "route", "changes"),
     [
-        (NationalDocument, "evidence_admin:national_document_edit", {"published_year": 2021}),
-        (InspectionCriterion, "evidence_admin:criterion_edit", {"number": 99}),
+        (NationalDocument, "national_documents_admin:edit", {"published_year": 2021}),
+        (InspectionCriterion, "criteria_admin:edit", {"number": 99}),
     ],
 )
 def test_saving_a_form_keeps_the_text_behind_a_notice(demonstration, model, route, changes):
@@ -72,3 +73,24 @@ def test_a_report_edited_around_a_notice_returns_to_its_form(demonstration):
 
     assert response.context["form"]["title"].value().endswith("Draft")
     assert BoardReport.objects.get(pk=report.pk).title == report.title
+
+
+@pytest.mark.parametrize(
+    ("model", "namespace"),
+    [
+        (NationalDocument, "national_documents_admin"),
+        (InspectionCriterion, "criteria_admin"),
+        (Priority, "evidence_admin"),
+    ],
+)
+def test_a_list_neither_finds_nor_exports_redacted_text(demonstration, model, namespace):
+    row, url = model.objects.earliest("pk"), reverse(f"{namespace}:index")
+    stranger = officers.signed_in(making.board("Transport Panel").lead, role="Lead officer")
+
+    def is_found_and_exported():
+        found = stranger.get(url, {"q": row.title}).context["object_list"]
+        return row in found, row.title in stranger.get(url, {"export": "csv"}).text
+
+    assert is_found_and_exported() == (True, True)
+    redact(row)
+    assert is_found_and_exported() == (False, False)
