@@ -19,8 +19,10 @@ from governance.admin import urls as admin_urls
 from governance.admin.consultations import viewsets as consultations
 from governance.admin.coproduction import viewsets as coproduction
 from governance.admin.evidence import viewsets as evidence
+from governance.admin.indicators import viewsets as indicators
 from governance.admin.plan import owner_views
 from governance.admin.plan import viewsets as plan
+from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.views import dashboard, editions
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
@@ -79,6 +81,9 @@ def governance_viewsets() -> list[ViewSet]:
         evidence.NationalDocumentViewSet(),
         evidence.FindingViewSet(),
         evidence.JudgementViewSet(),
+        indicators.IndicatorViewSet(),
+        indicators.ReadingViewSet(),
+        reports.ReportViewSet(),
         scrutiny.ScrutinyViewSet(),
         workshops.WorkshopViewSet(),
     ]
@@ -88,9 +93,7 @@ def governance_viewsets() -> list[ViewSet]:
 def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
-        path("board-reports/", include("governance.admin.reports.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
-        path("indicators/", include("governance.admin.indicators.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
     ]
 

@@ -22,15 +22,13 @@ def post_data(request: HttpRequest) -> QueryDict | None:
     return request.POST if request.method == "POST" else None
 
 
-def apply_changes(form: BaseForm, row: Row) -> Row:
-    """Return the stored row with only the fields that the user changed, so that a redaction notice is not saved."""
-    is_new = row.pk is None
-    if not is_new:
+def apply_changes(row: Row, values: dict[str, Any]) -> Row:
+    """Return the row with these values, for an action that takes a whole row. A redacted row could not be saved."""
+    if row.pk:
         with unredacted():
             row = type(row)._base_manager.get(pk=row.pk)
-    for name, value in form.cleaned_data.items():
-        if is_new or name in form.changed_data:
-            setattr(row, name, value)
+    for name, value in values.items():
+        setattr(row, name, value)
     return row
 
 

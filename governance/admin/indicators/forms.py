@@ -5,10 +5,12 @@ from typing import Any
 
 from django import forms
 
+from governance.admin.forms.base import ActionModelForm, BaseActionForm
+from governance.admin.forms.fields import set_choices
 from governance.indicators import actions, dfe, values
-from governance.indicators.areas import Area
+from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.periods import Period, parse_period
-from governance.models import Indicator
+from governance.models import Indicator, Reading
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator
@@ -18,8 +20,7 @@ MAX_PROJECTION_YEARS = 5
 ANY = ""
 
 
-class IndicatorForm(forms.ModelForm):
-    source_url = forms.URLField(label="Link to source", required=False, max_length=500, assume_scheme="https")
+class IndicatorForm(ActionModelForm):
     projection_years = forms.IntegerField(
         label="Years to project",
         min_value=0,
@@ -28,7 +29,7 @@ class IndicatorForm(forms.ModelForm):
         help_text="Extends the council’s recent trend in a straight line. Enter 0 for no projection.",
     )
 
-    class Meta:
+    class Meta(ActionModelForm.Meta):
         model = Indicator
         fields = [
             "title",
@@ -43,7 +44,6 @@ class IndicatorForm(forms.ModelForm):
             "is_public",
             "is_invented",
         ]
-        widgets = {"definition": forms.Textarea({"rows": 3}), "caveats": forms.Textarea({"rows": 3})}
         help_texts = {
             "slug": "Used in the URL, for example ehc-plans. It cannot be changed later.",
             "unit": "Counts of 1 to 4 are suppressed in public. Other units are never suppressed.",
@@ -51,27 +51,31 @@ class IndicatorForm(forms.ModelForm):
             "compare_with": "Shown on the same chart, for example demand beside places.",
         }
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if self.instance.pk:
+    def configure(self, about: Indicator) -> None:
+        if about.pk:
             del self.fields["slug"]
+
+    def clean_slug(self) -> str:
+        slug: str = self.cleaned_data["slug"]
+        if Indicator.objects.filter(slug=slug).exists():
+            raise forms.ValidationError("Another indicator has this slug.", code="unique")
+        return slug
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
         if "unit" in data:
-            proposed = Indicator(pk=self.instance.pk, unit=data["unit"], compare_with=data.get("compare_with"))
+            proposed = Indicator(pk=self.about.pk, unit=data["unit"], compare_with=data.get("compare_with"))
             for error in actions.validate_unit(proposed):
                 self.add_error("unit", error)
             for error in actions.validate_comparison(proposed):
                 self.add_error("compare_with", error)
-        return super().clean() or data
+        return super().clean()
 
 
-class ValueForm(forms.Form):
+class ValueForm(BaseActionForm):
     value = forms.CharField(max_length=30)
 
-    def __init__(self, *args: Any, indicator: Indicator, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+    def set_indicator(self, indicator: Indicator) -> None:
         self.indicator = indicator
         self.fields["value"].help_text = f"Unit: {indicator.get_unit_display()}"
 
@@ -87,16 +91,22 @@ class ValueForm(forms.Form):
         return value
 
 
+class CorrectionForm(ValueForm):
+    def configure(self, about: Reading) -> None:
+        self.set_indicator(about.indicator)
+        self.initial["value"] = "" if about.value is None else values.to_number(about.value)
+
+
 class ReadingForm(ValueForm):
     area = forms.ChoiceField()
     year_type = forms.ChoiceField(label="Type of year", choices=[(name, name) for name in YEAR_TYPES])
     period = forms.CharField(label="Year", max_length=20, help_text="For example 2024/25, or 2024 for a calendar year.")
     field_order = ["area", "year_type", "period", "value"]
 
-    def __init__(self, *args: Any, areas: list[Area], **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.areas = {area.code: area for area in areas}
-        self.fields["area"] = forms.ChoiceField(choices=[(area.code, area.name) for area in areas])
+    def configure(self, about: Indicator) -> None:
+        self.set_indicator(about)
+        self.areas = {area.code: area for area in list_own_areas()}
+        set_choices(self, "area", ((code, area.name) for code, area in self.areas.items()))
         if last := self.indicator.readings.last():
             self.initial["year_type"] = Period(last.period_start, last.period).kind.capitalize().removesuffix("s")
 
@@ -116,7 +126,7 @@ class ReadingForm(ValueForm):
         return data
 
 
-class DeleteReadingForm(forms.Form):
+class DeleteReadingForm(BaseActionForm):
     intro = "The reading will be removed from charts, downloads and new reports. The history will record this."
 
 

@@ -11,7 +11,6 @@ from django.urls import reverse
 from governance.admin.base import Crumb
 from governance.admin.import_view import GovernanceImportView
 from governance.admin.indicators.forms import ImportForm, UploadForm
-from governance.admin.indicators.views import get_crumbs
 from governance.indicators import actions, areas, dfe
 from governance.indicators.values import format_value
 from governance.models import Indicator
@@ -27,13 +26,14 @@ class ReadingsImportView(GovernanceImportView):
     template_name = "governance/admin/indicators/import.html"
     form_class = UploadForm
     confirm_label = "Import readings"
+    viewset: Any = None
 
     @cached_property
     def indicator(self) -> Indicator:
         return get_object_or_404(Indicator, pk=self.kwargs["pk"])
 
     def get_crumbs(self) -> list[Crumb]:
-        return get_crumbs(self.indicator)
+        return self.viewset.get_crumbs(self.indicator)
 
     def validate(self) -> list[str]:
         return validate_partnership_officer(self.by)

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import KW_ONLY, dataclass
 from functools import cached_property, partial
+from http import HTTPStatus
 from typing import Any
 
 from django.db.models import Model, QuerySet
@@ -62,6 +63,8 @@ class LedgerViewSet(ModelViewSet):
     parent_field = ""
     form_class: type[BaseActionForm] | None = None
     screens: Sequence[FormScreen] = ()
+    # The response to a form submitted by someone whom `validate()` rejects.
+    blocked_status = HTTPStatus.UNPROCESSABLE_ENTITY
 
     @cached_property
     def noun(self) -> str:
@@ -125,6 +128,9 @@ class LedgerViewSet(ModelViewSet):
         """Return where to go after an action has returned `result`."""
         return self.get_crumbs(row)[-1][1]
 
+    def get_form_title(self, row: Any) -> str:
+        return f"Edit {self.noun}" if row.pk else self.add_title
+
     def get_form_context(self, row: Any) -> dict[str, Any]:
         """Return extra template context for the row's forms, such as `about`: a label and URL."""
         return {}
@@ -158,7 +164,7 @@ class LedgerViewSet(ModelViewSet):
             row,
             self.get_form_class(for_update=bool(row.pk)),
             partial(self.save, row if row.pk else None, by=by, **parent),
-            title=f"Edit {self.noun}" if row.pk else self.add_title,
+            title=self.get_form_title(row),
             button=f"Save {self.noun}",
             success=f"{capfirst(self.noun)} saved.",
             blocking_errors=get_blocking_errors(partial(self.validate, row), by=by),
@@ -185,7 +191,10 @@ class LedgerViewSet(ModelViewSet):
     ) -> HttpResponse:
         form = form_class(post_data(request), request.FILES or None, about=row, request=request)
         page |= {"crumbs": self.get_crumbs(row), "next_url": partial(self.get_success_url, row)}
-        return process_form(request, form, run, **page, **self.get_form_context(row))
+        response = process_form(request, form, run, **page, **self.get_form_context(row))
+        if form.is_bound and page["blocking_errors"]:
+            response.status_code = self.blocked_status
+        return response
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_index_view_kwargs(

@@ -3,38 +3,26 @@
 from typing import Any
 
 from django import forms
+from django.core.validators import MaxLengthValidator
 from django.utils import timezone
 
-from governance.admin.forms.base import PrefilledForm
-from governance.admin.forms.fields import DayInput, textarea
-from governance.models import AgendaItem, BoardReport, Body, Indicator, Person
+from governance.admin.forms.base import ActionModelForm
+from governance.admin.forms.fields import DayInput, set_choices, textarea
+from governance.models import AgendaItem, BoardReport, Indicator, Person
 from governance.reports import actions, selectors
 
 PARAGRAPHS = "Each line becomes a paragraph. Start a line with “- ” for a bullet point."
 NOTE_ONLY = ("national_context", "local_context", "progress", "strategy_review", "health_inequalities")
+NARRATIVE = ("purpose", "recommendations", *NOTE_ONLY)
+MAX_NARRATIVE_LENGTH = 20_000
 
 
-def _narrative(label: str, help_text: str) -> forms.CharField:
-    return forms.CharField(label=label, help_text=help_text, required=False, widget=textarea(4), max_length=20_000)
-
-
-class ReportForm(PrefilledForm):
+class ReportForm(ActionModelForm):
     intro = (
         "Write only the narrative. Dates, approvals, priorities and figures are added for you. "
         "Do not include exempt information: every governance officer can read this report."
     )
 
-    title = forms.CharField(label="Subject", max_length=200)
-    body = forms.ModelChoiceField(Body.objects.all(), label="To")
-    as_at = forms.DateField(label="Date", widget=DayInput(), help_text="The report shows the position as at this date.")
-    author_post = forms.CharField(label="Author’s job title", max_length=200, required=False)
-    purpose = _narrative("Purpose of the note", PARAGRAPHS)
-    recommendations = _narrative("Recommendations", "One on each line.")
-    national_context = _narrative("National context", "Figures for the charts that you choose follow this text.")
-    local_context = _narrative("Local context", "The JSNA, self-evaluation, priorities and ambitions follow this text.")
-    progress = _narrative("Progress", "This text follows the priorities.")
-    strategy_review = _narrative("Review of the strategy", "This text follows the workshop and the draft’s due date.")
-    health_inequalities = _narrative("Health inequalities impact", "If there is no impact, say so.")
     indicator_ids = forms.TypedMultipleChoiceField(
         label="Charts",
         coerce=int,
@@ -43,7 +31,31 @@ class ReportForm(PrefilledForm):
         help_text="If you choose none, the report has charts for the first two measures in the action plan.",
     )
 
+    class Meta(ActionModelForm.Meta):
+        model = BoardReport
+        fields = ["kind", "title", "body", "as_at", "author_post", *NARRATIVE, "indicator_ids"]
+        widgets = {"kind": forms.HiddenInput, **dict.fromkeys(NARRATIVE, textarea(4))}
+        labels = {
+            "title": "Subject",
+            "body": "To",
+            "as_at": "Date",
+            "author_post": "Author’s job title",
+            "purpose": "Purpose of the note",
+            "strategy_review": "Review of the strategy",
+        }
+        help_texts = {
+            "as_at": "The report shows the position as at this date.",
+            "purpose": PARAGRAPHS,
+            "recommendations": "One on each line.",
+            "national_context": "Figures for the charts that you choose follow this text.",
+            "local_context": "The JSNA, self-evaluation, priorities and ambitions follow this text.",
+            "progress": "This text follows the priorities.",
+            "strategy_review": "This text follows the workshop and the draft’s due date.",
+            "health_inequalities": "If there is no impact, say so.",
+        }
+
     def configure(self, about: BoardReport) -> None:
+        self.fields["kind"].disabled = True
         if about.kind == BoardReport.Kind.HIGHLIGHT:
             for name in NOTE_ONLY:
                 del self.fields[name]
@@ -51,10 +63,9 @@ class ReportForm(PrefilledForm):
         for name, error in actions.REQUIRED[about.kind].items():
             self.fields[name].required = True
             self.fields[name].error_messages["required"] = error
-        charts = self.fields["indicator_ids"]
-        assert isinstance(charts, forms.ChoiceField)
-        charts.choices = [(indicator.pk, indicator.title) for indicator in Indicator.objects.public()]
-        self.initial.update({name: about.serializable_value(name) for name in self.fields})
+        for name in self.fields.keys() & NARRATIVE:
+            self.fields[name].validators.append(MaxLengthValidator(MAX_NARRATIVE_LENGTH))
+        set_choices(self, "indicator_ids", ((str(each.pk), each.title) for each in Indicator.objects.public()))
 
 
 class AsAtForm(forms.Form):

@@ -1,11 +1,8 @@
-"""List, write, read, download and attach reports. A view called without `pk` shows the inspection pack's summary."""
+"""Read, download and attach reports. A view called without `pk` shows the inspection pack's summary."""
 
 import tempfile
 from datetime import date
-from functools import partial
-from http import HTTPStatus
 
-from django.forms import Form
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -15,8 +12,8 @@ from wagtail.admin import messages
 
 from governance import permissions
 from governance.admin import base
-from governance.admin.form_pages import apply_changes
-from governance.admin.reports.forms import AsAtForm, AttachForm, ReportForm
+from governance.admin.form_pages import post_data
+from governance.admin.reports.forms import AsAtForm, AttachForm
 from governance.admin.views.meetings.context import parts
 from governance.exceptions import ActionError
 from governance.models import BoardReport, Person
@@ -29,47 +26,6 @@ BUILDERS = {BoardReport.Kind.BRIEFING_NOTE: briefing_note.build, BoardReport.Kin
 INVALID_DATE = "Enter a real date, such as 2025-03-13."
 
 
-@base.read_only_view
-def index(request: HttpRequest) -> HttpResponse:
-    can_edit = not _permission_errors(base.get_current_person(request))
-    return base.render_admin(request, "reports/index", "Board reports", reports=selectors.reports(), can_edit=can_edit)
-
-
-@base.form_view
-def create(request: HttpRequest, by: Person | None, kind: str) -> HttpResponse:
-    if kind not in BoardReport.Kind.values:
-        raise Http404
-    report = selectors.new_report(BoardReport.Kind(kind), timezone.localdate())
-    return _edit(request, by, report, f"New {report.get_kind_display().lower()}")
-
-
-@base.form_view
-def edit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    report = get_object_or_404(selectors.reports(), pk=pk)
-    return _edit(request, by, report, f"Edit {report.get_kind_display().lower()}")
-
-
-def _edit(request: HttpRequest, by: Person | None, report: BoardReport, title: str) -> HttpResponse:
-    errors = _permission_errors(by)
-    form = ReportForm(request.POST if request.method == "POST" else None, about=report)
-    if by and not errors and form.is_valid():
-        changed = apply_changes(form, report)
-        if base.run_action(request, "Report saved.", partial(actions.save_report, report=changed, by=by)):
-            return redirect("governance_reports:detail", changed.pk)
-    return _show_form(request, title, form, "Save report", errors)
-
-
-@base.form_view
-def remove(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    report = get_object_or_404(selectors.reports(), pk=pk)
-    errors = _permission_errors(by)
-    if request.method == "POST" and by and not errors:
-        actions.remove_report(report=report, by=by)
-        messages.success(request, "Report removed. Copies attached to agenda items are unchanged.")
-        return redirect("governance_reports:index")
-    return _show_form(request, f"Remove “{report.title}”", Form(), "Remove report", errors)
-
-
 @base.form_view
 def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
     """Show the report, and attach it to an agenda item on POST."""
@@ -79,7 +35,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         messages.error(request, INVALID_DATE)
         return redirect(request.path)
     outline = _build(report, as_at)
-    form = AttachForm(request.POST if request.method == "POST" else None, by=by)
+    form = AttachForm(post_data(request), by=by)
     if by and form.is_valid() and _attach(request, form, outline, by, report, as_at):
         return redirect("governance_admin:meeting", form.cleaned_data["agenda_item"].meeting_id)
     downloads = [
@@ -91,7 +47,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         request,
         "reports/detail",
         outline.title,
-        _crumb(),
+        ("Board reports", reverse("governance_reports:index")),
         report=report,
         outline=outline,
         parts=parts(outline),
@@ -99,7 +55,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         date_form=AsAtForm(initial={"as_at": as_at}),
         form=form,
         downloads=downloads,
-        can_edit=not _permission_errors(by),
+        can_edit=not base.get_blocking_errors(permissions.validate_partnership_officer, by=by),
     )
 
 
@@ -169,21 +125,6 @@ def _build(report: BoardReport | None, as_at: date) -> Outline:
     return BUILDERS[BoardReport.Kind(report.kind)](report, as_at) if report else pack_pages.summary(as_at)
 
 
-def _permission_errors(by: Person | None) -> list[str]:
-    return base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
-
-
-def _show_form(request: HttpRequest, title: str, form: Form, button: str, errors: list[str]) -> HttpResponse:
-    status = HTTPStatus.FORBIDDEN if errors and request.method == "POST" else HTTPStatus.OK
-    return base.render_admin(
-        request, "form", title, _crumb(), status=status, form=form, button=button, blocking_errors=errors
-    )
-
-
 def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:
     messages.error(request, error)
     return redirect("governance_reports:index")
-
-
-def _crumb() -> base.Crumb:
-    return "Board reports", reverse("governance_reports:index")

@@ -109,6 +109,8 @@ def test_only_partnership_officers_make_changes(cast):
 
     for client in (officers.of_role("Auditor"), officers.signed_in(cast.chair)):
         assert "3 in 2024" in officers.words(client.get("/admin/indicators/"))
+        assert "3 in 2024" in client.get("/admin/indicators/", {"export": "csv"}).text
         client.post(delete)
 
+    assert client.post(delete).status_code == 403
     assert indicator.readings.exists()

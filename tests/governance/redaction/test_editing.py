@@ -6,7 +6,7 @@ from django.urls import reverse
 from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
-from governance.models import BoardReport, InspectionCriterion, NationalDocument, Person, Priority
+from governance.models import BoardReport, Indicator, InspectionCriterion, NationalDocument, Person, Priority
 from governance.models.redaction.reader import as_officer
 from governance.redaction.permissions import OfficerRedactor
 from tests.errors import raises_code
@@ -81,6 +81,8 @@ def test_a_report_edited_around_a_notice_returns_to_its_form(demonstration):
         (NationalDocument, "national_documents_admin"),
         (InspectionCriterion, "criteria_admin"),
         (Priority, "evidence_admin"),
+        (Indicator, "indicators_admin"),
+        (BoardReport, "governance_reports"),
     ],
 )
 def test_a_list_neither_finds_nor_exports_redacted_text(demonstration, model, namespace):

@@ -1,0 +1,134 @@
+"""List and edit indicators and their readings."""
+
+from http import HTTPStatus
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.urls import URLPattern, path, reverse
+
+from governance.admin.base import Crumb, get_current_person, read_only_view, render_admin
+from governance.admin.form_pages import apply_changes
+from governance.admin.indicators import forms, import_views
+from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.audit import timeline
+from governance.indicators import actions, areas, selectors
+from governance.indicators.values import format_value
+from governance.models import Indicator, Person, Reading
+from governance.permissions import validate_partnership_officer
+
+NO_COUNCIL = (
+    "The council’s area code is not set, so local figures cannot be shown or entered. "
+    "Ask an administrator to add it under Settings."
+)
+
+
+def _validate_new_reading(indicator: Indicator, by: Person) -> list[str]:
+    return validate_partnership_officer(by) or ([] if areas.get_council() else [NO_COUNCIL])
+
+
+class IndicatorViewSet(LedgerViewSet):
+    model = Indicator
+    name = "indicators_admin"
+    url_prefix = "indicators"
+    add_path, edit_path = "add/", "<int:pk>/edit/"
+    blocked_status = HTTPStatus.FORBIDDEN
+    form_class = forms.IndicatorForm
+    list_display = list_export = ["title", "latest", "is_public", "is_invented"]
+    export_headings = {"latest": "Latest local reading", "is_public": "Public", "is_invented": "Invented data"}
+    search_fields = ["title", "definition"]
+    index_template_name = "governance/admin/indicators/index.html"
+    screens = [
+        FormScreen(
+            "add-reading",
+            "<int:pk>/readings/add/",
+            forms.ReadingForm,
+            actions.add_reading,
+            validate=_validate_new_reading,
+            title="Add reading",
+            button="Save reading",
+            success="Reading added.",
+        )
+    ]
+
+    def save(self, row: Indicator | None, **values: Any) -> Indicator:
+        by = values.pop("by")
+        return actions.save_indicator(indicator=apply_changes(row or Indicator(), values), by=by)
+
+    def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
+        """Load the latest readings for all the rows at once."""
+        series = selectors.load_series(context["object_list"], public=False)
+        for row in context["object_list"]:
+            point = series[row.pk].latest
+            row.latest = f"{point.text} in {point.period.label}" if point else "No local readings"
+        return {}
+
+    def get_row_url(self, row: Indicator, by: Person | None) -> str:
+        return self.get_url("detail", row.pk)
+
+    def get_crumbs(self, row: Indicator) -> list[Crumb]:
+        return _get_crumbs(row)
+
+    def get_success_url(self, row: Indicator, result: Any) -> str:
+        return self.get_url("detail", row.pk or result.pk)
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            *super().get_urlpatterns(),
+            path("<int:pk>/", read_only_view(self.detail), name="detail"),
+            path("<int:pk>/import/", import_views.ReadingsImportView.as_view(viewset=self), name="upload"),
+            path("<int:pk>/import/<uuid:token>/", import_views.redirect_to_upload),
+        ]
+
+    def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
+        indicator, council = self.get_row(request, pk), areas.get_council()
+        readings = indicator.readings.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
+        return render_admin(
+            request,
+            "indicators/detail",
+            indicator.title,
+            *super().get_crumbs(indicator),
+            indicator=indicator,
+            readings=[(reading, format_value(reading.value, indicator.unit, reading.symbol)) for reading in readings],
+            other_readings=indicator.readings.count() - len(readings),
+            warning="" if council else NO_COUNCIL,
+            can_edit=self.can_edit(indicator, get_current_person(request)),
+            history=timeline.of_record(indicator),
+        )
+
+
+class ReadingViewSet(LedgerViewSet):
+    model = Reading
+    name = "readings_admin"
+    url_prefix = "indicators/readings"
+    index_path = add_path = edit_path = None
+    blocked_status = HTTPStatus.FORBIDDEN
+    screens = [
+        FormScreen(
+            "correct",
+            "<int:pk>/edit/",
+            forms.CorrectionForm,
+            actions.correct_reading,
+            title="Edit reading: {row}",
+            button="Save reading",
+            success="Reading saved.",
+        ),
+        FormScreen(
+            "delete",
+            "<int:pk>/delete/",
+            forms.DeleteReadingForm,
+            actions.delete_reading,
+            title="Delete reading: {row}",
+            button="Delete reading",
+            success="Reading deleted.",
+        ),
+    ]
+
+    def get_crumbs(self, row: Reading) -> list[Crumb]:
+        return _get_crumbs(row.indicator)
+
+
+def _get_crumbs(indicator: Indicator) -> list[Crumb]:
+    crumbs = [("Indicators", reverse("indicators_admin:index"))]
+    if indicator.pk:
+        crumbs.append((indicator.title, reverse("indicators_admin:detail", args=[indicator.pk])))
+    return crumbs
