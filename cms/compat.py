@@ -39,7 +39,7 @@ class RenamedMember:
 
 def add_renamed_members() -> None:
     """Add each old member to its class and, for a queryset, to the managers that copied its methods."""
-    managers = {type(manager) for model in apps.get_models() for manager in model._meta.managers}
+    managers: set[Any] = {type(manager) for model in apps.get_models() for manager in model._meta.managers}
     for old, new in renamed_members().items():
         location, _, name = old.rpartition(".")
         owner = resolve_name(location)

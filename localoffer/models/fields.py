@@ -126,7 +126,7 @@ class GuideBodyField(MarkdownContentField):
         if isinstance(stream, GuideBody):
             return stream
         body = GuideBody(self.stream_block, [])
-        vars(body).update(vars(stream))  # Wagtail has no hook for choosing the value's class
+        body.__dict__.update(vars(stream))  # Wagtail has no hook for choosing the value's class
         return body
 
 

@@ -27,7 +27,7 @@ class GuideBody(StreamValue):
     def __eq__(self, other: object) -> bool:
         return str(self) == other if isinstance(other, str) else super().__eq__(other)
 
-    def __add__(self, other: str) -> str:
+    def __add__(self, other: Any) -> Any:
         return str(self) + other
 
     def __radd__(self, other: str) -> str:
