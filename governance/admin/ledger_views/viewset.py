@@ -159,7 +159,7 @@ class LedgerViewSet(ModelViewSet):
         """Show and save the add or edit form."""
         row = self.get_row(request, **keys)
         parent = {self.parent_field: getattr(row, self.parent_field)} if self.parent_field else {}
-        return self._process(
+        return self.handle_form(
             request,
             row,
             self.get_form_class(for_update=bool(row.pk)),
@@ -174,7 +174,7 @@ class LedgerViewSet(ModelViewSet):
         row = self.get_row(request, **keys)
         argument = {screen.row_argument or self.row_argument: row}
         validate = partial(screen.validate, **argument) if screen.validate else partial(self.validate, row)
-        return self._process(
+        return self.handle_form(
             request,
             row,
             screen.form_class,
@@ -186,9 +186,10 @@ class LedgerViewSet(ModelViewSet):
             blocking_errors=get_blocking_errors(validate, by=by),
         )
 
-    def _process(
+    def handle_form(
         self, request: HttpRequest, row: Model, form_class: type[BaseActionForm], run: Callable[..., Any], **page: Any
     ) -> HttpResponse:
+        """Show the form, or pass its cleaned data to `run`. `page` has further arguments for `process_form`."""
         form = form_class(post_data(request), request.FILES or None, about=row, request=request)
         page |= {"crumbs": self.get_crumbs(row), "next_url": partial(self.get_success_url, row)}
         response = process_form(request, form, run, **page, **self.get_form_context(row))

@@ -37,7 +37,7 @@ class PlanViewSet(LedgerViewSet):
     def get_success_url(self, row: Any, result: Any) -> str:
         return detail_url(content.parent_of(result) if getattr(result, "is_removed", False) else result)
 
-    def _process(
+    def handle_form(
         self, request: HttpRequest, row: Model, form_class: type[BaseActionForm], run: Callable[..., Any], **page: Any
     ) -> HttpResponse:
         def save_and_warn(**values: Any) -> Any:
@@ -46,7 +46,7 @@ class PlanViewSet(LedgerViewSet):
                 messages.warning(request, NO_ACCOUNT.format(name=owner.name))
             return saved
 
-        return super()._process(request, row, form_class, save_and_warn, **page)
+        return super().handle_form(request, row, form_class, save_and_warn, **page)
 
 
 class YearViewSet(PlanViewSet):
