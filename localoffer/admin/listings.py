@@ -25,6 +25,7 @@ from localoffer.admin.versions import VERSIONS, VersionsView
 from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import ListingFormView, ListViewSet, SpreadsheetSafeExportMixin, ToDoFilter
+from localoffer.listing_fields import FIELDS, Section
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
@@ -67,6 +68,16 @@ PARTS = [
     InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="Contact"),
     InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="Phone number"),
 ]
+
+
+def section_panels(section: Section) -> list[FieldPanel | FieldRowPanel]:
+    """Return the panels for one section of the listing form, in the model's order."""
+    rows: list[list[FieldPanel]] = []
+    for field in sorted((field for field in FIELDS if field.section == section), key=lambda field: field.model_field):
+        if not field.same_row:
+            rows.append([])
+        rows[-1].append(FieldPanel(field.name))
+    return [FieldRowPanel(row) if len(row) > 1 else row[0] for row in rows]
 
 
 class TaskFilter(ToDoFilter):
@@ -146,7 +157,7 @@ class ServiceIndexView(SpreadsheetSafeExportMixin, generic.IndexView):
     template_name = "localoffer/admin/listings/index.html"
     confirm_url_name = ""
     list_export = [
-        "name", "organization", "get_kind_display", "public_status", "minimum_age", "maximum_age", "url", "email",
+        "name", "organization", "get_kind_display", "public_status", *(field.name for field in FIELDS if field.exported),
         "checked_on", "get_checked_by_display", "checked_role", "source", "pk",
     ]  # fmt: skip
     export_headings = {
@@ -159,6 +170,11 @@ class ServiceIndexView(SpreadsheetSafeExportMixin, generic.IndexView):
         "get_checked_by_display": "Confirmed by",
         "checked_role": "Their role",
         "pk": "Identifier",
+    }
+    custom_field_preprocess = {
+        field.name: {"csv": field.format, "xlsx": field.format}
+        for field in FIELDS
+        if field.type in ("choice", "boolean")
     }
     export_filename = "listings"
 
@@ -228,15 +244,9 @@ class ServiceViewSet(ListViewSet):
             ObjectList(
                 [
                     ProvenancePanel(template="localoffer/admin/listings/provenance.html"),
-                    FieldPanel("name"),
-                    FieldPanel("alternate_name"),
-                    FieldPanel("also_called"),
-                    FieldRowPanel([FieldPanel("kind"), FieldPanel("status")]),
-                    FieldPanel("alert"),
-                    FieldPanel("is_about_danger"),
-                    FieldPanel("description"),
+                    *section_panels("about"),
                     FieldPanel("organization"),
-                    FieldRowPanel([FieldPanel("url"), FieldPanel("email")]),
+                    *section_panels("contact"),
                     MultiFieldPanel([FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("logo")], heading="Images"),
                     FieldPanel("needs"),
                     FieldPanel("topics"),
@@ -246,39 +256,18 @@ class ServiceViewSet(ListViewSet):
             ),
             ObjectList(
                 [
-                    FieldRowPanel([FieldPanel("minimum_age"), FieldPanel("maximum_age"), FieldPanel("maximum_age_with_plan")]),
-                    FieldPanel("eligibility_description"),
-                    FieldRowPanel([FieldPanel("tier"), FieldPanel("short_break")]),
-                    FieldPanel("short_break_kinds"),
-                    FieldRowPanel([FieldPanel("diagnosis"), FieldPanel("plan")]),
-                    FieldPanel("carer"),
-                    FieldPanel("who_decides"),
-                    FieldPanel("referral"),
-                    FieldPanel("application_process"),
-                    MultiFieldPanel(
-                        [
-                            FieldRowPanel([FieldPanel("waiting_open"), FieldPanel("waiting_weeks"), FieldPanel("waiting_as_of")]),
-                            FieldPanel("wait_time"),
-                            FieldPanel("waiting_meanwhile"),
-                        ],
-                        heading="Waiting list",
-                    ),
-                    MultiFieldPanel(
-                        [FieldPanel("admission_places"), FieldPanel("admission_process")],
-                        heading="Admissions (schools and settings)",
-                    ),
+                    *section_panels("eligibility"),
+                    MultiFieldPanel(section_panels("waiting"), heading="Waiting list"),
+                    MultiFieldPanel(section_panels("admissions"), heading="Admissions (schools and settings)"),
                     InlinePanel("languages", heading="Languages", label="Language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
-                    FieldPanel("interpretation_services"),
-                    FieldPanel("accreditations"),
+                    *section_panels("other"),
                     InlinePanel("answers", heading="Local Offer answers", label="Answer", panels=[FieldPanel("question"), FieldPanel("answer")]),
                 ],
                 heading="Eligibility and referral",
             ),
             ObjectList(
                 [
-                    FieldPanel("delivery"),
-                    FieldPanel("reach"),
-                    FieldPanel("fees"),
+                    *section_panels("delivery"),
                     *PARTS,
                     InlinePanel(
                         "places",

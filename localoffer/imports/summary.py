@@ -4,16 +4,15 @@ from collections.abc import Iterator
 from datetime import date
 from itertools import chain
 
-from localoffer.imports.diff import field_label, format_rows, format_value
+from localoffer.imports.diff import format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.lib.formatting import format_age_range
+from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import format_times
-from localoffer.models import CostOption, Schedule, Service
+from localoffer.models import CostOption, Schedule
 from localoffer.models.locations import get_postcode_error
 
-FIELDS = (
-    "description", "eligibility_description", "fees", "application_process", "wait_time", "url", "email",
-)  # fmt: skip
+SHOWN_FIELDS = [field for field in FIELDS if field.columns or field.name in ("fees", "url", "email")]
 MAX_LENGTH = 300
 
 
@@ -30,7 +29,7 @@ def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, s
         "Prices": format_rows(CostOption, _parts(listing, "cost_options")),
         "Contacts": "\n".join(map(_contact, [*_parts(listing, "contacts"), *_parts(listing, "phones")])),
     }
-    fields |= {field_label(Service, field): format_value(values.get(field)) for field in FIELDS}
+    fields |= {field.label: format_value(values.get(field.name), field.model_field) for field in SHOWN_FIELDS}
     for name, text in fields.items():
         if text:
             yield name, text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]} …"

@@ -19,6 +19,7 @@ from protego import Protego
 
 from localoffer.lib import safe_http
 from localoffer.lib.text import strip_control_characters
+from localoffer.listing_fields import FIELDS
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import GuidePage, Service, WebLink
 
@@ -36,7 +37,7 @@ _RETRY_WITH_GET = frozenset({400, 401, 403, 404, 405, 406, 429, 500, 501, 503})
 _EXISTS_STATUSES = frozenset({304, 401, 403, 429})
 # Lookups for the URLs on a listing's page, each with a filter for the rows that count.
 _URL_FIELDS: Mapping[str, Q] = {
-    "url": Q(),
+    **{field.name: Q() for field in FIELDS if field.type == "url"},
     "organization__website": Q(),
     "schedules__schedule_link": Q(),
     "places__schedules__schedule_link": Q(),

@@ -313,7 +313,19 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     name = models.CharField(max_length=255)
     alternate_name = models.CharField("alternative name", max_length=255, blank=True)
     also_called = Lines(help_text="Other names that families might search for. Enter one per line.")
+    kind = models.CharField("type", max_length=20, choices=Kind, default=Kind.SERVICE)
+    status = models.CharField(max_length=20, choices=Status, default=Status.ACTIVE)
+    alert = models.TextField("notice", blank=True, help_text="Shown as a warning at the top of the page.")
+    is_about_danger = models.BooleanField(
+        "about danger or abuse",
+        null=True,
+        blank=True,
+        help_text="For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. "
+        "If you choose “Unknown”, this is worked out from the listing’s names.",
+    )
     description = models.TextField(blank=True)
+    url = models.URLField("website", max_length=500, blank=True)
+    email = models.EmailField(blank=True)
     photo = models.ForeignKey(
         get_image_model_string(),
         on_delete=models.SET_NULL,
@@ -328,20 +340,8 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     logo = models.ForeignKey(
         get_image_model_string(), on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
     )
-    kind = models.CharField("type", max_length=20, choices=Kind, default=Kind.SERVICE)
-    status = models.CharField(max_length=20, choices=Status, default=Status.ACTIVE)
-    alert = models.TextField("notice", blank=True, help_text="Shown as a warning at the top of the page.")
-    is_about_danger = models.BooleanField(
-        "about danger or abuse",
-        null=True,
-        blank=True,
-        help_text="For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. "
-        "If you choose “Unknown”, this is worked out from the listing’s names.",
-    )
-    url = models.URLField("website", max_length=500, blank=True)
-    email = models.EmailField(blank=True)
-    fees = models.TextField("cost details", blank=True)
-    accreditations = models.TextField(blank=True)
+    statutory = Lines("statutory requirements")
+
     minimum_age = models.FloatField(null=True, blank=True, validators=AGE)
     maximum_age = models.FloatField(null=True, blank=True, validators=AGE)
     maximum_age_with_plan = models.FloatField(
@@ -352,10 +352,6 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         help_text="Only if higher than the maximum age.",
     )
     eligibility_description = models.TextField("eligibility", blank=True)
-    application_process = models.TextField("how to apply", blank=True)
-    interpretation_services = models.TextField("interpreters", blank=True)
-    wait_time = models.TextField("waiting time", blank=True)
-
     tier = models.CharField("level of support", max_length=20, choices=Tier, blank=True)
     short_break = models.BooleanField("counts as a short break", null=True, blank=True)
     short_break_kinds = Ticks(
@@ -365,19 +361,18 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     )
     diagnosis = models.CharField(max_length=20, choices=Diagnosis, default=Diagnosis.NOT_ASKED)
     plan = models.CharField("EHC plan", max_length=20, choices=Plan, default=Plan.NOT_ASKED)
+    carer = models.CharField("parents and carers", max_length=20, choices=Carer, default=Carer.NOT_ASKED)
     who_decides = models.TextField(
         blank=True,
         help_text="Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.",
     )
     referral = Ticks("referral routes", among=Referral.choices)
-    carer = models.CharField("parents and carers", max_length=20, choices=Carer, default=Carer.NOT_ASKED)
-    delivery = Ticks("how it is delivered", among=Delivery.choices)
-    reach = models.CharField("area covered", max_length=10, choices=Reach, default=Reach.PLACE)
-    statutory = Lines("statutory requirements")
+    application_process = models.TextField("how to apply", blank=True)
 
     waiting_open = models.BooleanField("spaces available or waiting list open", null=True, blank=True)
     waiting_weeks = models.PositiveIntegerField("wait in weeks", null=True, blank=True)
     waiting_as_of = models.DateField("correct as of", null=True, blank=True)
+    wait_time = models.TextField("waiting time", blank=True)
     waiting_meanwhile = models.TextField("support while waiting", blank=True)
 
     admission_places = models.TextField(
@@ -386,6 +381,13 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         help_text="How many places there are, who they are for and how many are available.",
     )
     admission_process = models.TextField("admissions process and deadlines", blank=True)
+
+    interpretation_services = models.TextField("interpreters", blank=True)
+    accreditations = models.TextField(blank=True)
+
+    delivery = Ticks("how it is delivered", among=Delivery.choices)
+    reach = models.CharField("area covered", max_length=10, choices=Reach, default=Reach.PLACE)
+    fees = models.TextField("cost details", blank=True)
 
     checked_on = models.DateField(null=True, blank=True, editable=False)
     checked_by = models.CharField(max_length=10, choices=CheckedBy, blank=True, editable=False)

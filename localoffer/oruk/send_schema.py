@@ -1,23 +1,10 @@
 """The JSON Schema for the `send` extension, generated from the models' choices and terms."""
 
+from collections.abc import Iterable
 from typing import Any
 
-from localoffer.models import (
-    Answer,
-    Carer,
-    CheckedBy,
-    Delivery,
-    Diagnosis,
-    Kind,
-    Payer,
-    Plan,
-    Reach,
-    Referral,
-    Season,
-    ShortBreakKind,
-    Term,
-    Tier,
-)
+from localoffer.listing_fields import FIELDS, ListingField
+from localoffer.models import Answer, CheckedBy, Kind, Payer, Season, Term
 
 Schema = dict[str, Any]
 TEXT: Schema = {"type": "string"}
@@ -46,43 +33,7 @@ def send_schema(address: str) -> Schema:
             "service_at_locations": _list_of({"location": location, **parts}),
         },
         "$defs": {
-            "service": _object(
-                {
-                    "kind": _one_of(Kind) | {"description": "How results are grouped.", "default": "service"},
-                    "also_called": _list(TEXT) | {"description": "Other names families use."},
-                    "tier": _one_of(Tier)
-                    | {"description": "Eligibility: universal, targeted, or after an assessment."},
-                    "short_break": BOOLEAN | {"description": "Counts as a short break (2011 Regulations)."},
-                    "short_break_kinds": _list(_one_of(ShortBreakKind))
-                    | {"description": "Types of short break. If absent, they are inferred from the schedules."},
-                    "diagnosis": _one_of(Diagnosis),
-                    "plan": _one_of(Plan) | {"description": "Whether an EHC plan is needed."},
-                    "who_decides": TEXT | {"description": "Who decides whether a child is eligible."},
-                    "maximum_age_with_plan": {"type": "number", "minimum": 0},
-                    "referral": _list(_one_of(Referral)) | {"description": "Who can make a referral."},
-                    "waiting": _object(
-                        {
-                            "open": BOOLEAN,
-                            "weeks": {"type": "integer", "minimum": 0},
-                            "as_of": DAY,
-                            "meanwhile": TEXT | {"description": "What to do while waiting."},
-                        }
-                    ),
-                    "admission": _object(
-                        {
-                            "places": TEXT | {"description": "How many places a school or setting has, and for whom."},
-                            "process": TEXT | {"description": "How to apply for one, and by when."},
-                        }
-                    ),
-                    "carer": _one_of(Carer),
-                    "delivery": _list(_one_of(Delivery)),
-                    "reach": _one_of(Reach) | {"description": "city: anyone in the area, wherever it is delivered."},
-                    "statutory": _list(TEXT) | {"description": "Codes of the coverage checklist it counts towards."},
-                    "answers": _list(_object({"question": TEXT, "answer": TEXT}, required=("question", "answer"))),
-                    "checked": _object({"on": DAY, "by": _one_of(CheckedBy), "role": TEXT})
-                    | {"description": "The latest confirmation by a person. Editing does not set it."},
-                }
-            ),
+            "service": _service_schema(),
             "schedule": _object({"season": _one_of(Season), "except": _list(DAY)}),
             "cost_option": _object({"for": _one_of(Payer)}),
             "accessibility": _object({"point": _term_of("access"), "answer": _one_of(Answer), "checked_on": DAY}),
@@ -96,8 +47,36 @@ def send_schema(address: str) -> Schema:
     }
 
 
-def _one_of(choices: Any) -> Schema:
-    return {"type": "string", "enum": [str(code) for code in choices.values]}
+def _service_schema() -> Schema:
+    properties: Schema = {}
+    for field in FIELDS:
+        match field.api_path:
+            case ["send", key]:
+                properties[key] = _field_schema(field)
+            case ["send", group, key]:
+                properties.setdefault(group, _object({}))["properties"][key] = _field_schema(field)
+    properties["kind"]["default"] = Kind.SERVICE.value
+    properties["answers"] = _list(_object({"question": TEXT, "answer": TEXT}, required=("question", "answer")))
+    properties["checked"] = _object({"on": DAY, "by": _one_of(CheckedBy), "role": TEXT})
+    properties["checked"]["description"] = "The latest confirmation by a person. Editing does not set it."
+    return _object(properties)
+
+
+def _field_schema(field: ListingField) -> Schema:
+    by_type = {
+        "boolean": BOOLEAN,
+        "integer": {"type": "integer", "minimum": 0},
+        "age": {"type": "number", "minimum": 0},
+        "date": DAY,
+        "choice": _one_of(field.choices),
+        "choices": _list(_one_of(field.choices)),
+        "lines": _list(TEXT),
+    }
+    return by_type.get(field.type, TEXT) | ({"description": field.api_help} if field.api_help else {})
+
+
+def _one_of(codes: Iterable[object]) -> Schema:
+    return TEXT | {"enum": [str(code) for code in codes]}
 
 
 def _term_of(vocabulary: str) -> Schema:

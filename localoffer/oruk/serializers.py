@@ -11,6 +11,7 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from localoffer.lib.formatting import format_waiting
+from localoffer.listing_fields import API_FIELDS, nest_by_api_path
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -74,32 +75,21 @@ class ServiceSerializer:
         """Return a listing without its lists (the standard's one-to-one fields)."""
         changed = self.changes.get(service.pk)
         organization = self.organization_of(service)
+        values = nest_by_api_path({field.name: getattr(service, field.name) for field in API_FIELDS})
+        waiting = format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+        values["wait_time"] = append_generated_text(service.wait_time, waiting)
+        values["send"] |= {
+            "answers": [{"question": answer.question, "answer": answer.answer} for answer in service.answers.all()],
+            "checked": {"on": service.checked_on, "by": service.checked_by, "role": service.checked_role},
+        }
         return _to_json(
             {
                 "id": service.pk,
                 "organization_id": organization["id"],
-                "name": service.name,
-                "alternate_name": service.alternate_name,
-                "description": service.description,
-                "url": service.url,
-                "email": service.email,
-                "status": service.status,
-                "fees": service.fees,
-                "accreditations": service.accreditations,
-                "minimum_age": service.minimum_age,
-                "maximum_age": service.maximum_age,
-                "eligibility_description": service.eligibility_description,
-                "application_process": service.application_process,
-                "interpretation_services": service.interpretation_services,
-                "wait_time": append_generated_text(
-                    service.wait_time,
-                    format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
-                ),
+                **values,
                 **serialize_assurance(service),
-                "alert": service.alert,
                 "last_modified": format_utc(changed) if changed else None,
                 "organization": organization,
-                "send": serialize_send(service),
             }
         )
 
@@ -166,37 +156,6 @@ def placeholder_organization(service: Service) -> Values:
     """Return an organisation with the listing's own name and ID, for a listing that has none."""
     name = get_text_masker(service)(service.name)
     return _to_json({"id": service.pk, "name": name, "description": name})
-
-
-def serialize_send(service: Service) -> Values:
-    """Return the fields that neither ORUK nor HSDS has. See `send_schema` for the schema."""
-    return _to_json(
-        {
-            "kind": service.kind,
-            "also_called": service.also_called,
-            "tier": service.tier,
-            "short_break": service.short_break,
-            "short_break_kinds": service.short_break_kinds,
-            "diagnosis": service.diagnosis,
-            "plan": service.plan,
-            "who_decides": service.who_decides,
-            "maximum_age_with_plan": service.maximum_age_with_plan,
-            "referral": service.referral,
-            "waiting": {
-                "open": service.waiting_open,
-                "weeks": service.waiting_weeks,
-                "as_of": service.waiting_as_of,
-                "meanwhile": service.waiting_meanwhile,
-            },
-            "admission": {"places": service.admission_places, "process": service.admission_process},
-            "carer": service.carer,
-            "delivery": service.delivery,
-            "reach": service.reach,
-            "statutory": service.statutory,
-            "answers": [{"question": answer.question, "answer": answer.answer} for answer in service.answers.all()],
-            "checked": {"on": service.checked_on, "by": service.checked_by, "role": service.checked_role},
-        }
-    )
 
 
 def serialize_assurance(service: Service) -> Values:

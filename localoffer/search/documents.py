@@ -9,6 +9,7 @@ from uuid import UUID
 from wagtail.models import PageQuerySet
 
 from localoffer.lib.formatting import format_age_range
+from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import DISTANCE_UNKNOWN, build_access_caveats, build_card, build_venue_card, summarise
 from localoffer.listings.facets import get_access_by_venue, get_facet_codes, get_schedules, get_time_codes
 from localoffer.match_keys import get_match_keys
@@ -257,20 +258,8 @@ def _names(term: Term) -> Iterable[str]:
 
 
 def _body(service: Service) -> Iterator[str]:
-    yield from (
-        service.description,
-        service.eligibility_description,
-        service.who_decides,
-        service.application_process,
-        service.fees,
-        service.alert,
-        service.wait_time,
-        service.waiting_meanwhile,
-        service.admission_places,
-        service.admission_process,
-        service.interpretation_services,
-        service.accreditations,
-    )
+    texts = (field.name for field in FIELDS if field.type in ("text", "long_text"))
+    yield from (getattr(service, name) for name in texts if name not in ("name", "alternate_name"))
     for place in service.places.all():
         location = place.location
         yield from (location.public_name, *location.public_address, location.public_description, place.description)

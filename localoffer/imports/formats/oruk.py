@@ -16,23 +16,8 @@ from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.formatting import format_waiting
 from localoffer.lib.phone_numbers import normalize_numbers
 from localoffer.lib.tokens import opaque_id
-from localoffer.models import (
-    Answer,
-    Carer,
-    CheckedBy,
-    Delivery,
-    Diagnosis,
-    Kind,
-    LocationType,
-    Payer,
-    Plan,
-    Reach,
-    Referral,
-    Season,
-    ShortBreakKind,
-    Status,
-    Tier,
-)
+from localoffer.listing_fields import API_FIELDS
+from localoffer.models import Answer, CheckedBy, LocationType, Payer, Season
 from localoffer.models.taxonomy import FORMER_NAMES
 from localoffer.oruk.send_text import (
     describe_access,
@@ -88,7 +73,7 @@ class _Mapper(Mapper):
     def listing(self) -> Listing:
         row = self.row
         send = row.object("send") or Row({}, "send")
-        values = _strip_generated_wait(self.values() | self.send_values(send))
+        values = _strip_generated_wait(self.values(send))
         terms, unmapped = self.vocabulary_terms()
         organisation = self.organisation()
         result = Listing(
@@ -125,30 +110,41 @@ class _Mapper(Mapper):
         key = row.identifier(field)
         return derive_uuid(self.source, kind, key) if isinstance(key, str) else key
 
-    def values(self) -> Values:
+    def values(self, send: Row) -> Values:
         row = self.row
-        youngest, oldest = row.ages("minimum_age", "maximum_age")
-        values = {
-            "name": row.name(),
-            "status": row.choice("status", Status),
-            "alternate_name": row.text("alternate_name", 255),
-            "description": row.text("description"),
-            "alert": row.text("alert"),
-            "url": row.url("url"),
-            "email": row.email("email"),
-            "fees": _join_lines((row.text("fees_description"), row.text("fees"))),
-            "accreditations": row.text("accreditations"),
-            "minimum_age": youngest,
-            "maximum_age": oldest,
-            "eligibility_description": row.text("eligibility_description"),
-            "application_process": _join_lines((row.text("application_process"), self.required_documents())),
-            "interpretation_services": row.text("interpretation_services"),
-            "wait_time": row.text("wait_time"),
+        name = row.name()
+        checked = send.object("checked") or Row({}, "send.checked")
+        values = self.plain_values(send) | {
+            "name": name,
             "assured_date": row.day("assured_date"),
             "assurer_email": row.email("assurer_email"),
             "source_modified_at": row.moment("last_modified"),
+            "checked_on": checked.day("on"),
+            "checked_by": checked.choice("by", CheckedBy),
+            "checked_role": checked.text("role", 200),
         }
+        values["minimum_age"], values["maximum_age"] = row.ages("minimum_age", "maximum_age")
+        values["fees"] = _join_lines((row.text("fees_description"), values["fees"]))
+        values["application_process"] = _join_lines((values["application_process"], self.required_documents()))
+        self.store_extra(checked)
         return _drop_empty(values)
+
+    def plain_values(self, send: Row) -> Values:
+        """Read the fields in `listing_fields`, from the service, `send` or a group in `send`."""
+        values: Values = {}
+        groups: dict[str, Row] = {}
+        for field in API_FIELDS:
+            match field.api_path:
+                case [key]:
+                    values[field.name] = self.row.field(key, field)
+                case ["send", key]:
+                    values[field.name] = send.field(key, field)
+                case ["send", group, key]:
+                    groups[group] = groups.get(group) or send.object(group) or Row({}, send.at(group))
+                    values[field.name] = groups[group].field(key, field)
+        for row in groups.values():
+            self.store_extra(row)
+        return values
 
     def required_documents(self) -> str:
         documents = []
@@ -157,40 +153,6 @@ class _Mapper(Mapper):
             item.raw("id")
             self.store_child_extra(item)
         return f"Documents you need: {'; '.join(filter(None, documents))}" if any(documents) else ""
-
-    def send_values(self, send: Row) -> Values:
-        waiting = send.object("waiting") or Row({}, "send.waiting")
-        admission = send.object("admission") or Row({}, "send.admission")
-        checked = send.object("checked") or Row({}, "send.checked")
-        values = {
-            "kind": send.choice("kind", Kind),
-            "also_called": send.texts("also_called"),
-            "tier": send.choice("tier", Tier),
-            "short_break": send.boolean("short_break"),
-            "short_break_kinds": send.choices("short_break_kinds", ShortBreakKind),
-            "diagnosis": send.choice("diagnosis", Diagnosis),
-            "plan": send.choice("plan", Plan),
-            "who_decides": send.text("who_decides"),
-            "maximum_age_with_plan": send.age("maximum_age_with_plan"),
-            "referral": send.choices("referral", Referral),
-            "carer": send.choice("carer", Carer),
-            "delivery": send.choices("delivery", Delivery),
-            "reach": send.choice("reach", Reach),
-            "statutory": send.texts("statutory"),
-            "waiting_open": waiting.boolean("open"),
-            "waiting_weeks": waiting.whole_number("weeks", 0, 2000),
-            "waiting_as_of": waiting.day("as_of"),
-            "waiting_meanwhile": waiting.text("meanwhile"),
-            "admission_places": admission.text("places"),
-            "admission_process": admission.text("process"),
-            "checked_on": checked.day("on"),
-            "checked_by": checked.choice("by", CheckedBy),
-            "checked_role": checked.text("role", 200),
-        }
-        self.store_extra(waiting)
-        self.store_extra(admission)
-        self.store_extra(checked)
-        return _drop_empty(values)
 
     def organisation(self) -> OrganisationRow | None:
         row = self.row.object("organization")

@@ -23,6 +23,7 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.formats.warnings import ignore, warn
 from localoffer.imports.values.phones import correct_phones
 from localoffer.lib.text import strip_control_characters
+from localoffer.listing_fields import ListingField
 
 # Real services are nested only a few levels deep.
 MAX_DEPTH = 40
@@ -182,6 +183,22 @@ class Row:
             if reason:
                 self.warn(key, reason if isinstance(value, dict | list) else f"“{str(value)[:40]}” {reason}")
 
+    def field(self, key: str, field: ListingField) -> Any:
+        """Return the value for a listing field, read according to its type."""
+        match field.type:
+            case "choice":
+                return self.choice(key, tuple(field.choices))
+            case "choices":
+                return self.choices(key, tuple(field.choices))
+            case "integer":
+                return self.whole_number(key, *field.limits)
+            case "text" | "long_text":
+                return self.text(key, field.model_field.max_length or MAX_TEXT_LENGTH)
+            case "url":
+                return self.url(key, field.model_field.max_length)
+        readers = {"email": self.email, "boolean": self.boolean, "age": self.age, "date": self.day, "lines": self.texts}
+        return readers[field.type](key)
+
     def text(self, key: str, longest: int = MAX_TEXT_LENGTH) -> str | None:
         """Return text without markup. Overlong text goes to `extra()`. Passing `longest` also collapses it to one
         line.
@@ -208,7 +225,7 @@ class Row:
             raise InvalidRowError(self.at("name"), f"is longer than {MAX_NAME_LENGTH} characters", code="too_long")
         return name
 
-    def url(self, key: str) -> str | None:
+    def url(self, key: str, longest: int = 500) -> str | None:
         """Return an HTTP(S) URL. Anything else, such as `javascript:`, goes to `extra()`."""
         value = self.text(key)
         if value is None:
@@ -221,7 +238,7 @@ class Row:
             )
         except ValueError:
             is_valid = False
-        if is_valid and len(url) <= 500:
+        if is_valid and len(url) <= longest:
             return url
         self.keep(key)
         return None

@@ -9,6 +9,7 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.lib.formatting import format_age_range
+from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.listings.cards import format_outside_area, format_wait
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
@@ -48,8 +49,15 @@ class Waiting:
 
     is_open: bool | None
     summary: str
-    words: tuple[str, ...]
-    meanwhile: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Detail:
+    """The value of a field that is shown under a heading."""
+
+    subheading: str
+    paragraphs: tuple[str, ...]
+    is_link: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +95,6 @@ class PublicListing:
     diagnosis: str
     plan: str
     carer: str
-    who_decides: tuple[str, ...]
     prices: tuple[Price, ...]
     fees: tuple[str, ...]
     times: tuple[Time, ...]
@@ -101,8 +108,7 @@ class PublicListing:
     description: tuple[str, ...]
     introduction: str
     rest_of_description: tuple[str, ...]
-    admission_places: tuple[str, ...]
-    admission_process: tuple[str, ...]
+    sections: dict[str, list[Detail]]  # by heading
     waiting: Waiting
     next_dates: tuple[Session, ...]
     more_dates: tuple[Session, ...]
@@ -178,7 +184,6 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         diagnosis="" if service.diagnosis == Diagnosis.NOT_ASKED else Diagnosis(service.diagnosis).label,
         plan="" if service.plan == Plan.NOT_ASKED else Plan(service.plan).label,
         carer="" if service.carer == Carer.NOT_ASKED else Carer(service.carer).label,
-        who_decides=paragraphs(service.who_decides),
         prices=prices,
         fees=tuple(text for text in paragraphs(service.fees) if not (prices and text.lower().rstrip(".") == "free")),
         times=present_times(times, today),
@@ -192,13 +197,10 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         description=paragraphs(service.description),
         introduction=introduction,
         rest_of_description=rest_of_description,
-        admission_places=paragraphs(service.admission_places),
-        admission_process=paragraphs(service.admission_process),
+        sections=_present_sections(service),
         waiting=Waiting(
             is_open=service.waiting_open,
             summary=format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
-            words=paragraphs(service.wait_time),
-            meanwhile=paragraphs(service.waiting_meanwhile),
         ),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
@@ -254,6 +256,14 @@ def get_related_search_links(service: Service) -> tuple[Link, ...]:
     )
 
 
+def _present_sections(service: Service) -> dict[str, list[Detail]]:
+    sections: dict[str, list[Detail]] = {}
+    for field in FIELDS:
+        if field.heading and (text := paragraphs(field.format(getattr(service, field.name)))):
+            sections.setdefault(field.heading, []).append(Detail(field.subheading, text, field.type == "url"))
+    return sections
+
+
 def _is_url(text: str) -> bool:
     return re.fullmatch(r"https?://[^\s<>\"]+", text) is not None
 
@@ -285,5 +295,5 @@ def _describe_referral(codes: list[str]) -> str:
 
 def _format_choices(field: str, codes: list[str]) -> str:
     """Join the labels of `codes` into one line, such as "In person, by phone"."""
-    names: list[str] = Service._meta.get_field(field).names(codes)  # type: ignore[union-attr]  # ours: models.lists.Ticks
+    names = [label for code, label in BY_NAME[field].choices.items() if code in codes]
     return ", ".join(name if position == 0 else name[0].lower() + name[1:] for position, name in enumerate(names))

@@ -8,6 +8,7 @@ from django import forms
 
 from localoffer.exceptions import ActionError
 from localoffer.lib.text import strip_control_characters
+from localoffer.listing_fields import OTHER
 from localoffer.models import Location, Service
 
 MAX_TEXT_LENGTH = 5_000
@@ -47,7 +48,7 @@ class Field:
         hint: str = "",
         at_once: bool = False,
         trusted: bool = False,
-        harm: int = 4,
+        harm: int = OTHER,
     ) -> None:
         self.code, self.page, self.label, self.hint = code, page, label, hint
         self.at_once, self.trusted, self.harm = at_once, trusted, harm
@@ -113,10 +114,6 @@ class Field:
 def place_label(place: Location) -> str:
     """Return a short label that distinguishes a venue from the listing's others."""
     return place.public_name or place.label or "a place"
-
-
-# Risk ranks for a wrong value, highest first.
-CLOSED, COST, SAFETY = 1, 2, 3
 
 
 def values_equal(one: Value, other: Value) -> bool:

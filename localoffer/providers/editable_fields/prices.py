@@ -8,8 +8,9 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.lib.formatting import format_price_label
+from localoffer.listing_fields import COST
 from localoffer.models import CostOption, Payer
-from localoffer.providers.editable_fields.base import COST, Input, Value, clean_text
+from localoffer.providers.editable_fields.base import Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import PoundsField
 

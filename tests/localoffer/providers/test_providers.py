@@ -18,7 +18,7 @@ import search.indexing.actions
 from cms.accounts.groups import create_roles
 from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import User
-from localoffer import urls
+from localoffer import listing_fields, urls
 from localoffer.bootstrap import set_up_change_rules
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
@@ -1327,23 +1327,22 @@ def test_no_public_url_shows_unapproved_text(
     django_capture_on_commit_callbacks: Any,
 ) -> None:
     listing = editable_fields.load_listing(swimming.pk)
+    asked = {field.name: field.type for field in listing_fields.FIELDS if field.question}
     texts = {
         key: f"{editable_fields.read(listing, key)} {WORD}".strip()
-        for key in ("name", "description", "alert", "eligibility_description", "application_process", "fees",
-                    "wait_time", "waiting_meanwhile", "who_decides", "admission_places", "admission_process")
-    }  # fmt: skip
+        for key in asked
+        if asked[key] in ("text", "long_text")
+    }
     at = swimming.places.get()
     parts: dict[str, Any] = {
-        "url": f"https://{WORD}.example/",
-        "email": f"{WORD}@example.org",
+        **{key: f"https://{WORD}.example/" for key in asked if asked[key] == "url"},
+        **{key: f"{WORD}@example.org" for key in asked if asked[key] == "email"},
         "phone-new": {"number": "01632 960444", "for": WORD},
         "contact-new": {"name": WORD, "role": WORD, "phone": "", "email": "", "agreed": "2026-11-24"},
         "price-new": {"option": WORD, "amount": None, "per": WORD, "payer": ""},
         f"access-{at.location_id.hex}-lift": {"answer": "yes", "words": WORD},
     }
-    text_fields = {
-        field.code for field in editable_fields.FIELDS if getattr(field, "kind", "") in ("text", "long", "web", "mail")
-    }
+    text_fields = {key for key in asked if asked[key] in ("text", "long_text", "url", "email")}
     assert text_fields <= texts.keys() | parts.keys()  # fails if a new text field is not covered here
     with django_capture_on_commit_callbacks(execute=True):
         sent = submit_changes(swimming, provider, **texts, **parts)

@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
+from localoffer.imports.formats.row import BOOLEANS
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.ages import AgeRange, parse_age, parse_age_range
 from localoffer.imports.values.contacts import Contacts, parse_contacts
@@ -12,7 +13,9 @@ from localoffer.imports.values.sessions import parse_sessions
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.formatting import format_price
 from localoffer.lib.parsers import parse_hours, parse_time
+from localoffer.listing_fields import ListingField
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, outcode_of
+from signpost.tables.dates import parse_uk_date
 
 Schedule = dict[str, Any]
 
@@ -37,6 +40,22 @@ class Ages:
     limits: AgeRange = NO_AGES
     text: str = ""
     is_stated: bool = False
+
+
+def parse_value(text: str, field: ListingField) -> Any:
+    """Convert a cell to the JSON value of a listing field. Raises KeyError, ValueError or ValidationError."""
+    match field.type:
+        case "boolean":
+            return (BOOLEANS | {"y": True, "n": False})[text.casefold()]
+        case "choice":
+            return {name.casefold(): code for code, label in field.choices.items() for name in (code, label)}[
+                text.casefold()
+            ]
+        case "integer":
+            return field.model_field.clean(text, None)
+        case "date":
+            return parse_uk_date(text).isoformat()
+    return text
 
 
 def format_cost(text: str) -> str:

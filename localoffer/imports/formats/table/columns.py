@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
+from localoffer import listing_fields
 from signpost.tables.headings import normalise_heading
 
 
@@ -16,11 +17,12 @@ class Field:
     headings: tuple[str, ...] = ()
 
 
+# The listing fields that take a cell as it is, by code. The other columns need parsing.
+PLAIN_FIELDS = {field.column_code or field.name: field for field in listing_fields.FIELDS if field.columns}
 FIELDS = (
     Field("id", "Source ID", ("id", "ref", "reference", "service id", "unique id", "urn", "its number or code at the source")),
     Field("name", "Name", ("name", "title", "service name", "service", "activity", "club", "club name", "activity name", "name of service", "group name")),
-    Field("alternate_name", "Alternative name", ("alternate name", "also known as", "other name", "second name")),
-    Field("description", "Description", ("description", "about", "details", "summary", "what we do", "what happens there")),
+    *(Field(code, field.label, field.columns) for code, field in PLAIN_FIELDS.items()),
     Field("organisation", "Organisation", ("organisation", "organization", "provider", "organisation name", "run by")),
     Field("url", "Website", ("website", "web site", "url", "web", "web address", "link")),
     Field("email", "Email", ("email", "e mail", "email address", "e mail address", "contact email", "email 1", "email 2")),
@@ -36,10 +38,7 @@ FIELDS = (
     Field("ages", "Age range, such as “5 to 11”", ("age", "ages", "age range", "age group", "ages such as 5 to 11")),
     Field("minimum_age", "Minimum age", ("min age", "minimum age", "age from", "from age", "youngest age")),
     Field("maximum_age", "Maximum age", ("max age", "maximum age", "age to", "to age", "oldest age")),
-    Field("eligibility", "Eligibility", ("eligibility", "who for", "who is it for", "suitable for", "who it is for")),
-    Field("application", "How to apply", ("how to apply", "referral route", "how to book", "booking", "access", "how to get it")),
     Field("fees", "Cost", ("cost", "costs", "price", "fee", "fees", "charges", "what it costs")),
-    Field("wait", "Waiting time", ("waiting time", "wait", "waiting list")),
     Field("times", "Opening times (text)", ("when", "times", "opening times", "opening hours", "time", "session times", "sessions", "day and time", "days and times", "hours", "when in words")),
     Field("day", "Day of the week", ("day", "days", "weekday", "day of week")),
     Field("opens", "Start time", ("start time", "opens", "opens at", "from time", "starts", "starts at")),

@@ -5,23 +5,20 @@ from collections.abc import Iterator
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
+from django.core.exceptions import ValidationError
+
 from localoffer.imports.formats.table import cells
+from localoffer.imports.formats.table.columns import PLAIN_FIELDS
 from localoffer.imports.formats.table.entry import AGES, Entry
 from localoffer.imports.term_mapping import key
 from localoffer.lib.formatting import format_age_range
+from localoffer.listing_fields import nest_by_api_path
 
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
 # False values in a yes/no column.
 NO = ("", "no", "n", "false", "f", "0", "none")
 SESSION = ("times", "day", "opens", "closes")
 PLACE = ("place", "address", "city", "postcode")
-# Open Referral UK names for the plain text fields.
-TEXTS = {
-    "description": "description",
-    "eligibility": "eligibility_description",
-    "application": "application_process",
-    "wait": "wait_time",
-}
 
 
 class TableRow(dict[str, Any]):
@@ -64,8 +61,7 @@ def _build_service(entries: list[Entry], source: str) -> TableRow:
     service = TableRow({"id": str(uuid5(NAMESPACE_URL, f"{source}/{row_key}")), "name": name, "status": "active"})
     service.row, service.has_key = first.row, bool(own_id)
     service["id at the source"] = own_id
-    service |= {oruk_name: "\n".join(_distinct(entries, code)) or None for code, oruk_name in TEXTS.items()}
-    service["alternate_name"] = _single(entries, "alternate_name", "Alternative name")
+    service |= nest_by_api_path({field.name: _read_plain(entries, code) for code, field in PLAIN_FIELDS.items()})
     service["fees"] = "\n".join(dict.fromkeys(filter(None, map(cells.read_cost, entries)))) or None
     service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))
     ages = [cells.read_ages(entry) for entry in entries]
@@ -81,6 +77,19 @@ def _build_service(entries: list[Entry], source: str) -> TableRow:
     for entry in reversed(entries):
         service |= entry.rest
     return service
+
+
+def _read_plain(entries: list[Entry], code: str) -> Any:
+    """Return a plain field's value. Long text is joined from all the rows."""
+    field = PLAIN_FIELDS[code]
+    if field.type == "long_text":
+        return "\n".join(_distinct(entries, code)) or None
+    text = _single(entries, code, field.label)
+    try:
+        return text and cells.parse_value(text, field)
+    except (KeyError, ValueError, ValidationError):
+        entries[0].warn(field.label, f"“{str(text)[:40]}” could not be read, so it is not published")
+        return None
 
 
 def _single(entries: list[Entry], code: str, label: str) -> str | None:
@@ -106,7 +115,7 @@ def _add_ages(service: TableRow, ages: list[cells.Ages]) -> None:
         if limits and None not in limits:
             service[name] = widest(limit for limit in limits if limit is not None)
     if with_plan := [each.limits.maximum_with_plan for each in stated if each.limits.maximum_with_plan]:
-        service["send"] = {"maximum_age_with_plan": max(with_plan)}
+        service.setdefault("send", {})["maximum_age_with_plan"] = max(with_plan)
     lines = (service["eligibility_description"], *dict.fromkeys(each.text for each in ages))
     service["eligibility_description"] = "\n".join(filter(None, lines)) or None
 

@@ -1,0 +1,218 @@
+"""The plain fields of a listing, and where each one appears.
+
+Labels, types and choices come from the model. docs/contributing.md explains how to add a field.
+"""
+
+from dataclasses import KW_ONLY, dataclass
+from datetime import date
+from functools import cached_property
+from typing import Any, Literal
+
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from django.utils.text import capfirst
+
+from localoffer.models import Kind, Service
+from localoffer.models.fields import Lines, Ticks
+from signpost.dates import format_date
+
+Section = Literal["about", "contact", "eligibility", "waiting", "admissions", "other", "delivery"]
+Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
+# Risk ranks for a wrong value, highest first. They order the moderators' queue.
+CLOSED, COST, SAFETY, OTHER = 1, 2, 3, 4
+TYPES = {
+    models.CharField: "text",
+    models.TextField: "long_text",
+    models.URLField: "url",
+    models.EmailField: "email",
+    models.BooleanField: "boolean",
+    models.PositiveIntegerField: "integer",
+    models.FloatField: "age",  # the only decimals that a listing has
+    models.DateField: "date",
+    Ticks: "choices",
+    Lines: "lines",
+}
+
+
+@dataclass(frozen=True)
+class Question:
+    """A question on the provider form. A change needs review unless `at_once`, or `trusted` and the provider is."""
+
+    page: Page
+    label: str
+    hint: str = ""
+    _: KW_ONLY
+    at_once: bool = False
+    trusted: bool = False
+    harm: int = OTHER
+    only_of: Kind | None = None  # ask only this type of listing, and any that already has an answer
+
+
+@dataclass(frozen=True)
+class ListingField:
+    """A field of `Service`. Admin sections follow the model's order, and everything else the order of `FIELDS`."""
+
+    name: str
+    section: Section | None
+    _: KW_ONLY
+    same_row: bool = False  # beside the previous field on the admin form
+    heading: str = ""  # on the public page; fields can share one
+    subheading: str = ""
+    question: Question | None = None
+    api: str | None = "send.{name}"  # the path in Open Referral UK, in both the API and imports
+    api_help: str = ""
+    columns: tuple[str, ...] = ()  # spreadsheet headings to import from, besides the label
+    column_code: str = ""  # the field's code in saved column mappings, if not its name
+    exported: bool = False  # in the admin's spreadsheet of listings
+    maximum: int | None = None  # for imports and providers, if lower than the model's
+
+    @cached_property
+    def model_field(self) -> Any:
+        return Service._meta.get_field(self.name)
+
+    @cached_property
+    def label(self) -> str:
+        return capfirst(str(self.model_field.verbose_name))
+
+    @cached_property
+    def type(self) -> str:
+        return "choice" if self.model_field.choices else TYPES[type(self.model_field)]
+
+    @cached_property
+    def choices(self) -> dict[str, str]:
+        """The labels by code."""
+        pairs = self.model_field.among if self.type == "choices" else self.model_field.flatchoices
+        return {str(code): str(label) for code, label in pairs}
+
+    @cached_property
+    def limits(self) -> tuple[Any, Any]:
+        """The lowest and highest values of a number."""
+        rules = self.model_field.validators
+        lowest = max(rule.limit_value for rule in rules if isinstance(rule, MinValueValidator))
+        return lowest, self.maximum or min(rule.limit_value for rule in rules if isinstance(rule, MaxValueValidator))
+
+    @cached_property
+    def api_path(self) -> list[str]:
+        return self.api.format(name=self.name).split(".") if self.api else []
+
+    def format(self, value: Any) -> str:
+        """Return a value as people read it."""
+        match value:
+            case None:
+                return ""
+            case bool():
+                return "Yes" if value else "No"
+            case date():
+                return format_date(value)
+            case float():
+                return f"{value:g}"
+            case list():
+                return ", ".join(label for code, label in self.choices.items() if code in value)
+        return self.choices.get(value, str(value))
+
+
+def nest_by_api_path(values: dict[str, Any]) -> dict[str, Any]:
+    """Arrange values, keyed by field name, as they are in an Open Referral UK service."""
+    service: dict[str, Any] = {}
+    for name, value in values.items():
+        *parents, key = BY_NAME[name].api_path
+        owner = service
+        for parent in parents:
+            owner = owner.setdefault(parent, {})
+        owner[key] = value
+    return service
+
+
+# The `api` of a field that the standard itself has.
+STANDARD = "{name}"
+SELECT_ALL = "Select all that apply."
+
+FIELDS = (
+    ListingField("name", "about", api=STANDARD, question=Question("about", "What is it called?")),
+    ListingField("alternate_name", "about", api=STANDARD, columns=("alternate name", "also known as", "other name", "second name")),
+    ListingField("also_called", "about", api_help="Other names families use."),
+    ListingField("kind", "about", api_help="How results are grouped."),
+    ListingField("status", "about", same_row=True, api=STANDARD),
+    ListingField("is_about_danger", "about", api=None),
+    ListingField(
+        "description", "about", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
+        question=Question("about", "Description", "Describe it as you would to a parent on the phone. Short sentences are best."),
+    ),
+    ListingField(
+        "alert", "about", api=STANDARD,
+        question=Question("about", "Important notice for families", "This is shown at the top of your listing.", trusted=True),
+    ),
+    ListingField(
+        "minimum_age", "eligibility", api=STANDARD, exported=True,
+        question=Question("for", "Minimum age", "Leave blank if there is no minimum age."),
+    ),
+    ListingField(
+        "maximum_age", "eligibility", same_row=True, api=STANDARD, exported=True,
+        question=Question("for", "Maximum age", "Leave blank if there is no maximum age."),
+    ),
+    ListingField("maximum_age_with_plan", "eligibility", same_row=True),
+    ListingField(
+        "eligibility_description", "eligibility", api=STANDARD, question=Question("for", "Who is it for?"),
+        columns=("eligibility", "who for", "who is it for", "suitable for", "who it is for"), column_code="eligibility",
+    ),
+    ListingField("tier", "eligibility", api_help="Eligibility: universal, targeted, or after an assessment."),
+    ListingField("short_break", "eligibility", same_row=True, api_help="Counts as a short break (2011 Regulations)."),
+    ListingField("short_break_kinds", "eligibility", api_help="Types of short break. If absent, they are inferred from the schedules."),
+    ListingField("diagnosis", "eligibility", question=Question("for", "Do you ask for a diagnosis?")),
+    ListingField(
+        "plan", "eligibility", same_row=True, api_help="Whether an EHC plan is needed.",
+        question=Question("for", "Do you ask for an EHC plan?"),
+    ),
+    ListingField(
+        "who_decides", "eligibility", heading="Who decides if you are eligible", api_help="Who decides whether a child is eligible.",
+        question=Question(
+            "for", "Who decides if a child or young person can have it?",
+            "For example: “The SENCO and the council’s panel decide together.” Leave it empty if anybody can come.",
+        ),
+    ),
+    ListingField(
+        "referral", "eligibility", api_help="Who can make a referral.",
+        question=Question("asking", "Who can make a referral?", SELECT_ALL),
+    ),
+    ListingField(
+        "application_process", "eligibility", api=STANDARD, question=Question("asking", "How do people apply, and what happens next?"),
+        columns=("how to apply", "referral route", "how to book", "booking", "access", "how to get it"), column_code="application",
+    ),
+    ListingField(
+        "admission_places", "admissions", heading="Getting a place",
+        api="send.admission.places", api_help="How many places a school or setting has, and for whom.",
+        question=Question(
+            "asking", "How many places do you have, and for whom?", "Say how many are free, and from when.",
+            trusted=True, only_of=Kind.SETTING,
+        ),
+    ),
+    ListingField(
+        "admission_process", "admissions", heading="Getting a place", subheading="How and when to apply",
+        api="send.admission.process", api_help="How to apply for one, and by when.",
+        question=Question("asking", "How do families apply for a place, and by when?", only_of=Kind.SETTING),
+    ),
+    ListingField("carer", "eligibility", question=Question("asking", "Does a parent or carer stay?", at_once=True, harm=SAFETY)),
+    ListingField("waiting_open", "waiting", api="send.waiting.open"),
+    ListingField("waiting_weeks", "waiting", same_row=True, api="send.waiting.weeks", maximum=2000),
+    ListingField("waiting_as_of", "waiting", same_row=True, api="send.waiting.as_of"),
+    ListingField(
+        "wait_time", "waiting", heading="Waiting times", api=STANDARD,
+        columns=("waiting time", "wait", "waiting list"), column_code="wait",
+        question=Question("asking", "How long do people usually wait?", trusted=True),
+    ),
+    ListingField(
+        "waiting_meanwhile", "waiting", heading="Waiting times", subheading="Support while you wait",
+        api="send.waiting.meanwhile", api_help="What to do while waiting.",
+        question=Question("asking", "What can they do while they wait?", trusted=True),
+    ),
+    ListingField("delivery", "delivery", question=Question("times", "Where does it happen?", SELECT_ALL, at_once=True)),
+    ListingField("reach", "delivery", api_help="city: anyone in the area, wherever it is delivered."),
+    ListingField("fees", "delivery", api=STANDARD, question=Question("cost", "Information about costs", harm=COST)),
+    ListingField("url", "contact", api=STANDARD, exported=True, question=Question("contact", "Your website")),
+    ListingField("email", "contact", same_row=True, api=STANDARD, exported=True, question=Question("contact", "Email address for families")),
+    ListingField("interpretation_services", "other", api=STANDARD),
+    ListingField("accreditations", "other", api=STANDARD),
+    ListingField("statutory", None, api_help="Codes of the coverage checklist it counts towards."),
+)  # fmt: skip
+BY_NAME = {field.name: field for field in FIELDS}
+API_FIELDS = [field for field in FIELDS if field.api]
