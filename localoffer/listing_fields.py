@@ -59,7 +59,7 @@ class ListingField:
     heading: str = ""  # on the public page; fields can share one
     subheading: str = ""
     question: Question | None = None
-    api: str | None = "send.{name}"  # the path in Open Referral UK, in both the API and imports
+    api: str | None = "send.{name}"  # the path in Open Referral UK, which the API and every import use
     api_help: str = ""
     columns: tuple[str, ...] = ()  # spreadsheet headings to import from, besides the label
     column_code: str = ""  # the field's code in saved column mappings, if not its name

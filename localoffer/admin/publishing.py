@@ -12,7 +12,7 @@ from wagtail.admin import messages
 
 from localoffer.admin_base.forms import ListingForm
 from localoffer.models import Location, LocationType, Service, Status
-from localoffer.models.services import PUBLIC_STATUSES
+from localoffer.models.services.choices import PUBLIC_STATUSES
 from search import geography
 
 

@@ -5,7 +5,8 @@ from itertools import count, islice
 from typing import Any
 
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
-from localoffer.imports.formats import oruk, oruk_v1, outpost
+from localoffer.imports.formats import oruk_v1, outpost
+from localoffer.imports.formats.oruk import service as oruk_service
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
 from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.warnings import ImportWarnings
@@ -24,7 +25,7 @@ def parse_listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listin
         listing = outpost.listing(value, terms=terms, source=source)
     else:
         value = oruk_v1.upgrade_service(value) if oruk_v1.is_version_1(value) else value
-        listing = oruk.listing(value, terms=terms, source=source)
+        listing = oruk_service.listing(value, terms=terms, source=source)
     return without_shared_emails(listing)
 
 

@@ -21,7 +21,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Term,
 )
-from localoffer.models.services import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
+from localoffer.models.services.choices import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import SchoolCalendar, weekdays
 from search.documents import DAY_PARTS, DAYS, half_hours, slots

@@ -62,27 +62,22 @@ from localoffer.models.schedules import (
     SchoolTerm,
     Season,
 )
-from localoffer.models.services import (
+from localoffer.models.services.choices import (
     PUBLIC_STATUSES,
     Carer,
     CheckedBy,
     Delivery,
     Diagnosis,
     Kind,
-    Language,
     Plan,
     Reach,
     Referral,
-    Service,
-    ServiceAnswer,
-    ServiceArea,
-    ServiceAtLocation,
-    ServiceSlug,
-    ServiceTerm,
     ShortBreakKind,
     Status,
     Tier,
 )
+from localoffer.models.services.listing import Service, ServiceSlug
+from localoffer.models.services.parts import Language, ServiceAnswer, ServiceArea, ServiceAtLocation, ServiceTerm
 from localoffer.models.settings import OfferSettings, SavedView
 from localoffer.models.taxonomy import Term, TermMerge, Vocabulary
 from localoffer.models.webhooks import (

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from localoffer.models.pages import GuidePage
-from localoffer.models.services import Service
+from localoffer.models.services.listing import Service
 from localoffer.models.taxonomy import Term
 
 

@@ -6,7 +6,7 @@ from django.conf import settings
 from django.core.files.storage import FileSystemStorage
 from django.db import models
 
-from localoffer.models.services import Service
+from localoffer.models.services.listing import Service
 from localoffer.models.taxonomy import Term
 
 

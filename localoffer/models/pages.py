@@ -15,7 +15,7 @@ from wagtail.models import Page, PageManager
 from wagtail.query import PageQuerySet
 
 from localoffer.models.fields import GuideBodyField, Lines
-from localoffer.models.services import AGE
+from localoffer.models.services.listing import AGE
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
 from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q

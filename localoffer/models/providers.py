@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from localoffer.models.base import History, Tracked
 from localoffer.models.organisations import Organization
-from localoffer.models.services import Kind, Service, Status
+from localoffer.models.services.choices import Kind, Status
+from localoffer.models.services.listing import Service
 from signpost.dates import format_date
 
 

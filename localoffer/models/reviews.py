@@ -15,7 +15,10 @@ from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from localoffer.models.base import History, Tracked
 from localoffer.models.locations import AccessFact
 from localoffer.models.organisations import Organization
-from localoffer.models.services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
+from localoffer.models.services.choices import CheckedBy, Kind
+from localoffer.models.services.listing import Service
+from localoffer.models.services.parts import ServiceAtLocation
+from localoffer.models.services.querysets import ServiceQuerySet
 from search.lib import dates
 from signpost.dates import format_date
 

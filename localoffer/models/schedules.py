@@ -13,7 +13,8 @@ from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.parsers import parse_days
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates
-from localoffer.models.services import Service, ServiceAtLocation
+from localoffer.models.services.listing import Service
+from localoffer.models.services.parts import ServiceAtLocation
 
 # An Open Referral UK day code, such as "MO" or "2SA".
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)

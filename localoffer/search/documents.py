@@ -26,7 +26,8 @@ from localoffer.models import (
     ServiceAtLocation,
     Term,
 )
-from localoffer.models.services import NO_DIAGNOSIS, ServiceQuerySet
+from localoffer.models.services.choices import NO_DIAGNOSIS
+from localoffer.models.services.querysets import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks

@@ -8,7 +8,7 @@ from localoffer.imports.writer.privacy import hide_confidential_addresses
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED
 from localoffer.models import Service, SourceRecord, Status
-from localoffer.models.services import PUBLIC_STATUSES
+from localoffer.models.services.choices import PUBLIC_STATUSES
 from signpost.transactions import batch_transaction
 
 

@@ -1,5 +1,6 @@
 """Base class for the format mappers."""
 
+from collections.abc import Iterable
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 from localoffer.imports.formats.row import Row
@@ -31,3 +32,11 @@ class Mapper:
         """Return all unread fields as the listing's `extra` value. Call this last."""
         extra = self.row.extra() | self.extra
         return {"extra": extra} if extra else {}
+
+
+def join_lines(texts: Iterable[str | None]) -> str:
+    return "\n".join(dict.fromkeys(filter(None, texts)))
+
+
+def drop_empty(values: Values) -> Values:
+    return {name: value for name, value in values.items() if value not in (None, "", [])}

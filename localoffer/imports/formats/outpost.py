@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper, derive_uuid
-from localoffer.imports.formats.oruk import access_point
+from localoffer.imports.formats.oruk.places import access_point
 from localoffer.imports.formats.outpost_visibility import VISIBILITY_FIELDS, read_date, read_flag, read_visibility
 from localoffer.imports.formats.recurrence import as_text, read_rule
 from localoffer.imports.formats.row import InvalidRowError, Row

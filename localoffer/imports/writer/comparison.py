@@ -27,7 +27,7 @@ from localoffer.models import (
     Status,
     Way,
 )
-from localoffer.models.services import PUBLIC_STATUSES
+from localoffer.models.services.choices import PUBLIC_STATUSES
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
 CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"

@@ -8,7 +8,7 @@ from wagtail.models import Orderable, Page
 
 from localoffer.models.fields import MarkdownContentField
 from localoffer.models.pages import GuidePage
-from localoffer.models.services import Service
+from localoffer.models.services.listing import Service
 from localoffer.models.taxonomy import Term
 
 

@@ -10,7 +10,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.formats.oruk import listing as read_listing
+from localoffer.imports.formats.oruk.service import listing as read_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import AccessFact, Location, Schedule, Service
 from localoffer.oruk.last_modified import latest_change

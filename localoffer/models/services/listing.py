@@ -1,0 +1,263 @@
+"""A listing and its slugs. Declare a new plain field in `localoffer.listing_fields` too."""
+
+import uuid
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from django.urls import reverse
+from django.utils.text import slugify
+from modelcluster.models import ClusterableModel
+from wagtail.images import get_image_model_string
+
+from localoffer.models.base import History, PreDeleteMixin, Tracked
+from localoffer.models.fields import Lines, Ticks
+from localoffer.models.locations import Location, LocationType
+from localoffer.models.organisations import Organization
+from localoffer.models.services.choices import (
+    PUBLIC_STATUSES,
+    Carer,
+    CheckedBy,
+    Delivery,
+    Diagnosis,
+    Kind,
+    Plan,
+    Reach,
+    Referral,
+    ShortBreakKind,
+    Status,
+    Tier,
+)
+from localoffer.models.services.querysets import ServiceQuerySet
+
+AGE = [MinValueValidator(0), MaxValueValidator(150)]
+
+
+class Service(PreDeleteMixin, Tracked, ClusterableModel):
+    """A listing. The `checked_*` fields mirror its latest confirmation and are never set by editing."""
+
+    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
+    slug = models.SlugField("address", max_length=120, unique=True, editable=False)
+    organization = models.ForeignKey(
+        Organization,
+        on_delete=models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="services",
+        verbose_name="organisation",
+    )
+    name = models.CharField(max_length=255)
+    alternate_name = models.CharField("alternative name", max_length=255, blank=True)
+    also_called = Lines(help_text="Other names that families might search for. Enter one per line.")
+    kind = models.CharField("type", max_length=20, choices=Kind, default=Kind.SERVICE)
+    status = models.CharField(max_length=20, choices=Status, default=Status.ACTIVE)
+    alert = models.TextField("notice", blank=True, help_text="Shown as a warning at the top of the page.")
+    is_about_danger = models.BooleanField(
+        "about danger or abuse",
+        null=True,
+        blank=True,
+        help_text="For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. "
+        "If you choose “Unknown”, this is worked out from the listing’s names.",
+    )
+    description = models.TextField(blank=True)
+    url = models.URLField("website", max_length=500, blank=True)
+    email = models.EmailField(blank=True)
+    photo = models.ForeignKey(
+        get_image_model_string(),
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        help_text="Get consent from anyone who can be recognised. Do not show a venue with a confidential address.",
+    )
+    photo_alt = models.CharField(
+        "photo alt text", max_length=255, blank=True, help_text="Describe the photo for people who cannot see it."
+    )
+    logo = models.ForeignKey(
+        get_image_model_string(), on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
+    )
+    statutory = Lines("statutory requirements")
+
+    minimum_age = models.FloatField(null=True, blank=True, validators=AGE)
+    maximum_age = models.FloatField(null=True, blank=True, validators=AGE)
+    maximum_age_with_plan = models.FloatField(
+        "maximum age with an EHC plan",
+        null=True,
+        blank=True,
+        validators=AGE,
+        help_text="Only if higher than the maximum age.",
+    )
+    eligibility_description = models.TextField("eligibility", blank=True)
+    tier = models.CharField("level of support", max_length=20, choices=Tier, blank=True)
+    short_break = models.BooleanField("counts as a short break", null=True, blank=True)
+    short_break_kinds = Ticks(
+        "types of short break",
+        among=ShortBreakKind.choices,
+        help_text="Used in the short breaks statement. Leave blank to work this out from the opening times.",
+    )
+    diagnosis = models.CharField(max_length=20, choices=Diagnosis, default=Diagnosis.NOT_ASKED)
+    plan = models.CharField("EHC plan", max_length=20, choices=Plan, default=Plan.NOT_ASKED)
+    carer = models.CharField("parents and carers", max_length=20, choices=Carer, default=Carer.NOT_ASKED)
+    who_decides = models.TextField(
+        blank=True,
+        help_text="Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.",
+    )
+    referral = Ticks("referral routes", among=Referral.choices)
+    application_process = models.TextField("how to apply", blank=True)
+
+    waiting_open = models.BooleanField("spaces available or waiting list open", null=True, blank=True)
+    waiting_weeks = models.PositiveIntegerField("wait in weeks", null=True, blank=True)
+    waiting_as_of = models.DateField("correct as of", null=True, blank=True)
+    wait_time = models.TextField("waiting time", blank=True)
+    waiting_meanwhile = models.TextField("support while waiting", blank=True)
+
+    admission_places = models.TextField(
+        "number and type of places",
+        blank=True,
+        help_text="How many places there are, who they are for and how many are available.",
+    )
+    admission_process = models.TextField("admissions process and deadlines", blank=True)
+
+    interpretation_services = models.TextField("interpreters", blank=True)
+    accreditations = models.TextField(blank=True)
+
+    delivery = Ticks("how it is delivered", among=Delivery.choices)
+    reach = models.CharField("area covered", max_length=10, choices=Reach, default=Reach.PLACE)
+    fees = models.TextField("cost details", blank=True)
+
+    checked_on = models.DateField(null=True, blank=True, editable=False)
+    checked_by = models.CharField(max_length=10, choices=CheckedBy, blank=True, editable=False)
+    checked_role = models.CharField(max_length=200, blank=True, editable=False)
+    # When it was flagged as possibly wrong, and when it was hidden for being overdue.
+    flagged_on = models.DateField(null=True, blank=True, editable=False)
+    hidden_on = models.DateField(null=True, blank=True, editable=False)
+    # The private reason is in `suspensions`.
+    suspended_on = models.DateField(null=True, blank=True, editable=False)
+    assured_date = models.DateField("assured on", null=True, blank=True, editable=False)
+    assurer_email = models.EmailField(blank=True, editable=False)
+
+    # Former venues. Old text may still mention a confidential address (`privacy.masking`).
+    left_places = models.ManyToManyField(Location, related_name="left_by", blank=True, editable=False)
+
+    # The primary source. `sources` has all of them.
+    source = models.CharField(max_length=255, blank=True, editable=False)
+    source_id = models.CharField(max_length=255, blank=True, editable=False)
+    source_modified_at = models.DateTimeField(null=True, blank=True, editable=False)
+    # Imported categories with no mapping, each with the keys vocabulary and name.
+    unmapped_terms = models.JSONField(default=list, blank=True, editable=False)
+    extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
+
+    objects = ServiceQuerySet.as_manager()
+    history = History()
+
+    class Meta:
+        ordering = ["name"]
+        verbose_name = "listing"
+        permissions = [("suspend_service", "Can suspend a listing, read why and lift it")]
+
+    def __str__(self) -> str:
+        return self.name
+
+    def clean(self) -> None:
+        super().clean()
+        if self.minimum_age is not None and self.maximum_age is not None and self.maximum_age < self.minimum_age:
+            raise ValidationError(
+                {
+                    "maximum_age": ValidationError(
+                        "The maximum age cannot be lower than the minimum age.", code="invalid_age_range"
+                    )
+                }
+            )
+        if self.photo_id and not self.photo_alt.strip():
+            raise ValidationError({"photo_alt": ValidationError("Enter alt text for the photo.", code="required")})
+
+    def save(self, *args: Any, **kwargs: Any) -> None:
+        if not self.slug:
+            self.slug = ServiceSlug.take([(self.id, self.name)])[self.id]
+        super().save(*args, **kwargs)
+
+    def get_absolute_url(self) -> str:
+        return reverse("localoffer:service", args=[self.slug])
+
+    @property
+    def runs(self) -> bool:
+        """See `ServiceQuerySet.published_or_hidden()`."""
+        return self.status in PUBLIC_STATUSES and self.suspended_on is None
+
+    @property
+    def is_public(self) -> bool:
+        return self.runs and self.hidden_on is None
+
+    @property
+    def public_status(self) -> str:
+        """The status label, taking suspension and hiding into account."""
+        if self.suspended_on:
+            return "Suspended"
+        if self.hidden_on and self.status in PUBLIC_STATUSES:
+            return "Hidden until confirmed"
+        return str(self.get_status_display())
+
+    @property
+    def is_closed(self) -> bool:
+        return self.status == Status.TEMPORARILY_CLOSED
+
+    @property
+    def reaches_anywhere(self) -> bool:
+        """Whether it can be used without visiting a venue: area-wide, at home, by phone or online.
+
+        Assumed true for a listing with no physical venue, unless it is marked as in person.
+        """
+        if self.reach != Reach.PLACE or set(self.delivery) - {Delivery.IN_PERSON}:
+            return True
+        kinds = {place.location.location_type for place in self.places.all()}
+        return LocationType.VIRTUAL in kinds or not (self.delivery or LocationType.PHYSICAL in kinds)
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether there is an unresolved report from the provider that it has closed."""
+        return self.flagged_on is not None and self.flags.reported_closed().exists()
+
+    @property
+    def widest_age(self) -> float | None:
+        """The maximum age, including with an EHC plan, or None for no limit."""
+        if self.maximum_age is None:
+            return None
+        return max(self.maximum_age, self.maximum_age_with_plan or 0)
+
+
+class ServiceSlug(models.Model):
+    """Every slug a listing has had. Rows outlive the listing, so that slugs are never reused."""
+
+    slug = models.SlugField(max_length=120, primary_key=True)
+    service_id = models.UUIDField(db_index=True)
+
+    class Meta:
+        verbose_name = "address of a listing"
+        verbose_name_plural = "addresses of listings"
+
+    def __str__(self) -> str:
+        return self.slug
+
+    @staticmethod
+    def of(name: str) -> str:
+        """Return the preferred slug for a name."""
+        return slugify(name)[:80].strip("-") or "listing"
+
+    @staticmethod
+    def take(services: list[tuple[uuid.UUID, str]]) -> dict[uuid.UUID, str]:
+        """Reserve a slug for each (ID, name), adding part of the ID if the name is in use."""
+        options = {key: [ServiceSlug.of(name)] for key, name in services}
+        for key, slugs in options.items():
+            slugs += [f"{slugs[0]}-{key.hex[:8]}", f"{slugs[0]}-{key.hex}"]
+        candidates = [slug for slugs in options.values() for slug in slugs]
+        owners = dict(ServiceSlug.objects.filter(slug__in=candidates).values_list("slug", "service_id"))
+        reserved: dict[uuid.UUID, str] = {}
+        for key, slugs in options.items():
+            slug = next(slug for slug in slugs if owners.get(slug, key) == key)
+            owners[slug] = key
+            reserved[key] = slug
+        ServiceSlug.objects.bulk_create(
+            [ServiceSlug(slug=slug, service_id=key) for key, slug in reserved.items()], ignore_conflicts=True
+        )
+        return reserved
