@@ -107,7 +107,7 @@ class ListingField:
             case float():
                 return f"{value:g}"
             case list():
-                return ", ".join(label for code, label in self.choices.items() if code in value)
+                return ", ".join(self.model_field.names(value) if self.type == "choices" else value)
         return self.choices.get(value, str(value))
 
 

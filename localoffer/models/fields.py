@@ -35,6 +35,10 @@ class Ticks(models.JSONField):
             help_text=self.help_text,
         )
 
+    def names(self, codes: list[str]) -> list[str]:
+        """Return the labels for `codes`, in choice order."""
+        return [str(label) for code, label in self.among if code in codes]
+
 
 class LinesFormField(forms.CharField):
     """A textarea with one list item per line."""

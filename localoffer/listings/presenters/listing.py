@@ -295,5 +295,5 @@ def _describe_referral(codes: list[str]) -> str:
 
 def _format_choices(field: str, codes: list[str]) -> str:
     """Join the labels of `codes` into one line, such as "In person, by phone"."""
-    names = [label for code, label in BY_NAME[field].choices.items() if code in codes]
+    names: list[str] = BY_NAME[field].model_field.names(codes)
     return ", ".join(name if position == 0 else name[0].lower() + name[1:] for position, name in enumerate(names))
