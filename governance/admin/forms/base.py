@@ -38,6 +38,7 @@ class OptimisticLockForm(BaseActionForm):
         return repr(sorted(self.initial.items()))
 
     def clean(self) -> dict[str, Any]:
+        super().clean()  # a model form checks unique fields only if this is called
         name, now = self.add_prefix("seen"), self.initial["seen"]
         if self.cleaned_data.pop("seen", now) != now and name in self.data:
             self.data = {each: now if each == name else self.data[each] for each in self.data}

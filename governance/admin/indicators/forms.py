@@ -31,6 +31,7 @@ class IndicatorForm(ActionModelForm):
 
     class Meta(ActionModelForm.Meta):
         model = Indicator
+        error_messages = {"slug": {"unique": "Another indicator has this slug."}}
         fields = [
             "title",
             "slug",
@@ -54,12 +55,6 @@ class IndicatorForm(ActionModelForm):
     def configure(self, about: Indicator) -> None:
         if about.pk:
             del self.fields["slug"]
-
-    def clean_slug(self) -> str:
-        slug: str = self.cleaned_data["slug"]
-        if Indicator.objects.filter(slug=slug).exists():
-            raise forms.ValidationError("Another indicator has this slug.", code="unique")
-        return slug
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
