@@ -29,7 +29,7 @@ from localoffer.models import (
     Term,
     Webhook,
 )
-from localoffer.models.services.querysets import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
+from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
 from localoffer.permissions import has_active_permission
 from signpost.dates import AcademicYear, format_date, format_day_month
 from signpost.reserved_urls import PAGE_MOVED_ACTION

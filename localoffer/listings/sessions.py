@@ -13,7 +13,7 @@ from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.loading import load_with_prices
 from localoffer.models import Flag, Kind, Location, Reach, Service, Status
-from localoffer.models.services.querysets import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
 from localoffer.schedules.slots import Slot, limit_to_locations, load_slots

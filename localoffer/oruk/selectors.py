@@ -11,7 +11,7 @@ from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from localoffer.models import LocationType, Organization, Reach, Schedule, Service, ServiceAtLocation, ServiceTerm
-from localoffer.models.services.querysets import ServiceQuerySet, get_organization_masking_prefetches
+from localoffer.models.services.listing import ServiceQuerySet, get_organization_masking_prefetches
 from localoffer.privacy.masking import get_text_masker, masked_organization
 from localoffer.schedules.occurrences import DAYS
 from search.areas.current import area

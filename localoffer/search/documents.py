@@ -27,7 +27,7 @@ from localoffer.models import (
     Term,
 )
 from localoffer.models.services.choices import NO_DIAGNOSIS
-from localoffer.models.services.querysets import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks

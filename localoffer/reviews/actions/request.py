@@ -20,7 +20,7 @@ from django.urls import reverse
 
 from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
-from localoffer.models.services.querysets import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import school_breaks
 from signpost.background import mail_errors
