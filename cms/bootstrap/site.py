@@ -8,7 +8,8 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.core.management import call_command
-from django.db import transaction
+from django.db import connection, transaction
+from django.db.migrations.executor import MigrationExecutor
 from wagtail.models import Locale, Page, Site, Task, Workflow
 
 import governance.bootstrap
@@ -21,17 +22,30 @@ from cms.bootstrap.legal_pages import create_legal_pages
 from cms.models import HomePage, StrategiesPage
 
 Report = Callable[[str], None]
+OWN_APPS = ("cms", "governance", "localoffer", "search")
 
 
 def set_up(report: Report) -> None:
     """Prepare an empty site, calling `report` with the name of each step."""
-    report("database")
-    call_command("migrate", verbosity=0, interactive=False)
+    migrate(report)
     report("static files")
     static_files.collect()
     create_initial_data(report)
     report("search index")
     search.indexing.actions.bring_up_to_date()
+
+
+def migrate(report: Report) -> None:
+    """Apply the migrations. An empty database gets those of Wagtail and the other libraries first.
+
+    Each migration rebuilds the related models that exist so far, so theirs take much longer after ours.
+    """
+    executor = MigrationExecutor(connection)
+    if not executor.loader.applied_migrations:
+        report("Wagtail's database tables")
+        executor.migrate([(app, name) for app, name in executor.loader.graph.leaf_nodes() if app not in OWN_APPS])
+    report("Signpost's database tables")
+    call_command("migrate", verbosity=0, interactive=False)
 
 
 def create_initial_data(report: Report) -> None:

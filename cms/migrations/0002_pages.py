@@ -5,6 +5,8 @@ import wagtail.fields
 from django.conf import settings
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
 
@@ -14,107 +16,109 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name='ActionPlanPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'action plan',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='HomePage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('heading', models.CharField(default='Help for children and young people with special educational needs or disabilities', max_length=120)),
-                ('example', models.CharField(default='For example: swimming near CV6, help with sleep, how to ask for an EHC plan', max_length=160, verbose_name='example under the search box')),
-            ],
-            options={
-                'verbose_name': 'home page',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='NeedsAssessmentPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'needs assessment (JSNA)',
-                'verbose_name_plural': 'needs assessments (JSNA)',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='SelfEvaluationPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'self-evaluation (SEF)',
-                'verbose_name_plural': 'self-evaluations (SEF)',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='StandardPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('introduction', models.TextField(blank=True, help_text='One or two sentences, in plain English, under the heading.')),
-                ('body', wagtail.fields.RichTextField(blank=True)),
-            ],
-            options={
-                'verbose_name': 'page of text',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='StrategiesPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-            ],
-            options={
-                'verbose_name': 'strategies and plans',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='StrategyPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'strategy',
-                'verbose_name_plural': 'strategies',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='SiteSettings',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('site_name', models.CharField(default='SEND Local Offer', max_length=80, verbose_name='name of the site')),
-                ('council_name', models.CharField(default='The council', max_length=120, verbose_name='name of the council')),
-                ('contact_phone', models.CharField(blank=True, max_length=40, verbose_name='phone')),
-                ('contact_hours', models.CharField(blank=True, help_text='For example: Monday to Friday, 9am to 5pm', max_length=120, verbose_name='when the phone is answered')),
-                ('contact_email', models.EmailField(blank=True, max_length=254, verbose_name='e-mail')),
-                ('contact_address', models.TextField(blank=True, verbose_name='postal address')),
-                ('mark_text', models.CharField(blank=True, help_text='For example who runs this site.', max_length=240, verbose_name='words at the foot of every page')),
-                ('demonstration', models.BooleanField(default=False, help_text='Shows the demonstration banner on every page and keeps search engines away.')),
-                ('site', models.OneToOneField(editable=False, on_delete=django.db.models.deletion.CASCADE, to='wagtailcore.site')),
-            ],
-            options={
-                'verbose_name': 'name, contacts and demonstration',
-            },
-        ),
+        migration_batches.CreateTables(state_operations=[
+            migrations.CreateModel(
+                name='ActionPlanPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'action plan',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='HomePage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('heading', models.CharField(default='Help for children and young people with special educational needs or disabilities', max_length=120)),
+                    ('example', models.CharField(default='For example: swimming near CV6, help with sleep, how to ask for an EHC plan', max_length=160, verbose_name='example under the search box')),
+                ],
+                options={
+                    'verbose_name': 'home page',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='NeedsAssessmentPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'needs assessment (JSNA)',
+                    'verbose_name_plural': 'needs assessments (JSNA)',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='SelfEvaluationPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'self-evaluation (SEF)',
+                    'verbose_name_plural': 'self-evaluations (SEF)',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='StandardPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('introduction', models.TextField(blank=True, help_text='One or two sentences, in plain English, under the heading.')),
+                    ('body', wagtail.fields.RichTextField(blank=True)),
+                ],
+                options={
+                    'verbose_name': 'page of text',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='StrategiesPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ],
+                options={
+                    'verbose_name': 'strategies and plans',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='StrategyPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'strategy',
+                    'verbose_name_plural': 'strategies',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='SiteSettings',
+                fields=[
+                    ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                    ('site_name', models.CharField(default='SEND Local Offer', max_length=80, verbose_name='name of the site')),
+                    ('council_name', models.CharField(default='The council', max_length=120, verbose_name='name of the council')),
+                    ('contact_phone', models.CharField(blank=True, max_length=40, verbose_name='phone')),
+                    ('contact_hours', models.CharField(blank=True, help_text='For example: Monday to Friday, 9am to 5pm', max_length=120, verbose_name='when the phone is answered')),
+                    ('contact_email', models.EmailField(blank=True, max_length=254, verbose_name='e-mail')),
+                    ('contact_address', models.TextField(blank=True, verbose_name='postal address')),
+                    ('mark_text', models.CharField(blank=True, help_text='For example who runs this site.', max_length=240, verbose_name='words at the foot of every page')),
+                    ('demonstration', models.BooleanField(default=False, help_text='Shows the demonstration banner on every page and keeps search engines away.')),
+                    ('site', models.OneToOneField(editable=False, on_delete=django.db.models.deletion.CASCADE, to='wagtailcore.site')),
+                ],
+                options={
+                    'verbose_name': 'name, contacts and demonstration',
+                },
+            ),
+        ]),
     ]

@@ -5,6 +5,8 @@ import wagtail.fields
 from django.conf import settings
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
 
@@ -14,28 +16,30 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name='LocalOfferReportPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'Local Offer annual report',
-            },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='ShortBreaksStatementPage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
-                ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
-            ],
-            options={
-                'verbose_name': 'short breaks statement',
-            },
-            bases=('wagtailcore.page',),
-        ),
+        migration_batches.CreateTables(state_operations=[
+            migrations.CreateModel(
+                name='LocalOfferReportPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'Local Offer annual report',
+                },
+                bases=('wagtailcore.page',),
+            ),
+            migrations.CreateModel(
+                name='ShortBreaksStatementPage',
+                fields=[
+                    ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                    ('summary', models.TextField(blank=True, help_text='What it says, in two or three sentences anyone can read.')),
+                    ('body', wagtail.fields.StreamField([('heading', 0), ('paragraph', 1), ('table', 3), ('priorities', 7), ('attachment', 8)], blank=True, block_lookup={0: ('cms.blocks.HeadingBlock', (), {}), 1: ('wagtail.blocks.RichTextBlock', (), {'features': ['h3', 'bold', 'italic', 'ol', 'ul', 'link']}), 2: ('wagtail.blocks.CharBlock', (), {'required': False}), 3: ('wagtail.contrib.typed_table_block.blocks.TypedTableBlock', [[('text', 2)]], {}), 4: ('wagtail.blocks.CharBlock', (), {}), 5: ('wagtail.blocks.TextBlock', (), {'help_text': 'What will be different for children and young people.', 'required': False}), 6: ('wagtail.blocks.StructBlock', [[('title', 4), ('text', 5)]], {}), 7: ('cms.blocks.PrioritiesBlock', (6,), {}), 8: ('cms.blocks.AttachmentBlock', (), {})})),
+                ],
+                options={
+                    'verbose_name': 'short breaks statement',
+                },
+                bases=('wagtailcore.page',),
+            ),
+        ]),
     ]

@@ -3,6 +3,8 @@
 import signpost.blocks
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
 
@@ -11,64 +13,66 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='actionplanpage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='actionplanpage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
-        migrations.AlterField(
-            model_name='localofferreportpage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='localofferreportpage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
-        migrations.AlterField(
-            model_name='needsassessmentpage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='needsassessmentpage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
-        migrations.AlterField(
-            model_name='selfevaluationpage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='selfevaluationpage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
-        migrations.AlterField(
-            model_name='shortbreaksstatementpage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='shortbreaksstatementpage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
-        migrations.AlterField(
-            model_name='strategypage',
-            name='body',
-            field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
-        ),
-        migrations.AlterField(
-            model_name='strategypage',
-            name='summary',
-            field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
-        ),
+        migration_batches.AlterState(state_operations=[
+            migrations.AlterField(
+                model_name='actionplanpage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='actionplanpage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+            migrations.AlterField(
+                model_name='localofferreportpage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='localofferreportpage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+            migrations.AlterField(
+                model_name='needsassessmentpage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='needsassessmentpage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+            migrations.AlterField(
+                model_name='selfevaluationpage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='selfevaluationpage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+            migrations.AlterField(
+                model_name='shortbreaksstatementpage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='shortbreaksstatementpage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+            migrations.AlterField(
+                model_name='strategypage',
+                name='body',
+                field=signpost.blocks.ContentField('cms.blocks.GovernedStreamBlock', blank=True),
+            ),
+            migrations.AlterField(
+                model_name='strategypage',
+                name='summary',
+                field=models.TextField(blank=True, help_text='Summarise the document in two or three plain sentences.'),
+            ),
+        ]),
     ]

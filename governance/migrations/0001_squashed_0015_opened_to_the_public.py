@@ -6,19 +6,7 @@ import simple_history.models
 from django.conf import settings
 from django.db import migrations, models
 
-
-class Tables(migrations.SeparateDatabaseAndState):
-    """Makes the tables of these models, as the last operation leaves them. Django would build every model that is related
-    anew after each operation, which took two thirds of the time of a new site."""
-
-    def state_forwards(self, app_label, state):
-        state.__dict__.pop("apps", None)
-        super().state_forwards(app_label, state)
-
-    def database_forwards(self, app_label, schema_editor, from_state, to_state):
-        for operation in self.state_operations:
-            if isinstance(operation, migrations.CreateModel):
-                operation.database_forwards(app_label, schema_editor, from_state, to_state)
+from signpost.database import migration_batches
 
 
 class Migration(migrations.Migration):
@@ -32,7 +20,7 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        Tables(state_operations=[
+        migration_batches.CreateTables(state_operations=[
         migrations.CreateModel(
             name='AgendaItem',
             fields=[

@@ -4,6 +4,8 @@ import django.db.models.deletion
 import simple_history.models
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -11,491 +13,493 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name="HistoricalPlanYear",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("start_year", models.PositiveSmallIntegerField(db_index=True)),
-                ("summary", models.TextField(blank=True)),
-                (
-                    "update_interval_days",
-                    models.PositiveSmallIntegerField(default=90, verbose_name="days between progress updates"),
-                ),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "edition",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.edition",
+        migration_batches.CreateTables(state_operations=[
+            migrations.CreateModel(
+                name="HistoricalPlanYear",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("start_year", models.PositiveSmallIntegerField(db_index=True)),
+                    ("summary", models.TextField(blank=True)),
+                    (
+                        "update_interval_days",
+                        models.PositiveSmallIntegerField(default=90, verbose_name="days between progress updates"),
                     ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical plan year",
-                "verbose_name_plural": "historical plan years",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="PlanAction",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("number", models.PositiveSmallIntegerField()),
-                ("title", models.CharField(max_length=255)),
-                ("description", models.TextField(blank=True)),
-                (
-                    "owner_title",
-                    models.CharField(
-                        blank=True,
-                        help_text="Shown to the public instead of a name.",
-                        max_length=200,
-                        verbose_name="responsible post or team",
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                ("due_on", models.DateField(verbose_name="due date")),
-                ("listing_ids", models.JSONField(blank=True, default=list, verbose_name="Local Offer listings")),
-                ("reminded_on", models.DateField(blank=True, null=True)),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "owner",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="plan_actions",
-                        to="governance.person",
+                    (
+                        "edition",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.edition",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "ordering": ["priority_id", "number"],
-            },
-        ),
-        migrations.CreateModel(
-            name="Milestone",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("title", models.CharField(max_length=255)),
-                ("due_on", models.DateField(verbose_name="due date")),
-                ("completed_on", models.DateField(blank=True, null=True)),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "action",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="milestones",
-                        to="governance.planaction",
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["due_on", "pk"],
-            },
-        ),
-        migrations.CreateModel(
-            name="HistoricalProgressUpdate",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("dated", models.DateField(verbose_name="date")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("green", "Green: on track"),
-                            ("amber", "Amber: at risk"),
-                            ("red", "Red: off track"),
-                            ("complete", "Complete"),
-                        ],
-                        max_length=10,
-                    ),
-                ),
-                ("text", models.TextField(verbose_name="progress")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "action",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.planaction",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical progress update",
-                "verbose_name_plural": "historical progress updates",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalMilestone",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("title", models.CharField(max_length=255)),
-                ("due_on", models.DateField(verbose_name="due date")),
-                ("completed_on", models.DateField(blank=True, null=True)),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "action",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.planaction",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical milestone",
-                "verbose_name_plural": "historical milestones",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="PlanYear",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("start_year", models.PositiveSmallIntegerField(unique=True)),
-                ("summary", models.TextField(blank=True)),
-                (
-                    "update_interval_days",
-                    models.PositiveSmallIntegerField(default=90, verbose_name="days between progress updates"),
-                ),
-                (
-                    "edition",
-                    models.OneToOneField(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="plan_year", to="governance.edition"
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["-start_year"],
-            },
-        ),
-        migrations.CreateModel(
-            name="HistoricalPriority",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("number", models.PositiveSmallIntegerField()),
-                ("title", models.CharField(max_length=255)),
-                ("description", models.TextField(blank=True)),
-                ("origin", models.TextField(blank=True, verbose_name="why it is a priority")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "year",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.planyear",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical priority",
-                "verbose_name_plural": "historical priorities",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalAmbition",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("text", models.CharField(max_length=300, verbose_name="ambition")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "year",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.planyear",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical ambition",
-                "verbose_name_plural": "historical ambitions",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="Ambition",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("text", models.CharField(max_length=300, verbose_name="ambition")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "year",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="ambitions", to="governance.planyear"
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["pk"],
-            },
-        ),
-        migrations.CreateModel(
-            name="Priority",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("number", models.PositiveSmallIntegerField()),
-                ("title", models.CharField(max_length=255)),
-                ("description", models.TextField(blank=True)),
-                ("origin", models.TextField(blank=True, verbose_name="why it is a priority")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "year",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="priorities", to="governance.planyear"
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name_plural": "priorities",
-                "ordering": ["year_id", "number"],
-            },
-        ),
-        migrations.AddField(
-            model_name="planaction",
-            name="priority",
-            field=models.ForeignKey(
-                on_delete=django.db.models.deletion.PROTECT, related_name="actions", to="governance.priority"
+                ],
+                options={
+                    "verbose_name": "historical plan year",
+                    "verbose_name_plural": "historical plan years",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
             ),
-        ),
-        migrations.CreateModel(
-            name="Measure",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("baseline", models.FloatField()),
-                ("target", models.FloatField()),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "indicator",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="measures", to="governance.indicator"
+            migrations.CreateModel(
+                name="PlanAction",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("number", models.PositiveSmallIntegerField()),
+                    ("title", models.CharField(max_length=255)),
+                    ("description", models.TextField(blank=True)),
+                    (
+                        "owner_title",
+                        models.CharField(
+                            blank=True,
+                            help_text="Shown to the public instead of a name.",
+                            max_length=200,
+                            verbose_name="responsible post or team",
+                        ),
                     ),
-                ),
-                (
-                    "priority",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="measures", to="governance.priority"
+                    ("due_on", models.DateField(verbose_name="due date")),
+                    ("listing_ids", models.JSONField(blank=True, default=list, verbose_name="Local Offer listings")),
+                    ("reminded_on", models.DateField(blank=True, null=True)),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "owner",
+                        models.ForeignKey(
+                            blank=True,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="plan_actions",
+                            to="governance.person",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "ordering": ["pk"],
-            },
-        ),
-        migrations.CreateModel(
-            name="HistoricalPlanAction",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("number", models.PositiveSmallIntegerField()),
-                ("title", models.CharField(max_length=255)),
-                ("description", models.TextField(blank=True)),
-                (
-                    "owner_title",
-                    models.CharField(
-                        blank=True,
-                        help_text="Shown to the public instead of a name.",
-                        max_length=200,
-                        verbose_name="responsible post or team",
-                    ),
-                ),
-                ("due_on", models.DateField(verbose_name="due date")),
-                ("listing_ids", models.JSONField(blank=True, default=list, verbose_name="Local Offer listings")),
-                ("reminded_on", models.DateField(blank=True, null=True)),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "owner",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.person",
-                    ),
-                ),
-                (
-                    "priority",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.priority",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical plan action",
-                "verbose_name_plural": "historical plan actions",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalMeasure",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("baseline", models.FloatField()),
-                ("target", models.FloatField()),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "indicator",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.indicator",
-                    ),
-                ),
-                (
-                    "priority",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.priority",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical measure",
-                "verbose_name_plural": "historical measures",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="ProgressUpdate",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("dated", models.DateField(verbose_name="date")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("green", "Green: on track"),
-                            ("amber", "Amber: at risk"),
-                            ("red", "Red: off track"),
-                            ("complete", "Complete"),
-                        ],
-                        max_length=10,
-                    ),
-                ),
-                ("text", models.TextField(verbose_name="progress")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
-                (
-                    "action",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="updates", to="governance.planaction"
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["-dated", "-pk"],
-            },
-        ),
-        migrations.AddConstraint(
-            model_name="priority",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("is_removed", False)), fields=("year", "number"), name="unique_priority_number"
+                ],
+                options={
+                    "ordering": ["priority_id", "number"],
+                },
             ),
-        ),
-        migrations.AddConstraint(
-            model_name="planaction",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("is_removed", False)),
-                fields=("priority", "number"),
-                name="unique_plan_action_number",
+            migrations.CreateModel(
+                name="Milestone",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("title", models.CharField(max_length=255)),
+                    ("due_on", models.DateField(verbose_name="due date")),
+                    ("completed_on", models.DateField(blank=True, null=True)),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "action",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="milestones",
+                            to="governance.planaction",
+                        ),
+                    ),
+                ],
+                options={
+                    "ordering": ["due_on", "pk"],
+                },
             ),
-        ),
+            migrations.CreateModel(
+                name="HistoricalProgressUpdate",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("dated", models.DateField(verbose_name="date")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("green", "Green: on track"),
+                                ("amber", "Amber: at risk"),
+                                ("red", "Red: off track"),
+                                ("complete", "Complete"),
+                            ],
+                            max_length=10,
+                        ),
+                    ),
+                    ("text", models.TextField(verbose_name="progress")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "action",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.planaction",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical progress update",
+                    "verbose_name_plural": "historical progress updates",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalMilestone",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("title", models.CharField(max_length=255)),
+                    ("due_on", models.DateField(verbose_name="due date")),
+                    ("completed_on", models.DateField(blank=True, null=True)),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "action",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.planaction",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical milestone",
+                    "verbose_name_plural": "historical milestones",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="PlanYear",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("start_year", models.PositiveSmallIntegerField(unique=True)),
+                    ("summary", models.TextField(blank=True)),
+                    (
+                        "update_interval_days",
+                        models.PositiveSmallIntegerField(default=90, verbose_name="days between progress updates"),
+                    ),
+                    (
+                        "edition",
+                        models.OneToOneField(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="plan_year", to="governance.edition"
+                        ),
+                    ),
+                ],
+                options={
+                    "ordering": ["-start_year"],
+                },
+            ),
+            migrations.CreateModel(
+                name="HistoricalPriority",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("number", models.PositiveSmallIntegerField()),
+                    ("title", models.CharField(max_length=255)),
+                    ("description", models.TextField(blank=True)),
+                    ("origin", models.TextField(blank=True, verbose_name="why it is a priority")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "year",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.planyear",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical priority",
+                    "verbose_name_plural": "historical priorities",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalAmbition",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("text", models.CharField(max_length=300, verbose_name="ambition")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "year",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.planyear",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical ambition",
+                    "verbose_name_plural": "historical ambitions",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="Ambition",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("text", models.CharField(max_length=300, verbose_name="ambition")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "year",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="ambitions", to="governance.planyear"
+                        ),
+                    ),
+                ],
+                options={
+                    "ordering": ["pk"],
+                },
+            ),
+            migrations.CreateModel(
+                name="Priority",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("number", models.PositiveSmallIntegerField()),
+                    ("title", models.CharField(max_length=255)),
+                    ("description", models.TextField(blank=True)),
+                    ("origin", models.TextField(blank=True, verbose_name="why it is a priority")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "year",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="priorities", to="governance.planyear"
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name_plural": "priorities",
+                    "ordering": ["year_id", "number"],
+                },
+            ),
+            migrations.AddField(
+                model_name="planaction",
+                name="priority",
+                field=models.ForeignKey(
+                    on_delete=django.db.models.deletion.PROTECT, related_name="actions", to="governance.priority"
+                ),
+            ),
+            migrations.CreateModel(
+                name="Measure",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("baseline", models.FloatField()),
+                    ("target", models.FloatField()),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "indicator",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="measures", to="governance.indicator"
+                        ),
+                    ),
+                    (
+                        "priority",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="measures", to="governance.priority"
+                        ),
+                    ),
+                ],
+                options={
+                    "ordering": ["pk"],
+                },
+            ),
+            migrations.CreateModel(
+                name="HistoricalPlanAction",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("number", models.PositiveSmallIntegerField()),
+                    ("title", models.CharField(max_length=255)),
+                    ("description", models.TextField(blank=True)),
+                    (
+                        "owner_title",
+                        models.CharField(
+                            blank=True,
+                            help_text="Shown to the public instead of a name.",
+                            max_length=200,
+                            verbose_name="responsible post or team",
+                        ),
+                    ),
+                    ("due_on", models.DateField(verbose_name="due date")),
+                    ("listing_ids", models.JSONField(blank=True, default=list, verbose_name="Local Offer listings")),
+                    ("reminded_on", models.DateField(blank=True, null=True)),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "owner",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.person",
+                        ),
+                    ),
+                    (
+                        "priority",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.priority",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical plan action",
+                    "verbose_name_plural": "historical plan actions",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalMeasure",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("baseline", models.FloatField()),
+                    ("target", models.FloatField()),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "indicator",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.indicator",
+                        ),
+                    ),
+                    (
+                        "priority",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.priority",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical measure",
+                    "verbose_name_plural": "historical measures",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="ProgressUpdate",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("dated", models.DateField(verbose_name="date")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("green", "Green: on track"),
+                                ("amber", "Amber: at risk"),
+                                ("red", "Red: off track"),
+                                ("complete", "Complete"),
+                            ],
+                            max_length=10,
+                        ),
+                    ),
+                    ("text", models.TextField(verbose_name="progress")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="removed")),
+                    (
+                        "action",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="updates", to="governance.planaction"
+                        ),
+                    ),
+                ],
+                options={
+                    "ordering": ["-dated", "-pk"],
+                },
+            ),
+            migrations.AddConstraint(
+                model_name="priority",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("is_removed", False)), fields=("year", "number"), name="unique_priority_number"
+                ),
+            ),
+            migrations.AddConstraint(
+                model_name="planaction",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("is_removed", False)),
+                    fields=("priority", "number"),
+                    name="unique_plan_action_number",
+                ),
+            ),
+        ]),
     ]

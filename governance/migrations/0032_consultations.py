@@ -5,6 +5,8 @@ import django.utils.timezone
 import simple_history.models
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -12,155 +14,157 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name="Consultation",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("title", models.CharField(max_length=200)),
-                ("introduction", models.TextField()),
-                ("opens_on", models.DateField(verbose_name="opening date")),
-                ("closes_on", models.DateField(verbose_name="closing date")),
-                ("results", models.TextField(blank=True, verbose_name="summary of results")),
-                ("results_published_on", models.DateField(blank=True, null=True)),
-                ("cancelled_on", models.DateField(blank=True, null=True)),
-                (
-                    "edition",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="consultations",
-                        to="governance.edition",
+        migration_batches.CreateTables(state_operations=[
+            migrations.CreateModel(
+                name="Consultation",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("title", models.CharField(max_length=200)),
+                    ("introduction", models.TextField()),
+                    ("opens_on", models.DateField(verbose_name="opening date")),
+                    ("closes_on", models.DateField(verbose_name="closing date")),
+                    ("results", models.TextField(blank=True, verbose_name="summary of results")),
+                    ("results_published_on", models.DateField(blank=True, null=True)),
+                    ("cancelled_on", models.DateField(blank=True, null=True)),
+                    (
+                        "edition",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="consultations",
+                            to="governance.edition",
+                        ),
                     ),
-                ),
-                (
-                    "pin",
-                    models.OneToOneField(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="consultation", to="governance.pin"
+                    (
+                        "pin",
+                        models.OneToOneField(
+                            on_delete=django.db.models.deletion.PROTECT, related_name="consultation", to="governance.pin"
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "ordering": ["-closes_on", "-pk"],
-            },
-        ),
-        migrations.CreateModel(
-            name="ConsultationComment",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("token", models.CharField(editable=False, max_length=64, unique=True)),
-                (
-                    "section",
-                    models.PositiveSmallIntegerField(
-                        help_text="The section’s position in the snapshot; 0 is the whole draft."
-                    ),
-                ),
-                ("text", models.TextField()),
-                ("received_on", models.DateField(default=django.utils.timezone.localdate)),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("pending", "Awaiting moderation"),
-                            ("approved", "Approved for publication"),
-                            ("rejected", "Not for publication"),
-                            ("held", "With the safeguarding team"),
-                            ("withdrawn", "Withdrawn"),
-                        ],
-                        default="pending",
-                        max_length=10,
-                    ),
-                ),
-                ("public_text", models.TextField(blank=True)),
-                (
-                    "rejection_reason",
-                    models.CharField(
-                        blank=True,
-                        choices=[
-                            ("vexatious", "It is abusive or vexatious"),
-                            ("individual_case", "It is about one person’s support"),
-                        ],
-                        max_length=20,
-                    ),
-                ),
-                (
-                    "consultation",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="comments",
-                        to="governance.consultation",
-                    ),
-                ),
-                ("themes", models.ManyToManyField(blank=True, related_name="comments", to="governance.feedbacktheme")),
-            ],
-            options={
-                "ordering": ["pk"],
-                "default_permissions": (),
-            },
-        ),
-        migrations.CreateModel(
-            name="HistoricalConsultation",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("title", models.CharField(max_length=200)),
-                ("introduction", models.TextField()),
-                ("opens_on", models.DateField(verbose_name="opening date")),
-                ("closes_on", models.DateField(verbose_name="closing date")),
-                ("results", models.TextField(blank=True, verbose_name="summary of results")),
-                ("results_published_on", models.DateField(blank=True, null=True)),
-                ("cancelled_on", models.DateField(blank=True, null=True)),
-                ("history_user_id", models.IntegerField(null=True)),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.CharField(max_length=100, null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                (
-                    "edition",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.edition",
-                    ),
-                ),
-                (
-                    "pin",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="governance.pin",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical consultation",
-                "verbose_name_plural": "historical consultations",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.AddConstraint(
-            model_name="consultation",
-            constraint=models.CheckConstraint(
-                condition=models.Q(("closes_on__gte", models.F("opens_on"))), name="consultation_dates_in_order"
+                ],
+                options={
+                    "ordering": ["-closes_on", "-pk"],
+                },
             ),
-        ),
-        migrations.AddConstraint(
-            model_name="consultationcomment",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    models.Q(("status", "approved"), models.Q(("public_text", ""), _negated=True)),
-                    models.Q(models.Q(("status", "approved"), _negated=True), ("public_text", "")),
-                    _connector="OR",
-                ),
-                name="only_approved_comments_have_public_text",
+            migrations.CreateModel(
+                name="ConsultationComment",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("token", models.CharField(editable=False, max_length=64, unique=True)),
+                    (
+                        "section",
+                        models.PositiveSmallIntegerField(
+                            help_text="The section’s position in the snapshot; 0 is the whole draft."
+                        ),
+                    ),
+                    ("text", models.TextField()),
+                    ("received_on", models.DateField(default=django.utils.timezone.localdate)),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("pending", "Awaiting moderation"),
+                                ("approved", "Approved for publication"),
+                                ("rejected", "Not for publication"),
+                                ("held", "With the safeguarding team"),
+                                ("withdrawn", "Withdrawn"),
+                            ],
+                            default="pending",
+                            max_length=10,
+                        ),
+                    ),
+                    ("public_text", models.TextField(blank=True)),
+                    (
+                        "rejection_reason",
+                        models.CharField(
+                            blank=True,
+                            choices=[
+                                ("vexatious", "It is abusive or vexatious"),
+                                ("individual_case", "It is about one person’s support"),
+                            ],
+                            max_length=20,
+                        ),
+                    ),
+                    (
+                        "consultation",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="comments",
+                            to="governance.consultation",
+                        ),
+                    ),
+                    ("themes", models.ManyToManyField(blank=True, related_name="comments", to="governance.feedbacktheme")),
+                ],
+                options={
+                    "ordering": ["pk"],
+                    "default_permissions": (),
+                },
             ),
-        ),
+            migrations.CreateModel(
+                name="HistoricalConsultation",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("title", models.CharField(max_length=200)),
+                    ("introduction", models.TextField()),
+                    ("opens_on", models.DateField(verbose_name="opening date")),
+                    ("closes_on", models.DateField(verbose_name="closing date")),
+                    ("results", models.TextField(blank=True, verbose_name="summary of results")),
+                    ("results_published_on", models.DateField(blank=True, null=True)),
+                    ("cancelled_on", models.DateField(blank=True, null=True)),
+                    ("history_user_id", models.IntegerField(null=True)),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.CharField(max_length=100, null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    (
+                        "edition",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.edition",
+                        ),
+                    ),
+                    (
+                        "pin",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="governance.pin",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical consultation",
+                    "verbose_name_plural": "historical consultations",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.AddConstraint(
+                model_name="consultation",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(("closes_on__gte", models.F("opens_on"))), name="consultation_dates_in_order"
+                ),
+            ),
+            migrations.AddConstraint(
+                model_name="consultationcomment",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        models.Q(("status", "approved"), models.Q(("public_text", ""), _negated=True)),
+                        models.Q(models.Q(("status", "approved"), _negated=True), ("public_text", "")),
+                        _connector="OR",
+                    ),
+                    name="only_approved_comments_have_public_text",
+                ),
+            ),
+        ]),
     ]

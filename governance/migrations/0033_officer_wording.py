@@ -4,12 +4,7 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
-
-class AlterStateInBulk(migrations.SeparateDatabaseAndState):
-    def state_forwards(self, app_label, state):
-        # Drop the cached model classes, or Django would rebuild them after every field.
-        state.__dict__.pop("apps", None)
-        super().state_forwards(app_label, state)
+from signpost.database import migration_batches
 
 
 class Migration(migrations.Migration):
@@ -19,7 +14,7 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        AlterStateInBulk(
+        migration_batches.AlterState(
             state_operations=[
                 migrations.AlterModelOptions(
                     name="boardstagetask",

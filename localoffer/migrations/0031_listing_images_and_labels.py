@@ -5,6 +5,8 @@ import django.db.models.deletion
 import localoffer.models.fields
 from django.db import migrations, models
 
+from signpost.database import migration_batches
+
 
 class Migration(migrations.Migration):
 
@@ -44,304 +46,306 @@ class Migration(migrations.Migration):
             name='photo_alt',
             field=models.CharField(blank=True, help_text='Describe the photo for people who cannot see it.', max_length=255, verbose_name='photo alt text'),
         ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='also_called',
-            field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='is_about_danger',
-            field=models.BooleanField(blank=True, help_text='The page gets an “Exit this page” button. If you choose “Unknown”, this is worked out from the guide’s title and other names.', null=True, verbose_name='about danger or abuse'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='kind',
-            field=models.CharField(choices=[('guide', 'Guide'), ('apply', 'A form to fill'), ('contact', 'A team or person')], default='guide', max_length=10, verbose_name='type'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='looked_after_by',
-            field=models.CharField(blank=True, help_text='The team that maintains this guide.', max_length=200, verbose_name='owner'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='review_by',
-            field=models.DateField(blank=True, null=True, verbose_name='next review due'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='reviewed_on',
-            field=models.DateField(blank=True, null=True, verbose_name='last reviewed'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='statutory',
-            field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
-        ),
-        migrations.AlterField(
-            model_name='guidepage',
-            name='summary',
-            field=models.TextField(help_text='One or two short sentences. Shown under the title and in search results.'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='admission_places',
-            field=models.TextField(blank=True, help_text='How many places there are, who they are for and how many are available.', verbose_name='number and type of places'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='admission_process',
-            field=models.TextField(blank=True, verbose_name='admissions process and deadlines'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='alert',
-            field=models.TextField(blank=True, help_text='Shown as a warning at the top of the page.', verbose_name='notice'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='also_called',
-            field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='alternate_name',
-            field=models.CharField(blank=True, max_length=255, verbose_name='alternative name'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='application_process',
-            field=models.TextField(blank=True, verbose_name='how to apply'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='carer',
-            field=models.CharField(choices=[('free', 'A carer comes free'), ('pays', 'A carer pays'), ('must_stay', 'A parent or carer stays'), ('not_needed', 'No parent or carer needs to stay'), ('not_asked', 'Not asked')], default='not_asked', max_length=20, verbose_name='parents and carers'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='delivery',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='how it is delivered'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='description',
-            field=models.TextField(blank=True),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='eligibility_description',
-            field=models.TextField(blank=True, verbose_name='eligibility'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='fees',
-            field=models.TextField(blank=True, verbose_name='cost details'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='is_about_danger',
-            field=models.BooleanField(blank=True, help_text='For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. If you choose “Unknown”, this is worked out from the listing’s names.', null=True, verbose_name='about danger or abuse'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='kind',
-            field=models.CharField(choices=[('activity', 'Activity'), ('service', 'Service'), ('support_group', 'Support group'), ('setting', 'School or setting'), ('childcare', 'Childcare'), ('event', 'Event'), ('helpline', 'Helpline')], default='service', max_length=20, verbose_name='type'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='maximum_age_with_plan',
-            field=models.FloatField(blank=True, help_text='Only if higher than the maximum age.', null=True, validators=[django.core.validators.MinValueValidator(0), django.core.validators.MaxValueValidator(150)], verbose_name='maximum age with an EHC plan'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='reach',
-            field=models.CharField(choices=[('place', 'People who come to its place'), ('city', 'Anyone in the area'), ('national', 'Anyone in the country')], default='place', max_length=10, verbose_name='area covered'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='referral',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='referral routes'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='short_break_kinds',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, help_text='Used in the short breaks statement. Leave blank to work this out from the opening times.', verbose_name='types of short break'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='status',
-            field=models.CharField(choices=[('active', 'Open'), ('temporarily closed', 'Temporarily closed'), ('inactive', 'Draft or unpublished'), ('defunct', 'Closed for good')], default='active', max_length=20),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='statutory',
-            field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='tier',
-            field=models.CharField(blank=True, choices=[('universal', 'Anyone'), ('targeted', 'Some children and young people'), ('specialist', 'After an assessment')], max_length=20, verbose_name='level of support'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='waiting_as_of',
-            field=models.DateField(blank=True, null=True, verbose_name='correct as of'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='waiting_meanwhile',
-            field=models.TextField(blank=True, verbose_name='support while waiting'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='waiting_open',
-            field=models.BooleanField(blank=True, null=True, verbose_name='spaces available or waiting list open'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='waiting_weeks',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='wait in weeks'),
-        ),
-        migrations.AlterField(
-            model_name='historicalservice',
-            name='who_decides',
-            field=models.TextField(blank=True, help_text='Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.'),
-        ),
-        migrations.AlterField(
-            model_name='historicalserviceatlocation',
-            name='description',
-            field=models.TextField(blank=True, verbose_name='details for this venue'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='admission_places',
-            field=models.TextField(blank=True, help_text='How many places there are, who they are for and how many are available.', verbose_name='number and type of places'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='admission_process',
-            field=models.TextField(blank=True, verbose_name='admissions process and deadlines'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='alert',
-            field=models.TextField(blank=True, help_text='Shown as a warning at the top of the page.', verbose_name='notice'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='also_called',
-            field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='alternate_name',
-            field=models.CharField(blank=True, max_length=255, verbose_name='alternative name'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='application_process',
-            field=models.TextField(blank=True, verbose_name='how to apply'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='carer',
-            field=models.CharField(choices=[('free', 'A carer comes free'), ('pays', 'A carer pays'), ('must_stay', 'A parent or carer stays'), ('not_needed', 'No parent or carer needs to stay'), ('not_asked', 'Not asked')], default='not_asked', max_length=20, verbose_name='parents and carers'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='delivery',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='how it is delivered'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='description',
-            field=models.TextField(blank=True),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='eligibility_description',
-            field=models.TextField(blank=True, verbose_name='eligibility'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='fees',
-            field=models.TextField(blank=True, verbose_name='cost details'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='is_about_danger',
-            field=models.BooleanField(blank=True, help_text='For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. If you choose “Unknown”, this is worked out from the listing’s names.', null=True, verbose_name='about danger or abuse'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='kind',
-            field=models.CharField(choices=[('activity', 'Activity'), ('service', 'Service'), ('support_group', 'Support group'), ('setting', 'School or setting'), ('childcare', 'Childcare'), ('event', 'Event'), ('helpline', 'Helpline')], default='service', max_length=20, verbose_name='type'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='maximum_age_with_plan',
-            field=models.FloatField(blank=True, help_text='Only if higher than the maximum age.', null=True, validators=[django.core.validators.MinValueValidator(0), django.core.validators.MaxValueValidator(150)], verbose_name='maximum age with an EHC plan'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='reach',
-            field=models.CharField(choices=[('place', 'People who come to its place'), ('city', 'Anyone in the area'), ('national', 'Anyone in the country')], default='place', max_length=10, verbose_name='area covered'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='referral',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='referral routes'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='short_break_kinds',
-            field=localoffer.models.fields.Ticks(blank=True, default=list, help_text='Used in the short breaks statement. Leave blank to work this out from the opening times.', verbose_name='types of short break'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='status',
-            field=models.CharField(choices=[('active', 'Open'), ('temporarily closed', 'Temporarily closed'), ('inactive', 'Draft or unpublished'), ('defunct', 'Closed for good')], default='active', max_length=20),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='statutory',
-            field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='tier',
-            field=models.CharField(blank=True, choices=[('universal', 'Anyone'), ('targeted', 'Some children and young people'), ('specialist', 'After an assessment')], max_length=20, verbose_name='level of support'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='waiting_as_of',
-            field=models.DateField(blank=True, null=True, verbose_name='correct as of'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='waiting_meanwhile',
-            field=models.TextField(blank=True, verbose_name='support while waiting'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='waiting_open',
-            field=models.BooleanField(blank=True, null=True, verbose_name='spaces available or waiting list open'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='waiting_weeks',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='wait in weeks'),
-        ),
-        migrations.AlterField(
-            model_name='service',
-            name='who_decides',
-            field=models.TextField(blank=True, help_text='Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.'),
-        ),
-        migrations.AlterField(
-            model_name='serviceatlocation',
-            name='description',
-            field=models.TextField(blank=True, verbose_name='details for this venue'),
-        ),
+        migration_batches.AlterState(state_operations=[
+            migrations.AlterField(
+                model_name='guidepage',
+                name='also_called',
+                field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='is_about_danger',
+                field=models.BooleanField(blank=True, help_text='The page gets an “Exit this page” button. If you choose “Unknown”, this is worked out from the guide’s title and other names.', null=True, verbose_name='about danger or abuse'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='kind',
+                field=models.CharField(choices=[('guide', 'Guide'), ('apply', 'A form to fill'), ('contact', 'A team or person')], default='guide', max_length=10, verbose_name='type'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='looked_after_by',
+                field=models.CharField(blank=True, help_text='The team that maintains this guide.', max_length=200, verbose_name='owner'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='review_by',
+                field=models.DateField(blank=True, null=True, verbose_name='next review due'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='reviewed_on',
+                field=models.DateField(blank=True, null=True, verbose_name='last reviewed'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='statutory',
+                field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
+            ),
+            migrations.AlterField(
+                model_name='guidepage',
+                name='summary',
+                field=models.TextField(help_text='One or two short sentences. Shown under the title and in search results.'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='admission_places',
+                field=models.TextField(blank=True, help_text='How many places there are, who they are for and how many are available.', verbose_name='number and type of places'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='admission_process',
+                field=models.TextField(blank=True, verbose_name='admissions process and deadlines'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='alert',
+                field=models.TextField(blank=True, help_text='Shown as a warning at the top of the page.', verbose_name='notice'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='also_called',
+                field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='alternate_name',
+                field=models.CharField(blank=True, max_length=255, verbose_name='alternative name'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='application_process',
+                field=models.TextField(blank=True, verbose_name='how to apply'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='carer',
+                field=models.CharField(choices=[('free', 'A carer comes free'), ('pays', 'A carer pays'), ('must_stay', 'A parent or carer stays'), ('not_needed', 'No parent or carer needs to stay'), ('not_asked', 'Not asked')], default='not_asked', max_length=20, verbose_name='parents and carers'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='delivery',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='how it is delivered'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='description',
+                field=models.TextField(blank=True),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='eligibility_description',
+                field=models.TextField(blank=True, verbose_name='eligibility'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='fees',
+                field=models.TextField(blank=True, verbose_name='cost details'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='is_about_danger',
+                field=models.BooleanField(blank=True, help_text='For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. If you choose “Unknown”, this is worked out from the listing’s names.', null=True, verbose_name='about danger or abuse'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='kind',
+                field=models.CharField(choices=[('activity', 'Activity'), ('service', 'Service'), ('support_group', 'Support group'), ('setting', 'School or setting'), ('childcare', 'Childcare'), ('event', 'Event'), ('helpline', 'Helpline')], default='service', max_length=20, verbose_name='type'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='maximum_age_with_plan',
+                field=models.FloatField(blank=True, help_text='Only if higher than the maximum age.', null=True, validators=[django.core.validators.MinValueValidator(0), django.core.validators.MaxValueValidator(150)], verbose_name='maximum age with an EHC plan'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='reach',
+                field=models.CharField(choices=[('place', 'People who come to its place'), ('city', 'Anyone in the area'), ('national', 'Anyone in the country')], default='place', max_length=10, verbose_name='area covered'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='referral',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='referral routes'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='short_break_kinds',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, help_text='Used in the short breaks statement. Leave blank to work this out from the opening times.', verbose_name='types of short break'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='status',
+                field=models.CharField(choices=[('active', 'Open'), ('temporarily closed', 'Temporarily closed'), ('inactive', 'Draft or unpublished'), ('defunct', 'Closed for good')], default='active', max_length=20),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='statutory',
+                field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='tier',
+                field=models.CharField(blank=True, choices=[('universal', 'Anyone'), ('targeted', 'Some children and young people'), ('specialist', 'After an assessment')], max_length=20, verbose_name='level of support'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='waiting_as_of',
+                field=models.DateField(blank=True, null=True, verbose_name='correct as of'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='waiting_meanwhile',
+                field=models.TextField(blank=True, verbose_name='support while waiting'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='waiting_open',
+                field=models.BooleanField(blank=True, null=True, verbose_name='spaces available or waiting list open'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='waiting_weeks',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='wait in weeks'),
+            ),
+            migrations.AlterField(
+                model_name='historicalservice',
+                name='who_decides',
+                field=models.TextField(blank=True, help_text='Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.'),
+            ),
+            migrations.AlterField(
+                model_name='historicalserviceatlocation',
+                name='description',
+                field=models.TextField(blank=True, verbose_name='details for this venue'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='admission_places',
+                field=models.TextField(blank=True, help_text='How many places there are, who they are for and how many are available.', verbose_name='number and type of places'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='admission_process',
+                field=models.TextField(blank=True, verbose_name='admissions process and deadlines'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='alert',
+                field=models.TextField(blank=True, help_text='Shown as a warning at the top of the page.', verbose_name='notice'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='also_called',
+                field=localoffer.models.fields.Lines(blank=True, default=list, help_text='Other names that families might search for. Enter one per line.'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='alternate_name',
+                field=models.CharField(blank=True, max_length=255, verbose_name='alternative name'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='application_process',
+                field=models.TextField(blank=True, verbose_name='how to apply'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='carer',
+                field=models.CharField(choices=[('free', 'A carer comes free'), ('pays', 'A carer pays'), ('must_stay', 'A parent or carer stays'), ('not_needed', 'No parent or carer needs to stay'), ('not_asked', 'Not asked')], default='not_asked', max_length=20, verbose_name='parents and carers'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='delivery',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='how it is delivered'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='description',
+                field=models.TextField(blank=True),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='eligibility_description',
+                field=models.TextField(blank=True, verbose_name='eligibility'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='fees',
+                field=models.TextField(blank=True, verbose_name='cost details'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='is_about_danger',
+                field=models.BooleanField(blank=True, help_text='For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. If you choose “Unknown”, this is worked out from the listing’s names.', null=True, verbose_name='about danger or abuse'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='kind',
+                field=models.CharField(choices=[('activity', 'Activity'), ('service', 'Service'), ('support_group', 'Support group'), ('setting', 'School or setting'), ('childcare', 'Childcare'), ('event', 'Event'), ('helpline', 'Helpline')], default='service', max_length=20, verbose_name='type'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='maximum_age_with_plan',
+                field=models.FloatField(blank=True, help_text='Only if higher than the maximum age.', null=True, validators=[django.core.validators.MinValueValidator(0), django.core.validators.MaxValueValidator(150)], verbose_name='maximum age with an EHC plan'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='reach',
+                field=models.CharField(choices=[('place', 'People who come to its place'), ('city', 'Anyone in the area'), ('national', 'Anyone in the country')], default='place', max_length=10, verbose_name='area covered'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='referral',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, verbose_name='referral routes'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='short_break_kinds',
+                field=localoffer.models.fields.Ticks(blank=True, default=list, help_text='Used in the short breaks statement. Leave blank to work this out from the opening times.', verbose_name='types of short break'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='status',
+                field=models.CharField(choices=[('active', 'Open'), ('temporarily closed', 'Temporarily closed'), ('inactive', 'Draft or unpublished'), ('defunct', 'Closed for good')], default='active', max_length=20),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='statutory',
+                field=localoffer.models.fields.Lines(blank=True, default=list, verbose_name='statutory requirements'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='tier',
+                field=models.CharField(blank=True, choices=[('universal', 'Anyone'), ('targeted', 'Some children and young people'), ('specialist', 'After an assessment')], max_length=20, verbose_name='level of support'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='waiting_as_of',
+                field=models.DateField(blank=True, null=True, verbose_name='correct as of'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='waiting_meanwhile',
+                field=models.TextField(blank=True, verbose_name='support while waiting'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='waiting_open',
+                field=models.BooleanField(blank=True, null=True, verbose_name='spaces available or waiting list open'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='waiting_weeks',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='wait in weeks'),
+            ),
+            migrations.AlterField(
+                model_name='service',
+                name='who_decides',
+                field=models.TextField(blank=True, help_text='Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.'),
+            ),
+            migrations.AlterField(
+                model_name='serviceatlocation',
+                name='description',
+                field=models.TextField(blank=True, verbose_name='details for this venue'),
+            ),
+        ]),
     ]

@@ -8,6 +8,7 @@ from django.conf import settings
 from django.db import migrations, models
 
 import localoffer.models.fields
+from signpost.database import migration_batches
 
 
 def make_eligibility_criteria_mandatory(apps, schema_editor):
@@ -23,1891 +24,1893 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name="accessfact",
-            options={"ordering": ["pk"], "verbose_name": "accessibility feature"},
-        ),
-        migrations.AlterModelOptions(
-            name="changerule",
-            options={
-                "default_permissions": ("view", "change"),
-                "ordering": ["name"],
-                "verbose_name": "change rule",
-                "verbose_name_plural": "change rules",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="comment",
-            options={
-                "default_permissions": ("view", "change"),
-                "ordering": ["due_on", "pk"],
-                "permissions": [("read_disclosure", "Can read comments referred to safeguarding")],
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="consultation",
-            options={"ordering": ["pk"], "verbose_name": "consulted group"},
-        ),
-        migrations.AlterModelOptions(
-            name="consultedgroup",
-            options={
-                "ordering": ["position", "code"],
-                "verbose_name": "consultee",
-                "verbose_name_plural": "consultees",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="coveragerow",
-            options={
-                "ordering": ["position", "code"],
-                "verbose_name": "coverage requirement",
-                "verbose_name_plural": "coverage requirements",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalaccessfact",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical accessibility feature",
-                "verbose_name_plural": "historical accessibility features",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalchangerule",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical change rule",
-                "verbose_name_plural": "historical change rules",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalconsultation",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical consulted group",
-                "verbose_name_plural": "historical consulted groups",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalconsultedgroup",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical consultee",
-                "verbose_name_plural": "historical consultees",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalcoveragerow",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical coverage requirement",
-                "verbose_name_plural": "historical coverage requirements",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicallocation",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical venue",
-                "verbose_name_plural": "historical venues",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalofferreview",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical Local Offer review",
-                "verbose_name_plural": "historical Local Offer reviews",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalreviewrule",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical review rule",
-                "verbose_name_plural": "historical review rules",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalshortbreaksstatement",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical short breaks statement",
-                "verbose_name_plural": "historical short breaks statements",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalterm",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical category",
-                "verbose_name_plural": "historical categories",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="location",
-            options={"ordering": ["name", "postal_code"], "verbose_name": "venue"},
-        ),
-        migrations.AlterModelOptions(
-            name="offerreview",
-            options={
-                "ordering": ["-begins"],
-                "verbose_name": "Local Offer review",
-                "verbose_name_plural": "Local Offer reviews",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="offersettings",
-            options={"verbose_name": "comments and providers"},
-        ),
-        migrations.AlterModelOptions(
-            name="paperrequest",
-            options={
-                "ordering": ["sent_on", "received_on", "pk"],
-                "verbose_name": "print request",
-                "verbose_name_plural": "print requests",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="patch",
-            options={
-                "default_permissions": ("view", "change"),
-                "ordering": ["-sent_at", "-pk"],
-                "verbose_name": "change request",
-                "verbose_name_plural": "change requests",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="planrow",
-            options={"ordering": ["pk"], "verbose_name": "import row", "verbose_name_plural": "import rows"},
-        ),
-        migrations.AlterModelOptions(
-            name="reviewrule",
-            options={
-                "default_permissions": ("view", "change"),
-                "ordering": ["kind"],
-                "verbose_name": "review rule",
-                "verbose_name_plural": "review rules",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="reviewsettings",
-            options={"verbose_name": "review emails"},
-        ),
-        migrations.AlterModelOptions(
-            name="shortbreaksstatement",
-            options={"verbose_name": "short breaks statement"},
-        ),
-        migrations.AlterModelOptions(
-            name="sourcerecord",
-            options={
-                "ordering": ["service", "first_seen", "pk"],
-                "verbose_name": "listing source",
-                "verbose_name_plural": "listing sources",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="term",
-            options={
-                "default_manager_name": "everything",
-                "ordering": ["vocabulary", "position", "name"],
-                "verbose_name": "category",
-                "verbose_name_plural": "categories",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="termmapping",
-            options={
-                "ordering": ["theirs", "source"],
-                "verbose_name": "import mapping",
-                "verbose_name_plural": "import mappings",
-            },
-        ),
-        migrations.AlterField(
-            model_name="accessfact",
-            name="checked_on",
-            field=models.DateField(blank=True, editable=False, null=True, verbose_name="date checked"),
-        ),
-        migrations.AlterField(
-            model_name="accessfact",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="provider’s description"),
-        ),
-        migrations.AlterField(
-            model_name="accessfact",
-            name="location",
-            field=modelcluster.fields.ParentalKey(
-                on_delete=django.db.models.deletion.CASCADE,
-                related_name="accessibility",
-                to="localoffer.location",
-                verbose_name="venue",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="accessfact",
-            name="point",
-            field=models.ForeignKey(
-                blank=True,
-                limit_choices_to={"merged_into": None, "vocabulary__code": "access"},
-                null=True,
-                on_delete=django.db.models.deletion.PROTECT,
-                related_name="+",
-                to="localoffer.term",
-                verbose_name="feature",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="accessfact",
-            name="url",
-            field=models.URLField(blank=True, max_length=500, verbose_name="URL"),
-        ),
-        migrations.AlterField(
-            model_name="annualreport",
-            name="corrects",
-            field=models.TextField(blank=True, verbose_name="reason for correction"),
-        ),
-        migrations.AlterField(
-            model_name="annualreport",
-            name="values",
-            field=models.JSONField(verbose_name="content"),
-        ),
-        migrations.AlterField(
-            model_name="annualreport",
-            name="withholds",
-            field=models.BooleanField(default=False, verbose_name="withhold earlier versions"),
-        ),
-        migrations.AlterField(
-            model_name="bankholiday",
-            name="on",
-            field=models.DateField(unique=True, verbose_name="date"),
-        ),
-        migrations.AlterField(
-            model_name="changerule",
-            name="at_once",
-            field=models.BooleanField(
-                default=False,
-                help_text="Changes go live before staff see them. Suitable for times, but not for free text.",
-                verbose_name="publish without review",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="changerule",
-            name="at_once_if_trusted",
-            field=models.BooleanField(
-                default=False,
-                help_text="Staff check the change after it is published.",
-                verbose_name="publish without review for trusted providers",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="changerule",
-            name="name",
-            field=models.CharField(editable=False, max_length=200, verbose_name="field"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="description"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="email",
-            field=models.EmailField(max_length=254, verbose_name="email address"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="is_new",
-            field=models.BooleanField(default=False, verbose_name="new listing"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("activity", "Activity"),
-                    ("service", "Service"),
-                    ("support_group", "Support group"),
-                    ("setting", "School or setting"),
-                    ("childcare", "Childcare"),
-                    ("event", "Event"),
-                    ("helpline", "Helpline"),
-                ],
-                default="activity",
-                max_length=20,
-                verbose_name="listing type",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="name",
-            field=models.CharField(max_length=255, verbose_name="listing name"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="organisation_name",
-            field=models.CharField(blank=True, max_length=255, verbose_name="organisation name"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="organization",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="Choose an existing organisation, or leave blank to create a new one.",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="claims",
-                to="localoffer.organization",
-                verbose_name="organisation",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="proof",
-            field=models.TextField(blank=True, verbose_name="supporting evidence"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="role",
-            field=models.CharField(max_length=200, verbose_name="role"),
-        ),
-        migrations.AlterField(
-            model_name="claim",
-            name="state",
-            field=models.CharField(
-                choices=[("waiting", "Awaiting review"), ("accepted", "Accepted"), ("refused", "Rejected")],
-                default="waiting",
-                max_length=10,
-                verbose_name="status",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="act_by",
-            field=models.DateField(blank=True, null=True, verbose_name="action due"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="action",
-            field=models.TextField(blank=True, verbose_name="action we will take"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="changed_address",
-            field=models.CharField(blank=True, max_length=500, verbose_name="link to the change"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="contact",
-            field=models.CharField(blank=True, editable=False, max_length=254, verbose_name="contact details"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="due_on",
-            field=models.DateField(editable=False, verbose_name="response due"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="ground",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("vexatious", "It is only meant to annoy or hurt somebody"),
-                    ("own_service", "It is about the help that one person gets"),
-                ],
-                max_length=20,
-                verbose_name="reason for not publishing",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="owner",
-            field=models.ForeignKey(
-                blank=True,
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to=settings.AUTH_USER_MODEL,
-                verbose_name="assigned to",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="public_words",
-            field=models.TextField(blank=True, verbose_name="comment to publish"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="response",
-            field=models.TextField(blank=True, verbose_name="response"),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="state",
-            field=models.CharField(
-                choices=[
-                    ("waiting", "Awaiting response"),
-                    ("answered", "Answered and published"),
-                    ("not_published", "Answered, not published"),
-                    ("referred", "With the safeguarding team"),
-                    ("withdrawn", "Withdrawn"),
-                ],
-                default="waiting",
-                editable=False,
-                max_length=20,
-                verbose_name="status",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="theme",
-            field=models.CharField(
-                choices=[
-                    ("content", "Something is wrong or out of date"),
-                    ("missing", "Something is missing"),
-                    ("quality", "How good the help is"),
-                    ("access", "How easy it is to use or to get into"),
-                    ("involvement", "How families have a say"),
-                ],
-                max_length=20,
-                verbose_name="theme",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="comment",
-            name="words",
-            field=models.TextField(editable=False, verbose_name="original comment"),
-        ),
-        migrations.AlterField(
-            model_name="confirmation",
-            name="way",
-            field=models.CharField(
-                choices=[
-                    ("link", "using the email link"),
-                    ("phone", "by phone"),
-                    ("visit", "on a visit"),
-                    ("reading", "from their website or documents"),
-                    ("import", "through an import"),
-                    ("account", "from their provider account"),
-                ],
-                max_length=10,
-                verbose_name="how",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="consultation",
-            name="how",
-            field=models.CharField(
-                help_text="For example, 2 evening meetings and a survey.", max_length=255, verbose_name="method"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="consultation",
-            name="said",
-            field=models.TextField(blank=True, verbose_name="feedback"),
-        ),
-        migrations.AlterField(
-            model_name="consultedgroup",
-            name="name",
-            field=models.CharField(max_length=255, verbose_name="name in the regulations"),
-        ),
-        migrations.AlterField(
-            model_name="consultedgroup",
-            name="plain_words",
-            field=models.CharField(max_length=200, verbose_name="plain English name"),
-        ),
-        migrations.AlterField(
-            model_name="consultedgroup",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="consultedgroup",
-            name="reference",
-            field=models.CharField(blank=True, max_length=200, verbose_name="legal reference"),
-        ),
-        migrations.AlterField(
-            model_name="contact",
-            name="agreed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="date of consent to publish"),
-        ),
-        migrations.AlterField(
-            model_name="contact",
-            name="agreed_with",
-            field=models.CharField(
-                blank=True,
-                help_text="For example, “Sam Lee, on the phone to Jo”.",
-                max_length=255,
-                verbose_name="consent given by and to",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="contact",
-            name="is_personal",
-            field=models.BooleanField(
-                default=False,
-                help_text="Only editors can see personal details until you record the person’s consent.",
-                verbose_name="personal contact details",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="costoption",
-            name="option",
-            field=models.CharField(blank=True, max_length=255, verbose_name="description"),
-        ),
-        migrations.AlterField(
-            model_name="costoption",
-            name="payer",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("child", "Child or young person"),
-                    ("carer", "Parent or carer"),
-                    ("sibling", "Brother or sister"),
-                    ("family", "Family"),
-                ],
-                max_length=10,
-                verbose_name="applies to",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="code",
-            field=models.SlugField(
-                help_text="Listings and guides are tagged with this code, for example LO32.", max_length=20, unique=True
-            ),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="covers",
-            field=models.TextField(verbose_name="requirement"),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="guides_needed",
-            field=models.PositiveIntegerField(default=0, verbose_name="guides needed"),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="listings_needed",
-            field=models.PositiveIntegerField(default=1, verbose_name="listings needed"),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="plain_words",
-            field=models.CharField(max_length=200, verbose_name="plain English summary"),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="reference",
-            field=models.CharField(
-                blank=True,
-                help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
-                max_length=200,
-                verbose_name="legal reference",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="coveragerow",
-            name="verified_on",
-            field=models.DateField(blank=True, null=True, verbose_name="date checked against legislation.gov.uk"),
-        ),
-        migrations.AlterField(
-            model_name="flag",
-            name="reason",
-            field=models.CharField(
-                choices=[
-                    ("changed", "The provider reported a change"),
-                    ("closed", "The provider reported that it has closed"),
-                    ("doubted", "Flagged by staff"),
-                ],
-                max_length=10,
-                verbose_name="why",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="flag",
-            name="words",
-            field=models.TextField(blank=True, verbose_name="details"),
-        ),
-        migrations.AlterField(
-            model_name="historicalaccessfact",
-            name="checked_on",
-            field=models.DateField(blank=True, editable=False, null=True, verbose_name="date checked"),
-        ),
-        migrations.AlterField(
-            model_name="historicalaccessfact",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="provider’s description"),
-        ),
-        migrations.AlterField(
-            model_name="historicalaccessfact",
-            name="point",
-            field=models.ForeignKey(
-                blank=True,
-                db_constraint=False,
-                limit_choices_to={"merged_into": None, "vocabulary__code": "access"},
-                null=True,
-                on_delete=django.db.models.deletion.DO_NOTHING,
-                related_name="+",
-                to="localoffer.term",
-                verbose_name="feature",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalaccessfact",
-            name="url",
-            field=models.URLField(blank=True, max_length=500, verbose_name="URL"),
-        ),
-        migrations.AlterField(
-            model_name="historicalchangerule",
-            name="at_once",
-            field=models.BooleanField(
-                default=False,
-                help_text="Changes go live before staff see them. Suitable for times, but not for free text.",
-                verbose_name="publish without review",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalchangerule",
-            name="at_once_if_trusted",
-            field=models.BooleanField(
-                default=False,
-                help_text="Staff check the change after it is published.",
-                verbose_name="publish without review for trusted providers",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalchangerule",
-            name="name",
-            field=models.CharField(editable=False, max_length=200, verbose_name="field"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultation",
-            name="how",
-            field=models.CharField(
-                help_text="For example, 2 evening meetings and a survey.", max_length=255, verbose_name="method"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultation",
-            name="said",
-            field=models.TextField(blank=True, verbose_name="feedback"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultedgroup",
-            name="name",
-            field=models.CharField(max_length=255, verbose_name="name in the regulations"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultedgroup",
-            name="plain_words",
-            field=models.CharField(max_length=200, verbose_name="plain English name"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultedgroup",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultedgroup",
-            name="reference",
-            field=models.CharField(blank=True, max_length=200, verbose_name="legal reference"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcontact",
-            name="agreed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="date of consent to publish"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcontact",
-            name="agreed_with",
-            field=models.CharField(
-                blank=True,
-                help_text="For example, “Sam Lee, on the phone to Jo”.",
-                max_length=255,
-                verbose_name="consent given by and to",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalcontact",
-            name="is_personal",
-            field=models.BooleanField(
-                default=False,
-                help_text="Only editors can see personal details until you record the person’s consent.",
-                verbose_name="personal contact details",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalcostoption",
-            name="option",
-            field=models.CharField(blank=True, max_length=255, verbose_name="description"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcostoption",
-            name="payer",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("child", "Child or young person"),
-                    ("carer", "Parent or carer"),
-                    ("sibling", "Brother or sister"),
-                    ("family", "Family"),
-                ],
-                max_length=10,
-                verbose_name="applies to",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="code",
-            field=models.SlugField(
-                help_text="Listings and guides are tagged with this code, for example LO32.", max_length=20
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="covers",
-            field=models.TextField(verbose_name="requirement"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="guides_needed",
-            field=models.PositiveIntegerField(default=0, verbose_name="guides needed"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="listings_needed",
-            field=models.PositiveIntegerField(default=1, verbose_name="listings needed"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="plain_words",
-            field=models.CharField(max_length=200, verbose_name="plain English summary"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="reference",
-            field=models.CharField(
-                blank=True,
-                help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
-                max_length=200,
-                verbose_name="legal reference",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalcoveragerow",
-            name="verified_on",
-            field=models.DateField(blank=True, null=True, verbose_name="date checked against legislation.gov.uk"),
-        ),
-        migrations.AlterField(
-            model_name="historicallocation",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="directions"),
-        ),
-        migrations.AlterField(
-            model_name="historicallocation",
-            name="extra",
-            field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
-        ),
-        migrations.AlterField(
-            model_name="historicallocation",
-            name="location_type",
-            field=models.CharField(
-                choices=[
-                    ("physical", "Physical venue"),
-                    ("postal", "Postal address only"),
-                    ("virtual", "Online or by phone"),
-                ],
-                default="physical",
-                max_length=10,
-                verbose_name="venue type",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicallocation",
-            name="mask_exact_address",
-            field=models.BooleanField(
-                default=False,
-                help_text="For refuges and people’s homes. The public sees the postcode district only.",
-                verbose_name="confidential address",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="begins",
-            field=models.PositiveIntegerField(
-                db_index=True,
-                help_text="For example, enter 2025 for 2025/26.",
-                validators=[
-                    django.core.validators.MinValueValidator(2014),
-                    django.core.validators.MaxValueValidator(2098),
-                ],
-                verbose_name="school year (start year)",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="how_families_took_part",
-            field=models.TextField(
-                blank=True,
-                help_text="How children, young people and parents were involved in the review.",
-                verbose_name="how families were involved",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="next_on",
-            field=models.DateField(blank=True, null=True, verbose_name="next review due"),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="reviewed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="review date"),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="what_changed",
-            field=models.TextField(
-                blank=True,
-                help_text="What changed as a result of the review. One change per line.",
-                verbose_name="changes made",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalofferreview",
-            name="without_the_internet",
-            field=models.TextField(
-                blank=True,
-                help_text="How people without internet access got a copy, and how many did.",
-                verbose_name="offline access",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalorganization",
-            name="email",
-            field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
-        ),
-        migrations.AlterField(
-            model_name="historicalorganization",
-            name="extra",
-            field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
-        ),
-        migrations.AlterField(
-            model_name="historicalorganization",
-            name="sector",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("council", "Council"),
-                    ("nhs", "NHS"),
-                    ("school", "School, college or nursery school"),
-                    ("charity", "Charity or community group"),
-                    ("business", "Business or sole trader"),
-                ],
-                help_text="If you leave this blank, the organisation’s listings are never hidden for being overdue.",
-                max_length=10,
-                verbose_name="sector",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalorganization",
-            name="uri",
-            field=models.URLField(blank=True, max_length=500, verbose_name="URI"),
-        ),
-        migrations.AlterField(
-            model_name="historicalreviewrule",
-            name="days_to_due",
-            field=models.PositiveIntegerField(
-                default=183,
-                help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
-                validators=[
-                    django.core.validators.MinValueValidator(1),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days until a check is due",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalreviewrule",
-            name="days_to_hidden",
-            field=models.PositiveIntegerField(
-                default=90,
-                validators=[
-                    django.core.validators.MinValueValidator(28),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days overdue before hiding",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalreviewrule",
-            name="days_to_overdue",
-            field=models.PositiveIntegerField(
-                default=365,
-                help_text="Families are warned that the details may be wrong.",
-                validators=[
-                    django.core.validators.MinValueValidator(2),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days until a check is overdue",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalreviewrule",
-            name="hides",
-            field=models.BooleanField(
-                default=False,
-                help_text="A listing is never hidden if the council, the NHS or a school runs it, its organisation has no sector, or it is the only one of its type.",
-                verbose_name="hide overdue listings",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalreviewrule",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("activity", "Activity"),
-                    ("service", "Service"),
-                    ("support_group", "Support group"),
-                    ("setting", "School or setting"),
-                    ("childcare", "Childcare"),
-                    ("event", "Event"),
-                    ("helpline", "Helpline"),
-                ],
-                db_index=True,
-                max_length=20,
-                verbose_name="listing type",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalschedule",
-            name="byday",
-            field=models.CharField(
-                blank=True,
-                help_text="Use MO, TU, WE, TH, FR, SA or SU. 2SA means the second Saturday of the month.",
-                max_length=100,
-                verbose_name="days",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalschedule",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="description"),
-        ),
-        migrations.AlterField(
-            model_name="historicalschedule",
-            name="dtstart",
-            field=models.DateField(
-                blank=True,
-                help_text="Used to work out the dates of sessions that are not every week.",
-                null=True,
-                verbose_name="first date",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalschedule",
-            name="freq",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("WEEKLY", "Every week, or every so many weeks"),
-                    ("MONTHLY", "Every month, or every so many months"),
-                ],
-                max_length=10,
-                verbose_name="frequency",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalschedule",
-            name="interval",
-            field=models.PositiveIntegerField(
-                default=1,
-                validators=[django.core.validators.MinValueValidator(1)],
-                verbose_name="interval (weeks or months)",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="about",
-            field=models.TextField(blank=True, verbose_name="introduction"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="carers_said",
-            field=models.TextField(blank=True, verbose_name="consultation with carers"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="how_it_suits_carers",
-            field=models.TextField(blank=True, verbose_name="how the services meet local carers’ needs"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="how_to_ask",
-            field=models.TextField(
-                blank=True,
-                help_text="Who to contact and what happens next. One step per line.",
-                verbose_name="how to apply",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="if_we_say_no",
-            field=models.TextField(blank=True, verbose_name="how to challenge a decision"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="review_by",
-            field=models.DateField(
-                blank=True, help_text="Review the statement once a year.", null=True, verbose_name="next review due"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="reviewed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="review date"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="specialist",
-            field=models.TextField(blank=True, verbose_name="eligibility for specialist services"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="targeted",
-            field=models.TextField(blank=True, verbose_name="eligibility for targeted services"),
-        ),
-        migrations.AlterField(
-            model_name="historicalshortbreaksstatement",
-            name="universal",
-            field=models.TextField(blank=True, verbose_name="eligibility for universal services"),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="aliases",
-            field=localoffer.models.fields.Lines(
-                blank=True,
-                default=list,
-                help_text="Names that families or other councils use, one per line. Imports map these to this category.",
-                verbose_name="other names",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="code",
-            field=models.SlugField(
-                blank=True,
-                help_text="Used in URLs and cannot be changed later. Leave blank to generate it from the name.",
-                max_length=100,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="plain_name",
-            field=models.CharField(
-                blank=True,
-                help_text="Shown to families instead of an official name.",
-                max_length=200,
-                verbose_name="public name",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="importplan",
-            name="place",
-            field=models.CharField(blank=True, max_length=500, verbose_name="file or URL"),
-        ),
-        migrations.AlterField(
-            model_name="importplan",
-            name="state",
-            field=models.CharField(
-                choices=[
-                    ("reading", "Loading"),
-                    ("columns", "Column mapping needed"),
-                    ("unreadable", "Failed"),
-                    ("waiting", "Awaiting review"),
-                    ("applying", "Applying"),
-                    ("applied", "Applied"),
-                    ("undoing", "Undoing"),
-                    ("undone", "Undone"),
-                ],
-                default="reading",
-                max_length=20,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="location",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="directions"),
-        ),
-        migrations.AlterField(
-            model_name="location",
-            name="extra",
-            field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
-        ),
-        migrations.AlterField(
-            model_name="location",
-            name="location_type",
-            field=models.CharField(
-                choices=[
-                    ("physical", "Physical venue"),
-                    ("postal", "Postal address only"),
-                    ("virtual", "Online or by phone"),
-                ],
-                default="physical",
-                max_length=10,
-                verbose_name="venue type",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="location",
-            name="mask_exact_address",
-            field=models.BooleanField(
-                default=False,
-                help_text="For refuges and people’s homes. The public sees the postcode district only.",
-                verbose_name="confidential address",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="begins",
-            field=models.PositiveIntegerField(
-                help_text="For example, enter 2025 for 2025/26.",
-                unique=True,
-                validators=[
-                    django.core.validators.MinValueValidator(2014),
-                    django.core.validators.MaxValueValidator(2098),
-                ],
-                verbose_name="school year (start year)",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="how_families_took_part",
-            field=models.TextField(
-                blank=True,
-                help_text="How children, young people and parents were involved in the review.",
-                verbose_name="how families were involved",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="next_on",
-            field=models.DateField(blank=True, null=True, verbose_name="next review due"),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="reviewed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="review date"),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="what_changed",
-            field=models.TextField(
-                blank=True,
-                help_text="What changed as a result of the review. One change per line.",
-                verbose_name="changes made",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offerreview",
-            name="without_the_internet",
-            field=models.TextField(
-                blank=True,
-                help_text="How people without internet access got a copy, and how many did.",
-                verbose_name="offline access",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="accepted_to_be_trusted",
-            field=models.PositiveIntegerField(
-                default=5,
-                help_text="Low-risk changes from trusted providers are published without review. Enter 0 if only a moderator should mark providers as trusted.",
-                verbose_name="accepted changes in a row before a provider is trusted",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="comments_owner",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="New comments are assigned to this person, who gets an email. You can reassign each comment.",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to=settings.AUTH_USER_MODEL,
-                verbose_name="comments lead",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="days_to_answer",
-            field=models.PositiveIntegerField(
-                default=28,
-                validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(365)],
-                verbose_name="days to respond to a comment",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="hours_to_acknowledge",
-            field=models.PositiveIntegerField(
-                default=4,
-                validators=[django.core.validators.MinValueValidator(1)],
-                verbose_name="hours to read a safeguarding concern",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="providers_owner",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="Gets an email when a change request or claim needs review.",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to=settings.AUTH_USER_MODEL,
-                verbose_name="providers lead",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="offersettings",
-            name="safeguarding_email",
-            field=models.EmailField(
-                blank=True,
-                help_text="Gets an email immediately when a comment may be a safeguarding concern. The email does not include the comment.",
-                max_length=254,
-                verbose_name="safeguarding mailbox",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="organization",
-            name="email",
-            field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
-        ),
-        migrations.AlterField(
-            model_name="organization",
-            name="extra",
-            field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
-        ),
-        migrations.AlterField(
-            model_name="organization",
-            name="sector",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("council", "Council"),
-                    ("nhs", "NHS"),
-                    ("school", "School, college or nursery school"),
-                    ("charity", "Charity or community group"),
-                    ("business", "Business or sole trader"),
-                ],
-                help_text="If you leave this blank, the organisation’s listings are never hidden for being overdue.",
-                max_length=10,
-                verbose_name="sector",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="organization",
-            name="uri",
-            field=models.URLField(blank=True, max_length=500, verbose_name="URI"),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="area",
-            field=models.CharField(
-                blank=True, help_text="For example, SW1A.", max_length=4, verbose_name="postcode district"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="received_on",
-            field=models.DateField(default=django.utils.timezone.localdate, verbose_name="date requested"),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="send_to",
-            field=models.TextField(
-                blank=True, help_text="Deleted 28 days after the date sent.", verbose_name="postal address"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="sent_on",
-            field=models.DateField(blank=True, null=True, verbose_name="date sent"),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="way",
-            field=models.CharField(
-                choices=[("phone", "By phone"), ("post", "By post"), ("library", "In a library"), ("other", "Other")],
-                default="phone",
-                max_length=10,
-                verbose_name="how",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="paperrequest",
-            name="words",
-            field=models.TextField(
-                help_text="Do not name the child. For example, “clubs near us for a boy of 9”.",
-                verbose_name="information requested",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="planrow",
-            name="choice",
-            field=models.CharField(
-                choices=[
-                    ("take", "Accept"),
-                    ("leave", "Skip"),
-                    ("same", "Link to an existing listing"),
-                    ("hide", "Mark as removed and hide the listing"),
-                ],
-                default="take",
-                max_length=10,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="planrow",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("add", "To add"),
-                    ("change", "To update"),
-                    ("gone", "Removed from source"),
-                    ("refused", "Error"),
-                ],
-                max_length=10,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="planrow",
-            name="outcome",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("done", "Done"),
-                    ("left", "Skipped"),
-                    ("refused", "Failed"),
-                    ("undone", "Undone"),
-                    ("not_undone", "Not undone: edited since the import"),
-                ],
-                max_length=12,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="provider",
-            name="email",
-            field=models.EmailField(max_length=254, unique=True, verbose_name="email address"),
-        ),
-        migrations.AlterField(
-            model_name="provider",
-            name="signed_in_at",
-            field=models.DateTimeField(null=True, verbose_name="last sign-in"),
-        ),
-        migrations.AlterField(
-            model_name="provider",
-            name="trust",
-            field=models.CharField(
-                choices=[
-                    ("by_rule", "Automatically, after enough accepted changes in a row"),
-                    ("always", "Yes"),
-                    ("never", "No"),
-                ],
-                default="by_rule",
-                max_length=10,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrequest",
-            name="address",
-            field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
-        ),
-        migrations.AlterField(
-            model_name="reviewrequest",
-            name="call_reason",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("no_answer", "No reply to 3 emails"),
-                    ("no_address", "No email address"),
-                    ("bounced", "Email bounced"),
-                ],
-                max_length=10,
-                verbose_name="reason for call",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrequest",
-            name="called_on",
-            field=models.DateField(null=True, verbose_name="last called"),
-        ),
-        migrations.AlterField(
-            model_name="reviewrule",
-            name="days_to_due",
-            field=models.PositiveIntegerField(
-                default=183,
-                help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
-                validators=[
-                    django.core.validators.MinValueValidator(1),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days until a check is due",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrule",
-            name="days_to_hidden",
-            field=models.PositiveIntegerField(
-                default=90,
-                validators=[
-                    django.core.validators.MinValueValidator(28),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days overdue before hiding",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrule",
-            name="days_to_overdue",
-            field=models.PositiveIntegerField(
-                default=365,
-                help_text="Families are warned that the details may be wrong.",
-                validators=[
-                    django.core.validators.MinValueValidator(2),
-                    django.core.validators.MaxValueValidator(1095),
-                ],
-                verbose_name="days until a check is overdue",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrule",
-            name="hides",
-            field=models.BooleanField(
-                default=False,
-                help_text="A listing is never hidden if the council, the NHS or a school runs it, its organisation has no sector, or it is the only one of its type.",
-                verbose_name="hide overdue listings",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewrule",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("activity", "Activity"),
-                    ("service", "Service"),
-                    ("support_group", "Support group"),
-                    ("setting", "School or setting"),
-                    ("childcare", "Childcare"),
-                    ("event", "Event"),
-                    ("helpline", "Helpline"),
-                ],
-                max_length=20,
-                unique=True,
-                verbose_name="listing type",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="days_between",
-            field=models.PositiveIntegerField(
-                default=14,
-                validators=[django.core.validators.MinValueValidator(3), django.core.validators.MaxValueValidator(90)],
-                verbose_name="days between reminders",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="is_on",
-            field=models.BooleanField(
-                default=False,
-                help_text="When this is off, no review emails are sent and nobody is added to the call list.",
-                verbose_name="email providers to confirm their listings",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="most_a_day",
-            field=models.PositiveIntegerField(
-                blank=True,
-                help_text="Leave blank to spread the emails evenly over the sending days.",
-                null=True,
-                validators=[django.core.validators.MinValueValidator(1)],
-                verbose_name="maximum new organisations per day",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="paused_until",
-            field=models.DateField(blank=True, null=True, verbose_name="pause until"),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="pauses_in_holidays",
-            field=models.BooleanField(default=True, verbose_name="pause during school holidays"),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="reply_to",
-            field=models.EmailField(blank=True, max_length=254, verbose_name="reply-to address"),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="script",
-            field=models.TextField(
-                default="Hello, this is (your name) from the Local Offer, the council's directory of support for children and young people\nwith special educational needs or disabilities. Can I read your listing to you?\nIs it still correct? What is your role, so that we can show families who confirmed it?\nIf anything has changed, I can update it now.",
-                verbose_name="phone script",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="reviewsettings",
-            name="signed",
-            field=models.CharField(default="The Local Offer team", max_length=100, verbose_name="email signature"),
-        ),
-        migrations.AlterField(
-            model_name="savedview",
-            name="query",
-            field=models.TextField(verbose_name="query string"),
-        ),
-        migrations.AlterField(
-            model_name="schedule",
-            name="byday",
-            field=models.CharField(
-                blank=True,
-                help_text="Use MO, TU, WE, TH, FR, SA or SU. 2SA means the second Saturday of the month.",
-                max_length=100,
-                verbose_name="days",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="schedule",
-            name="description",
-            field=models.TextField(blank=True, verbose_name="description"),
-        ),
-        migrations.AlterField(
-            model_name="schedule",
-            name="dtstart",
-            field=models.DateField(
-                blank=True,
-                help_text="Used to work out the dates of sessions that are not every week.",
-                null=True,
-                verbose_name="first date",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="schedule",
-            name="freq",
-            field=models.CharField(
-                blank=True,
-                choices=[
-                    ("WEEKLY", "Every week, or every so many weeks"),
-                    ("MONTHLY", "Every month, or every so many months"),
-                ],
-                max_length=10,
-                verbose_name="frequency",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="schedule",
-            name="interval",
-            field=models.PositiveIntegerField(
-                default=1,
-                validators=[django.core.validators.MinValueValidator(1)],
-                verbose_name="interval (weeks or months)",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="schoolterm",
-            name="ends_on",
-            field=models.DateField(verbose_name="end date"),
-        ),
-        migrations.AlterField(
-            model_name="schoolterm",
-            name="starts_on",
-            field=models.DateField(verbose_name="start date"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="about",
-            field=models.TextField(blank=True, verbose_name="introduction"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="carers_said",
-            field=models.TextField(blank=True, verbose_name="consultation with carers"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="how_it_suits_carers",
-            field=models.TextField(blank=True, verbose_name="how the services meet local carers’ needs"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="how_to_ask",
-            field=models.TextField(
-                blank=True,
-                help_text="Who to contact and what happens next. One step per line.",
-                verbose_name="how to apply",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="if_we_say_no",
-            field=models.TextField(blank=True, verbose_name="how to challenge a decision"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="review_by",
-            field=models.DateField(
-                blank=True, help_text="Review the statement once a year.", null=True, verbose_name="next review due"
-            ),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="reviewed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="review date"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="specialist",
-            field=models.TextField(blank=True, verbose_name="eligibility for specialist services"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="targeted",
-            field=models.TextField(blank=True, verbose_name="eligibility for targeted services"),
-        ),
-        migrations.AlterField(
-            model_name="shortbreaksstatement",
-            name="universal",
-            field=models.TextField(blank=True, verbose_name="eligibility for universal services"),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="feed",
-            field=models.URLField(
-                blank=True,
-                help_text="Open Referral UK, Outpost JSON or CSV. Leave blank if you upload files.",
-                max_length=500,
-                verbose_name="feed URL",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="licence",
-            field=models.CharField(
-                blank=True,
-                help_text="For example, “Open Government Licence v3.0”. Shown on each listing from this source.",
-                max_length=255,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="licence_url",
-            field=models.URLField(blank=True, max_length=500, verbose_name="licence URL"),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="rhythm",
-            field=models.CharField(
-                choices=[("by_hand", "Manual"), ("daily", "Daily"), ("weekly", "Weekly")],
-                default="by_hand",
-                help_text="An editor reviews each import. Changes are never applied automatically.",
-                max_length=10,
-                verbose_name="import schedule",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="title",
-            field=models.CharField(
-                blank=True,
-                help_text="For example, “Buckinghamshire’s directory, open licence”.",
-                max_length=255,
-                verbose_name="display name",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="source",
-            name="url",
-            field=models.URLField(
-                blank=True,
-                help_text="Shown as a link on each listing from this source.",
-                max_length=500,
-                verbose_name="address",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="suspension",
-            name="lifted_because",
-            field=models.TextField(blank=True, verbose_name="reason for lifting"),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="aliases",
-            field=localoffer.models.fields.Lines(
-                blank=True,
-                default=list,
-                help_text="Names that families or other councils use, one per line. Imports map these to this category.",
-                verbose_name="other names",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="code",
-            field=models.SlugField(
-                blank=True,
-                help_text="Used in URLs and cannot be changed later. Leave blank to generate it from the name.",
-                max_length=100,
-            ),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="plain_name",
-            field=models.CharField(
-                blank=True,
-                help_text="Shown to families instead of an official name.",
-                max_length=200,
-                verbose_name="public name",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="position",
-            field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
-        ),
-        migrations.AlterField(
-            model_name="termmapping",
-            name="source",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="Leave blank to use this mapping for all sources.",
-                null=True,
-                on_delete=django.db.models.deletion.CASCADE,
-                related_name="words",
-                to="localoffer.source",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="termmapping",
-            name="term",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="Leave blank to ignore this category. It will no longer be listed as unmapped.",
-                limit_choices_to={"merged_into": None},
-                null=True,
-                on_delete=django.db.models.deletion.CASCADE,
-                related_name="+",
-                to="localoffer.term",
-                verbose_name="local category",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="termmapping",
-            name="theirs",
-            field=models.CharField(max_length=255, verbose_name="category in the source"),
-        ),
-        migrations.AlterField(
-            model_name="webhook",
-            name="address",
-            field=models.URLField(
-                help_text="Must start with https://. Each change is sent to this URL in a POST request.",
-                max_length=500,
-                verbose_name="URL",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="webhook",
-            name="is_on",
-            field=models.BooleanField(default=True, verbose_name="active"),
-        ),
-        migrations.AlterField(
-            model_name="webhook",
-            name="name",
-            field=models.CharField(max_length=255, verbose_name="name"),
-        ),
-        migrations.AlterField(
-            model_name="webhook",
-            name="owner",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="Gets an email if the webhook is switched off after failed deliveries.",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to=settings.AUTH_USER_MODEL,
-                verbose_name="owner",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="webhookmessage",
-            name="answered",
-            field=models.CharField(blank=True, max_length=255, verbose_name="response"),
-        ),
-        migrations.AlterField(
-            model_name="webhookmessage",
-            name="last_tried_at",
-            field=models.DateTimeField(null=True, verbose_name="last attempt"),
-        ),
-        migrations.AlterField(
-            model_name="webhookmessage",
-            name="next_at",
-            field=models.DateTimeField(default=django.utils.timezone.now, verbose_name="next attempt"),
-        ),
-        migrations.AlterField(
-            model_name="webhookmessage",
-            name="state",
-            field=models.CharField(
-                choices=[("waiting", "Pending"), ("delivered", "Delivered"), ("given_up", "Failed")],
-                default="waiting",
-                max_length=10,
-                verbose_name="status",
-            ),
-        ),
-        migrations.AlterField(
-            model_name="weblink",
-            name="answered",
-            field=models.CharField(blank=True, max_length=255, verbose_name="last response"),
-        ),
-        migrations.AlterField(
-            model_name="weblink",
-            name="failures",
-            field=models.PositiveIntegerField(default=0, verbose_name="consecutive failed checks"),
-        ),
-        migrations.AlterConstraint(
-            model_name="coveragerow",
-            name="a_row_needs_something",
-            constraint=models.CheckConstraint(
-                condition=models.Q(("listings_needed__gt", 0), ("guides_needed__gt", 0), _connector="OR"),
+        migration_batches.AlterState(state_operations=[
+            migrations.AlterModelOptions(
+                name="accessfact",
+                options={"ordering": ["pk"], "verbose_name": "accessibility feature"},
+            ),
+            migrations.AlterModelOptions(
+                name="changerule",
+                options={
+                    "default_permissions": ("view", "change"),
+                    "ordering": ["name"],
+                    "verbose_name": "change rule",
+                    "verbose_name_plural": "change rules",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="comment",
+                options={
+                    "default_permissions": ("view", "change"),
+                    "ordering": ["due_on", "pk"],
+                    "permissions": [("read_disclosure", "Can read comments referred to safeguarding")],
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="consultation",
+                options={"ordering": ["pk"], "verbose_name": "consulted group"},
+            ),
+            migrations.AlterModelOptions(
+                name="consultedgroup",
+                options={
+                    "ordering": ["position", "code"],
+                    "verbose_name": "consultee",
+                    "verbose_name_plural": "consultees",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="coveragerow",
+                options={
+                    "ordering": ["position", "code"],
+                    "verbose_name": "coverage requirement",
+                    "verbose_name_plural": "coverage requirements",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalaccessfact",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical accessibility feature",
+                    "verbose_name_plural": "historical accessibility features",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalchangerule",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical change rule",
+                    "verbose_name_plural": "historical change rules",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalconsultation",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical consulted group",
+                    "verbose_name_plural": "historical consulted groups",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalconsultedgroup",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical consultee",
+                    "verbose_name_plural": "historical consultees",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalcoveragerow",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical coverage requirement",
+                    "verbose_name_plural": "historical coverage requirements",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicallocation",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical venue",
+                    "verbose_name_plural": "historical venues",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalofferreview",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical Local Offer review",
+                    "verbose_name_plural": "historical Local Offer reviews",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalreviewrule",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical review rule",
+                    "verbose_name_plural": "historical review rules",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalshortbreaksstatement",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical short breaks statement",
+                    "verbose_name_plural": "historical short breaks statements",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="historicalterm",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical category",
+                    "verbose_name_plural": "historical categories",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="location",
+                options={"ordering": ["name", "postal_code"], "verbose_name": "venue"},
+            ),
+            migrations.AlterModelOptions(
+                name="offerreview",
+                options={
+                    "ordering": ["-begins"],
+                    "verbose_name": "Local Offer review",
+                    "verbose_name_plural": "Local Offer reviews",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="offersettings",
+                options={"verbose_name": "comments and providers"},
+            ),
+            migrations.AlterModelOptions(
+                name="paperrequest",
+                options={
+                    "ordering": ["sent_on", "received_on", "pk"],
+                    "verbose_name": "print request",
+                    "verbose_name_plural": "print requests",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="patch",
+                options={
+                    "default_permissions": ("view", "change"),
+                    "ordering": ["-sent_at", "-pk"],
+                    "verbose_name": "change request",
+                    "verbose_name_plural": "change requests",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="planrow",
+                options={"ordering": ["pk"], "verbose_name": "import row", "verbose_name_plural": "import rows"},
+            ),
+            migrations.AlterModelOptions(
+                name="reviewrule",
+                options={
+                    "default_permissions": ("view", "change"),
+                    "ordering": ["kind"],
+                    "verbose_name": "review rule",
+                    "verbose_name_plural": "review rules",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="reviewsettings",
+                options={"verbose_name": "review emails"},
+            ),
+            migrations.AlterModelOptions(
+                name="shortbreaksstatement",
+                options={"verbose_name": "short breaks statement"},
+            ),
+            migrations.AlterModelOptions(
+                name="sourcerecord",
+                options={
+                    "ordering": ["service", "first_seen", "pk"],
+                    "verbose_name": "listing source",
+                    "verbose_name_plural": "listing sources",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="term",
+                options={
+                    "default_manager_name": "everything",
+                    "ordering": ["vocabulary", "position", "name"],
+                    "verbose_name": "category",
+                    "verbose_name_plural": "categories",
+                },
+            ),
+            migrations.AlterModelOptions(
+                name="termmapping",
+                options={
+                    "ordering": ["theirs", "source"],
+                    "verbose_name": "import mapping",
+                    "verbose_name_plural": "import mappings",
+                },
+            ),
+            migrations.AlterField(
+                model_name="accessfact",
+                name="checked_on",
+                field=models.DateField(blank=True, editable=False, null=True, verbose_name="date checked"),
+            ),
+            migrations.AlterField(
+                model_name="accessfact",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="provider’s description"),
+            ),
+            migrations.AlterField(
+                model_name="accessfact",
+                name="location",
+                field=modelcluster.fields.ParentalKey(
+                    on_delete=django.db.models.deletion.CASCADE,
+                    related_name="accessibility",
+                    to="localoffer.location",
+                    verbose_name="venue",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="accessfact",
+                name="point",
+                field=models.ForeignKey(
+                    blank=True,
+                    limit_choices_to={"merged_into": None, "vocabulary__code": "access"},
+                    null=True,
+                    on_delete=django.db.models.deletion.PROTECT,
+                    related_name="+",
+                    to="localoffer.term",
+                    verbose_name="feature",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="accessfact",
+                name="url",
+                field=models.URLField(blank=True, max_length=500, verbose_name="URL"),
+            ),
+            migrations.AlterField(
+                model_name="annualreport",
+                name="corrects",
+                field=models.TextField(blank=True, verbose_name="reason for correction"),
+            ),
+            migrations.AlterField(
+                model_name="annualreport",
+                name="values",
+                field=models.JSONField(verbose_name="content"),
+            ),
+            migrations.AlterField(
+                model_name="annualreport",
+                name="withholds",
+                field=models.BooleanField(default=False, verbose_name="withhold earlier versions"),
+            ),
+            migrations.AlterField(
+                model_name="bankholiday",
+                name="on",
+                field=models.DateField(unique=True, verbose_name="date"),
+            ),
+            migrations.AlterField(
+                model_name="changerule",
+                name="at_once",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Changes go live before staff see them. Suitable for times, but not for free text.",
+                    verbose_name="publish without review",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="changerule",
+                name="at_once_if_trusted",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Staff check the change after it is published.",
+                    verbose_name="publish without review for trusted providers",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="changerule",
+                name="name",
+                field=models.CharField(editable=False, max_length=200, verbose_name="field"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="description"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="email",
+                field=models.EmailField(max_length=254, verbose_name="email address"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="is_new",
+                field=models.BooleanField(default=False, verbose_name="new listing"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("activity", "Activity"),
+                        ("service", "Service"),
+                        ("support_group", "Support group"),
+                        ("setting", "School or setting"),
+                        ("childcare", "Childcare"),
+                        ("event", "Event"),
+                        ("helpline", "Helpline"),
+                    ],
+                    default="activity",
+                    max_length=20,
+                    verbose_name="listing type",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="name",
+                field=models.CharField(max_length=255, verbose_name="listing name"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="organisation_name",
+                field=models.CharField(blank=True, max_length=255, verbose_name="organisation name"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="organization",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="Choose an existing organisation, or leave blank to create a new one.",
+                    null=True,
+                    on_delete=django.db.models.deletion.SET_NULL,
+                    related_name="claims",
+                    to="localoffer.organization",
+                    verbose_name="organisation",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="proof",
+                field=models.TextField(blank=True, verbose_name="supporting evidence"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="role",
+                field=models.CharField(max_length=200, verbose_name="role"),
+            ),
+            migrations.AlterField(
+                model_name="claim",
+                name="state",
+                field=models.CharField(
+                    choices=[("waiting", "Awaiting review"), ("accepted", "Accepted"), ("refused", "Rejected")],
+                    default="waiting",
+                    max_length=10,
+                    verbose_name="status",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="act_by",
+                field=models.DateField(blank=True, null=True, verbose_name="action due"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="action",
+                field=models.TextField(blank=True, verbose_name="action we will take"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="changed_address",
+                field=models.CharField(blank=True, max_length=500, verbose_name="link to the change"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="contact",
+                field=models.CharField(blank=True, editable=False, max_length=254, verbose_name="contact details"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="due_on",
+                field=models.DateField(editable=False, verbose_name="response due"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="ground",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("vexatious", "It is only meant to annoy or hurt somebody"),
+                        ("own_service", "It is about the help that one person gets"),
+                    ],
+                    max_length=20,
+                    verbose_name="reason for not publishing",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="owner",
+                field=models.ForeignKey(
+                    blank=True,
+                    null=True,
+                    on_delete=django.db.models.deletion.SET_NULL,
+                    related_name="+",
+                    to=settings.AUTH_USER_MODEL,
+                    verbose_name="assigned to",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="public_words",
+                field=models.TextField(blank=True, verbose_name="comment to publish"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="response",
+                field=models.TextField(blank=True, verbose_name="response"),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="state",
+                field=models.CharField(
+                    choices=[
+                        ("waiting", "Awaiting response"),
+                        ("answered", "Answered and published"),
+                        ("not_published", "Answered, not published"),
+                        ("referred", "With the safeguarding team"),
+                        ("withdrawn", "Withdrawn"),
+                    ],
+                    default="waiting",
+                    editable=False,
+                    max_length=20,
+                    verbose_name="status",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="theme",
+                field=models.CharField(
+                    choices=[
+                        ("content", "Something is wrong or out of date"),
+                        ("missing", "Something is missing"),
+                        ("quality", "How good the help is"),
+                        ("access", "How easy it is to use or to get into"),
+                        ("involvement", "How families have a say"),
+                    ],
+                    max_length=20,
+                    verbose_name="theme",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="comment",
+                name="words",
+                field=models.TextField(editable=False, verbose_name="original comment"),
+            ),
+            migrations.AlterField(
+                model_name="confirmation",
+                name="way",
+                field=models.CharField(
+                    choices=[
+                        ("link", "using the email link"),
+                        ("phone", "by phone"),
+                        ("visit", "on a visit"),
+                        ("reading", "from their website or documents"),
+                        ("import", "through an import"),
+                        ("account", "from their provider account"),
+                    ],
+                    max_length=10,
+                    verbose_name="how",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="consultation",
+                name="how",
+                field=models.CharField(
+                    help_text="For example, 2 evening meetings and a survey.", max_length=255, verbose_name="method"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="consultation",
+                name="said",
+                field=models.TextField(blank=True, verbose_name="feedback"),
+            ),
+            migrations.AlterField(
+                model_name="consultedgroup",
+                name="name",
+                field=models.CharField(max_length=255, verbose_name="name in the regulations"),
+            ),
+            migrations.AlterField(
+                model_name="consultedgroup",
+                name="plain_words",
+                field=models.CharField(max_length=200, verbose_name="plain English name"),
+            ),
+            migrations.AlterField(
+                model_name="consultedgroup",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="consultedgroup",
+                name="reference",
+                field=models.CharField(blank=True, max_length=200, verbose_name="legal reference"),
+            ),
+            migrations.AlterField(
+                model_name="contact",
+                name="agreed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="date of consent to publish"),
+            ),
+            migrations.AlterField(
+                model_name="contact",
+                name="agreed_with",
+                field=models.CharField(
+                    blank=True,
+                    help_text="For example, “Sam Lee, on the phone to Jo”.",
+                    max_length=255,
+                    verbose_name="consent given by and to",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="contact",
+                name="is_personal",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Only editors can see personal details until you record the person’s consent.",
+                    verbose_name="personal contact details",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="costoption",
+                name="option",
+                field=models.CharField(blank=True, max_length=255, verbose_name="description"),
+            ),
+            migrations.AlterField(
+                model_name="costoption",
+                name="payer",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("child", "Child or young person"),
+                        ("carer", "Parent or carer"),
+                        ("sibling", "Brother or sister"),
+                        ("family", "Family"),
+                    ],
+                    max_length=10,
+                    verbose_name="applies to",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="code",
+                field=models.SlugField(
+                    help_text="Listings and guides are tagged with this code, for example LO32.", max_length=20, unique=True
+                ),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="covers",
+                field=models.TextField(verbose_name="requirement"),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="guides_needed",
+                field=models.PositiveIntegerField(default=0, verbose_name="guides needed"),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="listings_needed",
+                field=models.PositiveIntegerField(default=1, verbose_name="listings needed"),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="plain_words",
+                field=models.CharField(max_length=200, verbose_name="plain English summary"),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="reference",
+                field=models.CharField(
+                    blank=True,
+                    help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
+                    max_length=200,
+                    verbose_name="legal reference",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="coveragerow",
+                name="verified_on",
+                field=models.DateField(blank=True, null=True, verbose_name="date checked against legislation.gov.uk"),
+            ),
+            migrations.AlterField(
+                model_name="flag",
+                name="reason",
+                field=models.CharField(
+                    choices=[
+                        ("changed", "The provider reported a change"),
+                        ("closed", "The provider reported that it has closed"),
+                        ("doubted", "Flagged by staff"),
+                    ],
+                    max_length=10,
+                    verbose_name="why",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="flag",
+                name="words",
+                field=models.TextField(blank=True, verbose_name="details"),
+            ),
+            migrations.AlterField(
+                model_name="historicalaccessfact",
+                name="checked_on",
+                field=models.DateField(blank=True, editable=False, null=True, verbose_name="date checked"),
+            ),
+            migrations.AlterField(
+                model_name="historicalaccessfact",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="provider’s description"),
+            ),
+            migrations.AlterField(
+                model_name="historicalaccessfact",
+                name="point",
+                field=models.ForeignKey(
+                    blank=True,
+                    db_constraint=False,
+                    limit_choices_to={"merged_into": None, "vocabulary__code": "access"},
+                    null=True,
+                    on_delete=django.db.models.deletion.DO_NOTHING,
+                    related_name="+",
+                    to="localoffer.term",
+                    verbose_name="feature",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalaccessfact",
+                name="url",
+                field=models.URLField(blank=True, max_length=500, verbose_name="URL"),
+            ),
+            migrations.AlterField(
+                model_name="historicalchangerule",
+                name="at_once",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Changes go live before staff see them. Suitable for times, but not for free text.",
+                    verbose_name="publish without review",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalchangerule",
+                name="at_once_if_trusted",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Staff check the change after it is published.",
+                    verbose_name="publish without review for trusted providers",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalchangerule",
+                name="name",
+                field=models.CharField(editable=False, max_length=200, verbose_name="field"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultation",
+                name="how",
+                field=models.CharField(
+                    help_text="For example, 2 evening meetings and a survey.", max_length=255, verbose_name="method"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultation",
+                name="said",
+                field=models.TextField(blank=True, verbose_name="feedback"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultedgroup",
+                name="name",
+                field=models.CharField(max_length=255, verbose_name="name in the regulations"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultedgroup",
+                name="plain_words",
+                field=models.CharField(max_length=200, verbose_name="plain English name"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultedgroup",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultedgroup",
+                name="reference",
+                field=models.CharField(blank=True, max_length=200, verbose_name="legal reference"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcontact",
+                name="agreed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="date of consent to publish"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcontact",
+                name="agreed_with",
+                field=models.CharField(
+                    blank=True,
+                    help_text="For example, “Sam Lee, on the phone to Jo”.",
+                    max_length=255,
+                    verbose_name="consent given by and to",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalcontact",
+                name="is_personal",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="Only editors can see personal details until you record the person’s consent.",
+                    verbose_name="personal contact details",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalcostoption",
+                name="option",
+                field=models.CharField(blank=True, max_length=255, verbose_name="description"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcostoption",
+                name="payer",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("child", "Child or young person"),
+                        ("carer", "Parent or carer"),
+                        ("sibling", "Brother or sister"),
+                        ("family", "Family"),
+                    ],
+                    max_length=10,
+                    verbose_name="applies to",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="code",
+                field=models.SlugField(
+                    help_text="Listings and guides are tagged with this code, for example LO32.", max_length=20
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="covers",
+                field=models.TextField(verbose_name="requirement"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="guides_needed",
+                field=models.PositiveIntegerField(default=0, verbose_name="guides needed"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="listings_needed",
+                field=models.PositiveIntegerField(default=1, verbose_name="listings needed"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="plain_words",
+                field=models.CharField(max_length=200, verbose_name="plain English summary"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="reference",
+                field=models.CharField(
+                    blank=True,
+                    help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
+                    max_length=200,
+                    verbose_name="legal reference",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalcoveragerow",
+                name="verified_on",
+                field=models.DateField(blank=True, null=True, verbose_name="date checked against legislation.gov.uk"),
+            ),
+            migrations.AlterField(
+                model_name="historicallocation",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="directions"),
+            ),
+            migrations.AlterField(
+                model_name="historicallocation",
+                name="extra",
+                field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
+            ),
+            migrations.AlterField(
+                model_name="historicallocation",
+                name="location_type",
+                field=models.CharField(
+                    choices=[
+                        ("physical", "Physical venue"),
+                        ("postal", "Postal address only"),
+                        ("virtual", "Online or by phone"),
+                    ],
+                    default="physical",
+                    max_length=10,
+                    verbose_name="venue type",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicallocation",
+                name="mask_exact_address",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="For refuges and people’s homes. The public sees the postcode district only.",
+                    verbose_name="confidential address",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="begins",
+                field=models.PositiveIntegerField(
+                    db_index=True,
+                    help_text="For example, enter 2025 for 2025/26.",
+                    validators=[
+                        django.core.validators.MinValueValidator(2014),
+                        django.core.validators.MaxValueValidator(2098),
+                    ],
+                    verbose_name="school year (start year)",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="how_families_took_part",
+                field=models.TextField(
+                    blank=True,
+                    help_text="How children, young people and parents were involved in the review.",
+                    verbose_name="how families were involved",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="next_on",
+                field=models.DateField(blank=True, null=True, verbose_name="next review due"),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="reviewed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="review date"),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="what_changed",
+                field=models.TextField(
+                    blank=True,
+                    help_text="What changed as a result of the review. One change per line.",
+                    verbose_name="changes made",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalofferreview",
+                name="without_the_internet",
+                field=models.TextField(
+                    blank=True,
+                    help_text="How people without internet access got a copy, and how many did.",
+                    verbose_name="offline access",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalorganization",
+                name="email",
+                field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
+            ),
+            migrations.AlterField(
+                model_name="historicalorganization",
+                name="extra",
+                field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
+            ),
+            migrations.AlterField(
+                model_name="historicalorganization",
+                name="sector",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("council", "Council"),
+                        ("nhs", "NHS"),
+                        ("school", "School, college or nursery school"),
+                        ("charity", "Charity or community group"),
+                        ("business", "Business or sole trader"),
+                    ],
+                    help_text="If you leave this blank, the organisation’s listings are never hidden for being overdue.",
+                    max_length=10,
+                    verbose_name="sector",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalorganization",
+                name="uri",
+                field=models.URLField(blank=True, max_length=500, verbose_name="URI"),
+            ),
+            migrations.AlterField(
+                model_name="historicalreviewrule",
+                name="days_to_due",
+                field=models.PositiveIntegerField(
+                    default=183,
+                    help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
+                    validators=[
+                        django.core.validators.MinValueValidator(1),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days until a check is due",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalreviewrule",
+                name="days_to_hidden",
+                field=models.PositiveIntegerField(
+                    default=90,
+                    validators=[
+                        django.core.validators.MinValueValidator(28),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days overdue before hiding",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalreviewrule",
+                name="days_to_overdue",
+                field=models.PositiveIntegerField(
+                    default=365,
+                    help_text="Families are warned that the details may be wrong.",
+                    validators=[
+                        django.core.validators.MinValueValidator(2),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days until a check is overdue",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalreviewrule",
+                name="hides",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="A listing is never hidden if the council, the NHS or a school runs it, its organisation has no sector, or it is the only one of its type.",
+                    verbose_name="hide overdue listings",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalreviewrule",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("activity", "Activity"),
+                        ("service", "Service"),
+                        ("support_group", "Support group"),
+                        ("setting", "School or setting"),
+                        ("childcare", "Childcare"),
+                        ("event", "Event"),
+                        ("helpline", "Helpline"),
+                    ],
+                    db_index=True,
+                    max_length=20,
+                    verbose_name="listing type",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalschedule",
+                name="byday",
+                field=models.CharField(
+                    blank=True,
+                    help_text="Use MO, TU, WE, TH, FR, SA or SU. 2SA means the second Saturday of the month.",
+                    max_length=100,
+                    verbose_name="days",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalschedule",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="description"),
+            ),
+            migrations.AlterField(
+                model_name="historicalschedule",
+                name="dtstart",
+                field=models.DateField(
+                    blank=True,
+                    help_text="Used to work out the dates of sessions that are not every week.",
+                    null=True,
+                    verbose_name="first date",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalschedule",
+                name="freq",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("WEEKLY", "Every week, or every so many weeks"),
+                        ("MONTHLY", "Every month, or every so many months"),
+                    ],
+                    max_length=10,
+                    verbose_name="frequency",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalschedule",
+                name="interval",
+                field=models.PositiveIntegerField(
+                    default=1,
+                    validators=[django.core.validators.MinValueValidator(1)],
+                    verbose_name="interval (weeks or months)",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="about",
+                field=models.TextField(blank=True, verbose_name="introduction"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="carers_said",
+                field=models.TextField(blank=True, verbose_name="consultation with carers"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="how_it_suits_carers",
+                field=models.TextField(blank=True, verbose_name="how the services meet local carers’ needs"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="how_to_ask",
+                field=models.TextField(
+                    blank=True,
+                    help_text="Who to contact and what happens next. One step per line.",
+                    verbose_name="how to apply",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="if_we_say_no",
+                field=models.TextField(blank=True, verbose_name="how to challenge a decision"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="review_by",
+                field=models.DateField(
+                    blank=True, help_text="Review the statement once a year.", null=True, verbose_name="next review due"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="reviewed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="review date"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="specialist",
+                field=models.TextField(blank=True, verbose_name="eligibility for specialist services"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="targeted",
+                field=models.TextField(blank=True, verbose_name="eligibility for targeted services"),
+            ),
+            migrations.AlterField(
+                model_name="historicalshortbreaksstatement",
+                name="universal",
+                field=models.TextField(blank=True, verbose_name="eligibility for universal services"),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="aliases",
+                field=localoffer.models.fields.Lines(
+                    blank=True,
+                    default=list,
+                    help_text="Names that families or other councils use, one per line. Imports map these to this category.",
+                    verbose_name="other names",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="code",
+                field=models.SlugField(
+                    blank=True,
+                    help_text="Used in URLs and cannot be changed later. Leave blank to generate it from the name.",
+                    max_length=100,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="plain_name",
+                field=models.CharField(
+                    blank=True,
+                    help_text="Shown to families instead of an official name.",
+                    max_length=200,
+                    verbose_name="public name",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="importplan",
+                name="place",
+                field=models.CharField(blank=True, max_length=500, verbose_name="file or URL"),
+            ),
+            migrations.AlterField(
+                model_name="importplan",
+                name="state",
+                field=models.CharField(
+                    choices=[
+                        ("reading", "Loading"),
+                        ("columns", "Column mapping needed"),
+                        ("unreadable", "Failed"),
+                        ("waiting", "Awaiting review"),
+                        ("applying", "Applying"),
+                        ("applied", "Applied"),
+                        ("undoing", "Undoing"),
+                        ("undone", "Undone"),
+                    ],
+                    default="reading",
+                    max_length=20,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="location",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="directions"),
+            ),
+            migrations.AlterField(
+                model_name="location",
+                name="extra",
+                field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
+            ),
+            migrations.AlterField(
+                model_name="location",
+                name="location_type",
+                field=models.CharField(
+                    choices=[
+                        ("physical", "Physical venue"),
+                        ("postal", "Postal address only"),
+                        ("virtual", "Online or by phone"),
+                    ],
+                    default="physical",
+                    max_length=10,
+                    verbose_name="venue type",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="location",
+                name="mask_exact_address",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="For refuges and people’s homes. The public sees the postcode district only.",
+                    verbose_name="confidential address",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="begins",
+                field=models.PositiveIntegerField(
+                    help_text="For example, enter 2025 for 2025/26.",
+                    unique=True,
+                    validators=[
+                        django.core.validators.MinValueValidator(2014),
+                        django.core.validators.MaxValueValidator(2098),
+                    ],
+                    verbose_name="school year (start year)",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="how_families_took_part",
+                field=models.TextField(
+                    blank=True,
+                    help_text="How children, young people and parents were involved in the review.",
+                    verbose_name="how families were involved",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="next_on",
+                field=models.DateField(blank=True, null=True, verbose_name="next review due"),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="reviewed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="review date"),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="what_changed",
+                field=models.TextField(
+                    blank=True,
+                    help_text="What changed as a result of the review. One change per line.",
+                    verbose_name="changes made",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offerreview",
+                name="without_the_internet",
+                field=models.TextField(
+                    blank=True,
+                    help_text="How people without internet access got a copy, and how many did.",
+                    verbose_name="offline access",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="accepted_to_be_trusted",
+                field=models.PositiveIntegerField(
+                    default=5,
+                    help_text="Low-risk changes from trusted providers are published without review. Enter 0 if only a moderator should mark providers as trusted.",
+                    verbose_name="accepted changes in a row before a provider is trusted",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="comments_owner",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="New comments are assigned to this person, who gets an email. You can reassign each comment.",
+                    null=True,
+                    on_delete=django.db.models.deletion.SET_NULL,
+                    related_name="+",
+                    to=settings.AUTH_USER_MODEL,
+                    verbose_name="comments lead",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="days_to_answer",
+                field=models.PositiveIntegerField(
+                    default=28,
+                    validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(365)],
+                    verbose_name="days to respond to a comment",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="hours_to_acknowledge",
+                field=models.PositiveIntegerField(
+                    default=4,
+                    validators=[django.core.validators.MinValueValidator(1)],
+                    verbose_name="hours to read a safeguarding concern",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="providers_owner",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="Gets an email when a change request or claim needs review.",
+                    null=True,
+                    on_delete=django.db.models.deletion.SET_NULL,
+                    related_name="+",
+                    to=settings.AUTH_USER_MODEL,
+                    verbose_name="providers lead",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="offersettings",
+                name="safeguarding_email",
+                field=models.EmailField(
+                    blank=True,
+                    help_text="Gets an email immediately when a comment may be a safeguarding concern. The email does not include the comment.",
+                    max_length=254,
+                    verbose_name="safeguarding mailbox",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="organization",
+                name="email",
+                field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
+            ),
+            migrations.AlterField(
+                model_name="organization",
+                name="extra",
+                field=models.JSONField(blank=True, default=dict, editable=False, verbose_name="additional imported data"),
+            ),
+            migrations.AlterField(
+                model_name="organization",
+                name="sector",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("council", "Council"),
+                        ("nhs", "NHS"),
+                        ("school", "School, college or nursery school"),
+                        ("charity", "Charity or community group"),
+                        ("business", "Business or sole trader"),
+                    ],
+                    help_text="If you leave this blank, the organisation’s listings are never hidden for being overdue.",
+                    max_length=10,
+                    verbose_name="sector",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="organization",
+                name="uri",
+                field=models.URLField(blank=True, max_length=500, verbose_name="URI"),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="area",
+                field=models.CharField(
+                    blank=True, help_text="For example, SW1A.", max_length=4, verbose_name="postcode district"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="received_on",
+                field=models.DateField(default=django.utils.timezone.localdate, verbose_name="date requested"),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="send_to",
+                field=models.TextField(
+                    blank=True, help_text="Deleted 28 days after the date sent.", verbose_name="postal address"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="sent_on",
+                field=models.DateField(blank=True, null=True, verbose_name="date sent"),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="way",
+                field=models.CharField(
+                    choices=[("phone", "By phone"), ("post", "By post"), ("library", "In a library"), ("other", "Other")],
+                    default="phone",
+                    max_length=10,
+                    verbose_name="how",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="paperrequest",
+                name="words",
+                field=models.TextField(
+                    help_text="Do not name the child. For example, “clubs near us for a boy of 9”.",
+                    verbose_name="information requested",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="planrow",
+                name="choice",
+                field=models.CharField(
+                    choices=[
+                        ("take", "Accept"),
+                        ("leave", "Skip"),
+                        ("same", "Link to an existing listing"),
+                        ("hide", "Mark as removed and hide the listing"),
+                    ],
+                    default="take",
+                    max_length=10,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="planrow",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("add", "To add"),
+                        ("change", "To update"),
+                        ("gone", "Removed from source"),
+                        ("refused", "Error"),
+                    ],
+                    max_length=10,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="planrow",
+                name="outcome",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("done", "Done"),
+                        ("left", "Skipped"),
+                        ("refused", "Failed"),
+                        ("undone", "Undone"),
+                        ("not_undone", "Not undone: edited since the import"),
+                    ],
+                    max_length=12,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="provider",
+                name="email",
+                field=models.EmailField(max_length=254, unique=True, verbose_name="email address"),
+            ),
+            migrations.AlterField(
+                model_name="provider",
+                name="signed_in_at",
+                field=models.DateTimeField(null=True, verbose_name="last sign-in"),
+            ),
+            migrations.AlterField(
+                model_name="provider",
+                name="trust",
+                field=models.CharField(
+                    choices=[
+                        ("by_rule", "Automatically, after enough accepted changes in a row"),
+                        ("always", "Yes"),
+                        ("never", "No"),
+                    ],
+                    default="by_rule",
+                    max_length=10,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrequest",
+                name="address",
+                field=models.EmailField(blank=True, max_length=254, verbose_name="email address"),
+            ),
+            migrations.AlterField(
+                model_name="reviewrequest",
+                name="call_reason",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("no_answer", "No reply to 3 emails"),
+                        ("no_address", "No email address"),
+                        ("bounced", "Email bounced"),
+                    ],
+                    max_length=10,
+                    verbose_name="reason for call",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrequest",
+                name="called_on",
+                field=models.DateField(null=True, verbose_name="last called"),
+            ),
+            migrations.AlterField(
+                model_name="reviewrule",
+                name="days_to_due",
+                field=models.PositiveIntegerField(
+                    default=183,
+                    help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
+                    validators=[
+                        django.core.validators.MinValueValidator(1),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days until a check is due",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrule",
+                name="days_to_hidden",
+                field=models.PositiveIntegerField(
+                    default=90,
+                    validators=[
+                        django.core.validators.MinValueValidator(28),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days overdue before hiding",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrule",
+                name="days_to_overdue",
+                field=models.PositiveIntegerField(
+                    default=365,
+                    help_text="Families are warned that the details may be wrong.",
+                    validators=[
+                        django.core.validators.MinValueValidator(2),
+                        django.core.validators.MaxValueValidator(1095),
+                    ],
+                    verbose_name="days until a check is overdue",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrule",
+                name="hides",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="A listing is never hidden if the council, the NHS or a school runs it, its organisation has no sector, or it is the only one of its type.",
+                    verbose_name="hide overdue listings",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewrule",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("activity", "Activity"),
+                        ("service", "Service"),
+                        ("support_group", "Support group"),
+                        ("setting", "School or setting"),
+                        ("childcare", "Childcare"),
+                        ("event", "Event"),
+                        ("helpline", "Helpline"),
+                    ],
+                    max_length=20,
+                    unique=True,
+                    verbose_name="listing type",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="days_between",
+                field=models.PositiveIntegerField(
+                    default=14,
+                    validators=[django.core.validators.MinValueValidator(3), django.core.validators.MaxValueValidator(90)],
+                    verbose_name="days between reminders",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="is_on",
+                field=models.BooleanField(
+                    default=False,
+                    help_text="When this is off, no review emails are sent and nobody is added to the call list.",
+                    verbose_name="email providers to confirm their listings",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="most_a_day",
+                field=models.PositiveIntegerField(
+                    blank=True,
+                    help_text="Leave blank to spread the emails evenly over the sending days.",
+                    null=True,
+                    validators=[django.core.validators.MinValueValidator(1)],
+                    verbose_name="maximum new organisations per day",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="paused_until",
+                field=models.DateField(blank=True, null=True, verbose_name="pause until"),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="pauses_in_holidays",
+                field=models.BooleanField(default=True, verbose_name="pause during school holidays"),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="reply_to",
+                field=models.EmailField(blank=True, max_length=254, verbose_name="reply-to address"),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="script",
+                field=models.TextField(
+                    default="Hello, this is (your name) from the Local Offer, the council's directory of support for children and young people\nwith special educational needs or disabilities. Can I read your listing to you?\nIs it still correct? What is your role, so that we can show families who confirmed it?\nIf anything has changed, I can update it now.",
+                    verbose_name="phone script",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="reviewsettings",
+                name="signed",
+                field=models.CharField(default="The Local Offer team", max_length=100, verbose_name="email signature"),
+            ),
+            migrations.AlterField(
+                model_name="savedview",
+                name="query",
+                field=models.TextField(verbose_name="query string"),
+            ),
+            migrations.AlterField(
+                model_name="schedule",
+                name="byday",
+                field=models.CharField(
+                    blank=True,
+                    help_text="Use MO, TU, WE, TH, FR, SA or SU. 2SA means the second Saturday of the month.",
+                    max_length=100,
+                    verbose_name="days",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="schedule",
+                name="description",
+                field=models.TextField(blank=True, verbose_name="description"),
+            ),
+            migrations.AlterField(
+                model_name="schedule",
+                name="dtstart",
+                field=models.DateField(
+                    blank=True,
+                    help_text="Used to work out the dates of sessions that are not every week.",
+                    null=True,
+                    verbose_name="first date",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="schedule",
+                name="freq",
+                field=models.CharField(
+                    blank=True,
+                    choices=[
+                        ("WEEKLY", "Every week, or every so many weeks"),
+                        ("MONTHLY", "Every month, or every so many months"),
+                    ],
+                    max_length=10,
+                    verbose_name="frequency",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="schedule",
+                name="interval",
+                field=models.PositiveIntegerField(
+                    default=1,
+                    validators=[django.core.validators.MinValueValidator(1)],
+                    verbose_name="interval (weeks or months)",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="schoolterm",
+                name="ends_on",
+                field=models.DateField(verbose_name="end date"),
+            ),
+            migrations.AlterField(
+                model_name="schoolterm",
+                name="starts_on",
+                field=models.DateField(verbose_name="start date"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="about",
+                field=models.TextField(blank=True, verbose_name="introduction"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="carers_said",
+                field=models.TextField(blank=True, verbose_name="consultation with carers"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="how_it_suits_carers",
+                field=models.TextField(blank=True, verbose_name="how the services meet local carers’ needs"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="how_to_ask",
+                field=models.TextField(
+                    blank=True,
+                    help_text="Who to contact and what happens next. One step per line.",
+                    verbose_name="how to apply",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="if_we_say_no",
+                field=models.TextField(blank=True, verbose_name="how to challenge a decision"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="review_by",
+                field=models.DateField(
+                    blank=True, help_text="Review the statement once a year.", null=True, verbose_name="next review due"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="reviewed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="review date"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="specialist",
+                field=models.TextField(blank=True, verbose_name="eligibility for specialist services"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="targeted",
+                field=models.TextField(blank=True, verbose_name="eligibility for targeted services"),
+            ),
+            migrations.AlterField(
+                model_name="shortbreaksstatement",
+                name="universal",
+                field=models.TextField(blank=True, verbose_name="eligibility for universal services"),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="feed",
+                field=models.URLField(
+                    blank=True,
+                    help_text="Open Referral UK, Outpost JSON or CSV. Leave blank if you upload files.",
+                    max_length=500,
+                    verbose_name="feed URL",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="licence",
+                field=models.CharField(
+                    blank=True,
+                    help_text="For example, “Open Government Licence v3.0”. Shown on each listing from this source.",
+                    max_length=255,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="licence_url",
+                field=models.URLField(blank=True, max_length=500, verbose_name="licence URL"),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="rhythm",
+                field=models.CharField(
+                    choices=[("by_hand", "Manual"), ("daily", "Daily"), ("weekly", "Weekly")],
+                    default="by_hand",
+                    help_text="An editor reviews each import. Changes are never applied automatically.",
+                    max_length=10,
+                    verbose_name="import schedule",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="title",
+                field=models.CharField(
+                    blank=True,
+                    help_text="For example, “Buckinghamshire’s directory, open licence”.",
+                    max_length=255,
+                    verbose_name="display name",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="source",
+                name="url",
+                field=models.URLField(
+                    blank=True,
+                    help_text="Shown as a link on each listing from this source.",
+                    max_length=500,
+                    verbose_name="address",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="suspension",
+                name="lifted_because",
+                field=models.TextField(blank=True, verbose_name="reason for lifting"),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="aliases",
+                field=localoffer.models.fields.Lines(
+                    blank=True,
+                    default=list,
+                    help_text="Names that families or other councils use, one per line. Imports map these to this category.",
+                    verbose_name="other names",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="code",
+                field=models.SlugField(
+                    blank=True,
+                    help_text="Used in URLs and cannot be changed later. Leave blank to generate it from the name.",
+                    max_length=100,
+                ),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="plain_name",
+                field=models.CharField(
+                    blank=True,
+                    help_text="Shown to families instead of an official name.",
+                    max_length=200,
+                    verbose_name="public name",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="position",
+                field=models.PositiveIntegerField(default=0, verbose_name="sort order"),
+            ),
+            migrations.AlterField(
+                model_name="termmapping",
+                name="source",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="Leave blank to use this mapping for all sources.",
+                    null=True,
+                    on_delete=django.db.models.deletion.CASCADE,
+                    related_name="words",
+                    to="localoffer.source",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="termmapping",
+                name="term",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="Leave blank to ignore this category. It will no longer be listed as unmapped.",
+                    limit_choices_to={"merged_into": None},
+                    null=True,
+                    on_delete=django.db.models.deletion.CASCADE,
+                    related_name="+",
+                    to="localoffer.term",
+                    verbose_name="local category",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="termmapping",
+                name="theirs",
+                field=models.CharField(max_length=255, verbose_name="category in the source"),
+            ),
+            migrations.AlterField(
+                model_name="webhook",
+                name="address",
+                field=models.URLField(
+                    help_text="Must start with https://. Each change is sent to this URL in a POST request.",
+                    max_length=500,
+                    verbose_name="URL",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="webhook",
+                name="is_on",
+                field=models.BooleanField(default=True, verbose_name="active"),
+            ),
+            migrations.AlterField(
+                model_name="webhook",
+                name="name",
+                field=models.CharField(max_length=255, verbose_name="name"),
+            ),
+            migrations.AlterField(
+                model_name="webhook",
+                name="owner",
+                field=models.ForeignKey(
+                    blank=True,
+                    help_text="Gets an email if the webhook is switched off after failed deliveries.",
+                    null=True,
+                    on_delete=django.db.models.deletion.SET_NULL,
+                    related_name="+",
+                    to=settings.AUTH_USER_MODEL,
+                    verbose_name="owner",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="webhookmessage",
+                name="answered",
+                field=models.CharField(blank=True, max_length=255, verbose_name="response"),
+            ),
+            migrations.AlterField(
+                model_name="webhookmessage",
+                name="last_tried_at",
+                field=models.DateTimeField(null=True, verbose_name="last attempt"),
+            ),
+            migrations.AlterField(
+                model_name="webhookmessage",
+                name="next_at",
+                field=models.DateTimeField(default=django.utils.timezone.now, verbose_name="next attempt"),
+            ),
+            migrations.AlterField(
+                model_name="webhookmessage",
+                name="state",
+                field=models.CharField(
+                    choices=[("waiting", "Pending"), ("delivered", "Delivered"), ("given_up", "Failed")],
+                    default="waiting",
+                    max_length=10,
+                    verbose_name="status",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="weblink",
+                name="answered",
+                field=models.CharField(blank=True, max_length=255, verbose_name="last response"),
+            ),
+            migrations.AlterField(
+                model_name="weblink",
+                name="failures",
+                field=models.PositiveIntegerField(default=0, verbose_name="consecutive failed checks"),
+            ),
+            migrations.AlterConstraint(
+                model_name="coveragerow",
                 name="a_row_needs_something",
-                violation_error_message="A requirement needs at least one listing or one guide.",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(("listings_needed__gt", 0), ("guides_needed__gt", 0), _connector="OR"),
+                    name="a_row_needs_something",
+                    violation_error_message="A requirement needs at least one listing or one guide.",
+                ),
             ),
-        ),
+        ]),
         migrations.RunPython(make_eligibility_criteria_mandatory, migrations.RunPython.noop),
     ]

@@ -5,6 +5,8 @@ import ast
 from tests.databases import ROOT
 
 PACKAGES = {"cms", "governance", "localoffer", "search", "signpost"}
+# The one exception. It imports only Django, and its behaviour must never change.
+ALLOWED = "from signpost.database import migration_batches"
 
 
 def test_migrations_import_no_application_helpers():
@@ -14,8 +16,15 @@ def test_migrations_import_no_application_helpers():
         (path.name, node.module)
         for path in paths
         for node in ast.walk(ast.parse(path.read_text()))
-        if isinstance(node, ast.ImportFrom) and node.module.split(".")[0] in PACKAGES
+        if isinstance(node, ast.ImportFrom) and node.module.split(".")[0] in PACKAGES and ast.unparse(node) != ALLOWED
     ]
 
     assert paths
     assert imports == []
+
+
+def test_migration_batches_import_only_django():
+    tree = ast.parse((ROOT / "signpost/database/migration_batches.py").read_text())
+    imports = [ast.unparse(node) for node in ast.walk(tree) if isinstance(node, ast.Import | ast.ImportFrom)]
+
+    assert [line for line in imports if not line.startswith("from django.")] == []

@@ -16,6 +16,7 @@ from typing import Any
 import psycopg
 from django.db import IntegrityError, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 
 from cms.operations.backup.exceptions import BackupError
 
@@ -53,12 +54,19 @@ def copy_tables(database: sqlite3.Connection, tables: list[str]) -> None:
 def _create_tables(applied: set[tuple[str, str]]) -> None:
     """Apply the backup's migrations. Unlike `migrate`, this does not install the triggers, which would reject rows."""
     executor = MigrationExecutor(connection)
-    targets = executor.loader.graph.leaf_nodes()
+    loader = executor.loader = MigrationLoader(connection, replace_migrations=False)
+    # Django would use every squashed migration in an empty database, but the backup may be part-way through one.
+    for key, squashed in loader.replacements.items():
+        if key in applied or applied.issuperset(squashed.replaces):
+            loader.graph.remove_replaced_nodes(key, squashed.replaces)
+            applied = applied | {key}
+        else:
+            loader.graph.remove_replacement_node(key, squashed.replaces)
+    targets = loader.graph.leaf_nodes()
     plan = [
         (migration, backwards)
         for migration, backwards in executor.migration_plan(targets, clean_start=True)
         if (migration.app_label, migration.name) in applied
-        or (migration.replaces and applied.issuperset(migration.replaces))
     ]
     executor.migrate(targets, plan=plan)
 

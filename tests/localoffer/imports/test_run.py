@@ -13,7 +13,7 @@ import pytest
 from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.diff import field_values
@@ -687,7 +687,7 @@ def test_migration_makes_imported_people_private() -> None:
         Contact.objects.create(service=service, name=name, phone=phone, email="Club@example.org")
     Contact.history.filter(name="Jo Field").update(history_user_id=1)  # edited by an editor
     name = "0018_people_named_by_imports"
-    old_apps = MigrationExecutor(connection).loader.project_state([("localoffer", name)]).apps
+    old_apps = MigrationLoader(connection, replace_migrations=False).project_state([("localoffer", name)]).apps
 
     import_module(f"localoffer.migrations.{name}").keep_people_private(old_apps, None)
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -393,7 +393,9 @@ def test_import_undo_resolves_merged_access_point(client: Client, sand: Term, me
 def test_migration_converts_access_codes_to_terms(council: None) -> None:
     name = "0025_points_of_access_are_terms"
     migration = import_module(f"localoffer.migrations.{name}")
-    state = MigrationExecutor(connection).loader.project_state([("localoffer", "0024_who_decides_and_places")])
+    state = MigrationLoader(connection, replace_migrations=False).project_state(
+        [("localoffer", "0024_who_decides_and_places")]
+    )
     for operation in migration.Migration.operations[:4]:  # both columns exist at this point
         operation.state_forwards("localoffer", state)
     with connection.cursor() as cursor:

@@ -1,0 +1,1 @@
+"""Extensions to Django's database layer."""
