@@ -1,9 +1,20 @@
 """Storage that gives static files hashed names, so that browsers can cache them indefinitely."""
 
+from collections.abc import Iterator
 from functools import cached_property
+from pathlib import Path
 
+import brotli
 from django.conf import settings
+from whitenoise.compress import Compressor
 from whitenoise.storage import CompressedManifestStaticFilesStorage
+
+
+class QuickCompressor(Compressor):
+    @staticmethod
+    def compress_brotli(data: bytes) -> bytes:
+        compressed: bytes = brotli.compress(data, quality=5)
+        return compressed
 
 
 class StaticStorage(CompressedManifestStaticFilesStorage):
@@ -16,6 +27,15 @@ class StaticStorage(CompressedManifestStaticFilesStorage):
         *CompressedManifestStaticFilesStorage.patterns,
         ("cms/site.js", ((r'(?P<matched>from "(?P<url>\./[^"]+)")', 'from "%(url)s"'),)),
     )
+
+    def compress_files(self, paths: set[str]) -> Iterator[tuple[str, str]]:
+        """Compress Wagtail's admin files quickly. The best compression would take most of `collectstatic`'s time."""
+        admin_paths = {path for path in paths if path.startswith("wagtail")}
+        yield from super().compress_files(paths - admin_paths)
+        compressor = QuickCompressor(quiet=True)
+        for path in filter(compressor.should_compress, admin_paths):
+            for compressed in compressor.compress(self.path(path)):
+                yield path, path + Path(compressed).suffix
 
     def url(self, name: str | None, force: bool = False) -> str:
         """Return a file's URL. A hashed one is built once, because the manifest is also read only once."""
