@@ -19,7 +19,8 @@ help: ## List the targets
 	elif command -v $(firstword $(PYTHON)) >/dev/null; then $(PYTHON) ops/check_python.py; \
 	else echo "$(PYTHON) was not found. Install Python 3.11 to 3.14, then run this again."; exit 1; fi
 	test -x $(BIN)/pip || $(PYTHON) -m venv .venv
-	$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements.txt
+	@echo "Installing the Python packages into .venv."
+	@$(BIN)/pip install --disable-pip-version-check --require-hashes -r requirements.txt
 	@touch $@
 
 .venv/installed-dev: .venv/installed requirements-dev.txt
@@ -30,8 +31,10 @@ help: ## List the targets
 setup: .venv/installed ## Install into .venv
 
 run: setup ## Install, set up, load the demo data once and serve it on PORT (8000)
-	@$(BIN)/python manage.py set_up
-	@$(BIN)/python manage.py demo
+	@echo "Setting up the site and its demo data. The first run takes a minute or two."
+	@$(BIN)/python manage.py set_up --verbosity 2
+	@$(BIN)/python manage.py demo --verbosity 2
+	@echo "Starting the server."
 	@$(BIN)/python manage.py serve --port $(PORT)
 
 dev: setup ## Serve with DEBUG and reload

@@ -5,13 +5,13 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.urls import reverse
-from tqdm import tqdm
 
 from cms.demo import area
 from cms.demo.accounts import ACCOUNTS, read_passwords
 from cms.demo.loader import load
 from cms.demo.localoffer.providers import EMAIL
 from search.models import CouncilArea
+from signpost.cli.progress import show_steps
 
 
 class Command(BaseCommand):
@@ -23,8 +23,8 @@ class Command(BaseCommand):
                 f"This site is set up for {stored}, and the demo is about {area.NAME}. Load it into a separate database.",
                 returncode=2,
             )
-        with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
-            was_loaded = load(lambda step: bar.set_description_str(f"Loading the demo: {step}"))
+        with show_steps("Loading the demo", options["verbosity"]) as report:
+            was_loaded = load(report)
         self._print_accounts()
         self.stdout.write("The demo has been loaded." if was_loaded else "The demo was already loaded.")
 

@@ -7,10 +7,10 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
 from django.utils import timezone
-from tqdm import tqdm
 
 from cms.operations.backup.exceptions import BackupError
 from cms.operations.backup.restore import restore
+from signpost.cli.progress import show_steps
 from signpost.dates import format_date
 
 
@@ -23,8 +23,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, file: Path, **options: Any) -> None:
         try:
-            with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
-                result = restore(file, lambda step: bar.set_description_str(f"Restoring: {step}"))
+            with show_steps("Restoring", options["verbosity"]) as report:
+                result = restore(file, report)
         except (BackupError, DatabaseError, sqlite3.Error, OSError) as error:
             raise CommandError(f"Nothing was restored. {error}", returncode=2) from error
         made = timezone.localtime(result.manifest.created_at)

@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.core.validators import validate_email
 from django.urls import reverse
-from tqdm import tqdm
 
 import search.indexing.actions
 from cms import checks
@@ -19,6 +18,7 @@ from cms.bootstrap.site import set_up
 from search.areas import current
 from search.backends.embedded.checks import get_sqlite_problem
 from search.models import CouncilArea, Postcode
+from signpost.cli.progress import show_steps
 
 
 class Command(BaseCommand):
@@ -51,10 +51,10 @@ class Command(BaseCommand):
         try:
             if admin_email is not None:
                 validate_email(admin_email)
-            with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
-                set_up(lambda step: bar.set_description_str(f"Setting up: {step}"))
+            with show_steps("Setting up", options["verbosity"]) as report:
+                set_up(report)
                 if area or area_name or places:
-                    bar.set_description_str("Setting up: area")
+                    report("area")
                     self._configure_area(area, area_name, places)
             link = create_first_administrator(admin_email) if admin_email else None
         except ValidationError as error:

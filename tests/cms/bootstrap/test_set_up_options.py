@@ -165,3 +165,11 @@ class TestAdministrator:
             set_up("--admin-email", address)
 
         assert User.objects.filter(is_superuser=True).count() == 1
+
+
+@pytest.mark.parametrize(("verbosity", "steps"), [("1", ""), ("2", "Setting up: pages\n")])
+def test_steps_are_listed_on_standard_error_when_verbose(set_up, monkeypatch, capsys, verbosity, steps):
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: report("pages"))
+
+    assert set_up("--verbosity", verbosity).startswith("The site is set up.\n")
+    assert capsys.readouterr().err == steps
