@@ -18,8 +18,8 @@ class CmsConfig(AppConfig):
             report_approval,
         )
         from cms.translations import signal_handlers as translation_signal_handlers
-        from signpost import sqlite_lookups
         from signpost.caching import table_versions
+        from signpost.database import sqlite_lookups
 
         csp_choosers.install()
         spreadsheet_exports.install()
