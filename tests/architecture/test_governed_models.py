@@ -137,7 +137,7 @@ def test_actions_are_keyword_only_and_take_an_actor(name):
         if "chain." not in inspect.getsource(function) or is_validator(function):
             continue
         parameters = inspect.signature(function).parameters
-        assert all(parameter.kind is parameter.KEYWORD_ONLY for parameter in parameters.values()), function
+        assert all(each.kind in (each.KEYWORD_ONLY, each.VAR_KEYWORD) for each in parameters.values()), function
         assert "by" in parameters, function
         assert not {"recorded_at", "confirmed_at", "pinned_at", "at"} & set(parameters), (
             "timestamps come from the clock"

@@ -22,7 +22,7 @@ def test_family_comments_and_lead_moderates(live_demonstration, open_page, offic
 
     lead = officer("lead")
     lead.goto("/admin/consultations/")
-    follow(lead.get_by_role("link", name="Travel to school and college"))
+    follow(lead.get_by_role("link", name="Travel to school and college", exact=True))
     checks.assert_accessible(lead, but=checks.WAGTAIL_MINIMAP)
     take_screenshot(lead, "consultation")
     follow(lead.get_by_role("link", name="Shorter journeys"))
