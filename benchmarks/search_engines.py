@@ -51,9 +51,9 @@ CLUSTER = os.environ.get("TEST_SEARCH_URL", "")
 
 folder = tempfile.TemporaryDirectory(prefix="signpost-benchmark-")
 PATH = Path(folder.name)
-database = {"ENGINE": "signpost.db.sqlite3", "NAME": f"{PATH}/peer.sqlite3"}
+database = {"ENGINE": "signpost.database.sqlite3", "NAME": f"{PATH}/peer.sqlite3"}
 if sys.argv[3:4] == ["postgresql"]:
-    database = environ.Env.db_url_config(os.environ["TEST_DATABASE_URL"], engine="signpost.db.postgresql")
+    database = environ.Env.db_url_config(os.environ["TEST_DATABASE_URL"], engine="signpost.database.postgresql")
     database["NAME"] = f"benchmark_{os.getpid()}"
 settings.configure(
     INSTALLED_APPS=["django.contrib.contenttypes", "django.contrib.auth", "django.contrib.postgres", "modelsearch", "search"],

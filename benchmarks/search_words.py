@@ -26,7 +26,7 @@ SEED = 7
 folder = tempfile.TemporaryDirectory(prefix="signpost-benchmark-")
 settings.configure(
     INSTALLED_APPS=["django.contrib.contenttypes", "django.contrib.auth", "search"],
-    DATABASES={"default": {"ENGINE": "signpost.db.sqlite3", "NAME": ":memory:"}},
+    DATABASES={"default": {"ENGINE": "signpost.database.sqlite3", "NAME": ":memory:"}},
     DEFAULT_AUTO_FIELD="django.db.models.BigAutoField",
     DATA_DIR=Path(folder.name),
     SEARCH_URL=[],

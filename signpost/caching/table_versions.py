@@ -66,7 +66,7 @@ def add_reads(tables: Collection[str]) -> None:
 
 
 class VersionedDatabaseWrapper(BaseDatabaseWrapper):
-    """The base of the backends in `signpost.db`. Django sends no signal just before a transaction ends."""
+    """The base of the backends in `signpost.database`. Django sends no signal just before a transaction ends."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -1,1 +1,1 @@
-"""Extensions to Django's database layer."""
+"""Extensions to Django's database layer, including backends that keep table versions."""

@@ -1,1 +1,0 @@
-"""Django's database backends, extended to keep table versions (`signpost.caching.table_versions`)."""
