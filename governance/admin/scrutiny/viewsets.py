@@ -1,5 +1,6 @@
 """List scrutiny's questions and recommendations, and record what followed."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.db.models import QuerySet
@@ -13,7 +14,7 @@ from governance.admin.views.agenda_item_panel import get_item_url
 from governance.models import AgendaItem, LegalKind, Meeting, MeetingAction, Person, Terms
 from governance.permissions import validate_partnership_officer
 from governance.scrutiny import selectors
-from governance.scrutiny.actions import questions
+from governance.scrutiny.actions import questions, recommendations
 from governance.states import HAS_MET
 
 RECENT_MEETINGS = 5
@@ -74,10 +75,26 @@ class ScrutinyViewSet(LedgerViewSet):
         boards = Terms.objects.filter(legal_kind=LegalKind.SCRUTINY).values("body")
         meetings = Meeting.objects.filter(body__in=boards, state__in=HAS_MET).order_by("-starts_at")[:RECENT_MEETINGS]
         agenda_items = AgendaItem.objects.listed().filter(meeting__in=meetings).select_related("meeting__body")
+        agenda_items = agenda_items.order_by("-meeting__starts_at", "meeting", "number")
+        items = selectors.build_items(context["object_list"], public=False)
+        by = get_current_person(request)
+
+        def is_allowed(validate: Callable[..., list[str]], **values: Any) -> bool:
+            return not get_blocking_errors(validate, by=by, **values)
+
+        def can_respond(item: selectors.ScrutinyItem) -> bool:
+            if item.is_question:
+                return is_allowed(questions.validate_response, question=item.action)
+            return is_allowed(recommendations.validate_response, action=item.action)
+
         return {
-            "items": selectors.build_items(context["object_list"], public=False),
-            "agenda_items": agenda_items.order_by("-meeting__starts_at", "meeting", "number"),
-            "can_edit": not get_blocking_errors(validate_partnership_officer, by=get_current_person(request)),
+            "items": [(item, can_respond(item)) for item in items],
+            "agenda_items": [
+                {"item": item, "can_recommend": is_allowed(recommendations.validate_recommendation, agenda_item=item)}
+                for item in agenda_items
+                if is_allowed(questions.validate_question, agenda_item=item)
+            ],
+            "can_link": is_allowed(validate_partnership_officer),
         }
 
     def get_form_context(self, row: Any) -> dict[str, Any]:

@@ -80,6 +80,33 @@ def test_a_question_is_overdue_until_the_clerk_records_the_response(clerk, clien
     assert all(text in page for text in ("How long is the wait?", "Head of SEND", "Twelve weeks."))
 
 
+def test_the_list_links_only_to_forms_that_the_officer_can_use(initial_data, clerk, committee, item):
+    question = ask(item, committee.clerk)
+    recommendation = recommendations.recommend(
+        agenda_item=item,
+        to=initial_data["cabinet"].body,
+        text="Cut the wait.",
+        received_on=days_ago(1),
+        by=committee.clerk,
+    )
+    for_the_board = {
+        reverse("scrutiny_admin:add", args=[item.pk]),
+        reverse("scrutiny_admin:response", args=[question.pk]),
+        reverse("governance_admin:act", args=["item", item.pk, "recommend"]),
+    }
+    for_any_officer = {reverse("scrutiny_admin:plan_action", args=[question.pk])}
+    respond = reverse("governance_admin:act", args=["action", recommendation.pk, "answer"])
+    urls = {*for_the_board, *for_any_officer, respond}
+
+    def offered(client):
+        page = client.get(reverse("scrutiny_admin:index")).text
+        return {url for url in urls if url in page}
+
+    assert offered(clerk) == urls
+    cabinet_clerk = officers.signed_in(initial_data["cabinet"].clerk, role="Governance officer")
+    assert offered(cabinet_clerk) == {*for_any_officer, respond}
+
+
 def test_a_question_answered_at_the_meeting_leaves_nothing_to_do(committee, item):
     ask(item, committee.clerk, due_on=None, response="Twelve weeks.")
     assert statuses(item) == ["Answered"]
