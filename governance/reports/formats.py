@@ -2,9 +2,8 @@
 
 from signpost.exports import to_html
 from signpost.exports.formats import FORMATS
-from signpost.exports.letterhead import Letterhead
+from signpost.exports.letterhead import InvalidTemplateError, Letterhead
 from signpost.exports.outline import Outline
-from signpost.exports.to_docx import InvalidTemplateError
 
 
 class FormatError(ValueError):

@@ -6,6 +6,10 @@ from dataclasses import dataclass
 from django.http import HttpRequest
 
 
+class InvalidTemplateError(ValueError):
+    """The council's template is not a Word file."""
+
+
 @dataclass(frozen=True, slots=True)
 class Letterhead:
     """The council's name, and an optional notice that marks a document as not real, for example in a demo."""

@@ -18,7 +18,7 @@ from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
 
 from signpost.exports.control_characters import strip_control_characters
-from signpost.exports.letterhead import Letterhead
+from signpost.exports.letterhead import InvalidTemplateError, Letterhead
 from signpost.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
 from signpost.photos.location import remove_location
 
@@ -62,10 +62,6 @@ def _copy_numbering(template: WordFile, plain: WordFile, number: int) -> int:
 
 # In DATA_DIR: a Word file whose styles, header and footer are the council's.
 TEMPLATE = "template.docx"
-
-
-class InvalidTemplateError(ValueError):
-    """The council's template is not a Word file."""
 
 
 def render(outline: Outline, letterhead: Letterhead) -> bytes:

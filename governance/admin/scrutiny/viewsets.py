@@ -55,7 +55,7 @@ class ScrutinyViewSet(LedgerViewSet):
             validate=questions.validate_link,
             row_argument="action",
             title="Link plan action",
-            success="Plan action saved.",
+            success="Link saved.",
         ),
     ]
 
