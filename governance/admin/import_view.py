@@ -4,10 +4,9 @@ from typing import Any
 
 from django import forms
 from django.http import HttpRequest, HttpResponseBase
-from django.urls import reverse
 from django.utils.decorators import method_decorator
 
-from governance.admin.base import READ_ONLY_MESSAGE, Crumb, form_view
+from governance.admin.base import READ_ONLY_MESSAGE, Crumb, build_breadcrumbs, form_view
 from governance.exceptions import ActionError
 from governance.models import Person
 from signpost.inputs import limits
@@ -49,5 +48,4 @@ class GovernanceImportView(ImportView):
         return self.validate() if self.by else [READ_ONLY_MESSAGE]
 
     def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        trail = [("Governance", reverse("governance_admin:desk")), *self.get_crumbs(), (self.page_title, "")]
-        return [{"label": label, "url": url} for label, url in trail]
+        return build_breadcrumbs(self.request, self.page_title, *self.get_crumbs())

@@ -7,7 +7,6 @@ from typing import Any
 from django.contrib.admin.utils import get_fields_from_path
 from django.db.models import Model, Q, QuerySet
 from django.http import HttpResponse
-from django.urls import reverse
 from django.utils.html import format_html_join
 from django.utils.http import content_disposition_header
 from django.utils.text import Truncator, capfirst
@@ -15,7 +14,7 @@ from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views.generic import IndexView
 from wagtail.coreutils import multigetattr
 
-from governance.admin.base import get_current_person
+from governance.admin.base import build_breadcrumbs, get_current_person
 from governance.lib.csv_export import to_csv
 from governance.models.redaction.reader import redacted_rows_filter
 from signpost.dates import format_date
@@ -96,8 +95,7 @@ class LedgerIndexView(IndexView):
         return HttpResponse(content, "text/csv; charset=utf-8", headers=headers)
 
     def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        crumbs = [("Governance", reverse("governance_admin:desk")), *self.viewset.get_parent_crumbs()]
-        return [{"label": label, "url": url} for label, url in [*crumbs, (self.get_page_title(), "")]]
+        return build_breadcrumbs(self.request, self.get_page_title(), *self.viewset.get_parent_crumbs())
 
     def get_context_data(self, *args: Any, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(*args, **kwargs)
