@@ -14,6 +14,7 @@ from governance.ledger.actors import Actor, person_of
 from governance.models import KeptFile
 from signpost.errors import ErrorDetail
 from signpost.inputs import limits
+from signpost.inputs.bounded_readers import check_archive
 from signpost.inputs.limits import LimitError, format_size
 
 # File signatures. An office file is a ZIP archive, recognised by a required member.
@@ -97,24 +98,13 @@ def _is_archive_with(data: bytes, member: str) -> bool:
     """Return whether `data` is an undamaged ZIP archive that contains `member`. Raise LimitError if it is too large."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            _check_unpacked_size(archive.infolist(), is_word=member == _ARCHIVE_MEMBERS[".docx"])
+            check_archive(archive.infolist(), is_word=member == _ARCHIVE_MEMBERS[".docx"])
             return member in archive.namelist() and archive.testzip() is None
     except LimitError:
         raise
     except Exception:  # noqa: BLE001
         # zipfile raises many undocumented exceptions for damaged archives.
         return False
-
-
-def _check_unpacked_size(members: list[zipfile.ZipInfo], *, is_word: bool) -> None:
-    if sum(each.file_size for each in members) > limits.MAX_UNPACKED_BYTES:
-        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
-    # Only Word files are parsed, and parsed XML takes many times its own size in memory.
-    xml_size = sum(each.file_size for each in members if each.filename.endswith((".xml", ".rels")))
-    if is_word and xml_size > limits.MAX_WORD_XML_BYTES:
-        raise LimitError(
-            f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting", code="too_much_text"
-        )
 
 
 def _opens_in_word(data: bytes) -> bool:

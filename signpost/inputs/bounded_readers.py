@@ -7,6 +7,7 @@ from email.message import Message
 from pathlib import Path
 from typing import IO, Any
 from xml.etree.ElementTree import Element, TreeBuilder
+from zipfile import ZipInfo
 
 import yaml
 from defusedxml.ElementTree import DefusedXMLParser
@@ -25,6 +26,17 @@ def read_stream(stream: IO[bytes], max_bytes: int) -> bytes:
 def read_file(path: Path, max_bytes: int) -> bytes:
     with path.open("rb") as file:
         return read_stream(file, max_bytes)
+
+
+def check_archive(members: list[ZipInfo], *, is_word: bool) -> None:
+    if sum(each.file_size for each in members) > limits.MAX_UNPACKED_BYTES:
+        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
+    # Only Word files are parsed, and parsed XML takes many times its own size in memory.
+    xml_size = sum(each.file_size for each in members if each.filename.endswith((".xml", ".rels")))
+    if is_word and xml_size > limits.MAX_WORD_XML_BYTES:
+        raise LimitError(
+            f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting", code="too_much_text"
+        )
 
 
 def read_csv(

@@ -1,0 +1,1 @@
+"""Read Word files. `reader.read_word()` is the entry point; import it lazily, because its libraries are large."""

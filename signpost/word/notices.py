@@ -1,0 +1,56 @@
+"""Collect the sentences that tell a user what an import left out or changed."""
+
+from django.utils.text import Truncator
+
+from signpost.errors import ErrorDetail
+
+MAX_EXAMPLES = 5
+
+MESSAGES = {
+    "tracked_changes": "Tracked changes were accepted: insertions are kept and deletions are left out",
+    "comments": "Comments were left out",
+    "hidden_text": "Hidden text was left out",
+    "headers": "Headers, footers and any watermark were left out",
+    "contents": "Word’s table of contents was left out, because its page numbers no longer apply",
+    "chart": "Charts were left out. To keep one, cut it in Word and paste it back as a picture (PNG)",
+    "diagram": "SmartArt diagrams lost their layout, and only their text is kept",
+    "shape": "Shapes, lines and arrows were left out",
+    "equation": "Equations were left out. To keep one, type it as ordinary text",
+    "file": "Embedded files, such as spreadsheets, were left out",
+    "picture": "Pictures that are linked, damaged, too large or in a format such as EMF were left out. "
+    "To keep one, insert it in Word as a PNG or JPEG",
+    "text_box": "Text boxes are shown as callouts, after the paragraph that they were attached to",
+    "notes": "Footnotes and endnotes are numbered in order and listed at the end",
+    "number": "Some automatic numbers could not be read. Check them against Word",
+    "long_heading": "Paragraphs of text that had a heading style are shown as ordinary text",
+    "deep_heading": "Headings below the third level are shown at the third level",
+    "link": "Links to a place in the document, or to a file on a computer, are shown as ordinary text",
+    "colour": "Colours, highlighting and underlining were removed. If a colour has a meaning, say it in words",
+    "symbol": "Some symbols could not be read and were left out",
+    "unknown": "Some content of an unknown kind was left out. Check the text against Word",
+    "nested_table": "Tables inside other tables are shown as one line for each row",
+    "moved_picture": "Pictures inside tables or lists were moved to just after them",
+    "heading_link": "Links in main headings were removed",
+}
+
+
+class Notices:
+    def __init__(self) -> None:
+        self._examples: dict[str, list[str]] = {}
+
+    def add(self, code: str, example: str = "", *, prefix: str = "") -> None:
+        """Record one case. `example` is text that helps to find it in Word."""
+        examples = self._examples.setdefault(code, [])
+        if example.strip():
+            examples.append(f"{prefix}“{Truncator(example).words(8, truncate='…')}”")
+
+    def as_list(self) -> list[str]:
+        return [ErrorDetail(self._describe(code), code=code) for code in MESSAGES if code in self._examples]
+
+    def _describe(self, code: str) -> str:
+        examples = list(dict.fromkeys(self._examples[code]))
+        if len(examples) > MAX_EXAMPLES:
+            examples[MAX_EXAMPLES:] = [f"and {len(examples) - MAX_EXAMPLES} more"]
+        what, stop, advice = MESSAGES[code].partition(". ")
+        where = f" ({'; '.join(examples)})" if examples else ""
+        return f"{what}{where}{stop}{advice}."

@@ -1,0 +1,158 @@
+"""Give each paragraph one of a few roles, and write its number and formatting where mammoth will read them.
+
+Mammoth looks only at a paragraph's own style and a run's own formatting, not at what they inherit.
+"""
+
+import re
+from collections import defaultdict
+
+from signpost.word.elements import Element, find_all, get_text, is_on, make, make_text, remove_all, replace, w
+from signpost.word.notes import NOTES_HEADING
+from signpost.word.notices import Notices
+from signpost.word.numbering import Label
+from signpost.word.styles import Styles
+
+MAX_HEADING_LENGTH = 200
+_MAX_DEPTH = 3
+_ROLES_BY_STYLE = {
+    "title": "title",
+    "caption": "caption",
+    "quote": "quote",
+    "intense quote": "quote",
+    "callout": "callout",
+}
+# These have a meaning only in a file that Signpost wrote.
+_DOWNLOAD_ROLES = {"summary": "summary", "document status": "status"}
+_FORMATTING = ("b", "i", "strike", "dstrike", "vertAlign")
+
+STYLE_MAP = "\n".join(
+    [
+        *(f"p.{tag} => {tag}:fresh" for tag in ("h2", "h3", "h4")),
+        *(f"p.{role} => p.{role}:fresh" for role in ("title", "caption", "summary", "status")),
+        *(
+            f"p.{tag}{depth} => {'ul|ol > li > ' * depth}{tag} > li:fresh"
+            for tag in ("ul", "ol")
+            for depth in range(_MAX_DEPTH + 1)
+        ),
+        "p.quote => blockquote > p:fresh",
+        "p.callout => div.callout > p:fresh",
+        "b => b",
+        "i => i",
+    ]
+)
+
+
+class ParagraphWriter:
+    def __init__(self, body: Element, labels: dict[Element, Label | None], styles: Styles, notices: Notices) -> None:
+        self.labels, self.styles, self.notices = labels, styles, notices
+        self.paragraphs = find_all(body, ".//w:p")
+        self.is_download = any(styles.get_name(each) == "document status" for each in self.paragraphs)
+        self.roles = _ROLES_BY_STYLE | (_DOWNLOAD_ROLES if self.is_download else {})
+        self.heading_levels = {each: self._get_heading_level(each) for each in self.paragraphs}
+        if not self.is_download:
+            self._demote_body_text()
+        used = set(filter(None, self.heading_levels.values()))
+        # A document whose top heading is Heading 2 still has main headings.
+        self.ranks = list(range(1, 10)) if self.is_download else sorted(used)
+        # The number of items so far at each level of the current list.
+        self.open_lists: dict[int, int] = {}
+
+    def write_all(self) -> None:
+        for paragraph in self.paragraphs:
+            label, has_text = self.labels.get(paragraph), bool(get_text(paragraph))
+            if not find_all(paragraph, "preceding-sibling::*[self::w:p or self::w:tbl][1][self::w:p]"):
+                self.open_lists.clear()
+            role = self._get_role(paragraph, label) if has_text else "text"
+            # Headings and quotes have their own look on the web.
+            inherits = role == "text" or role.startswith(("ul", "ol"))
+            self._write_runs(paragraph, self.styles.get_id(paragraph) if inherits else None)
+            if label and label.text and not role.startswith("ol") and (has_text or _shows_lone_number(paragraph)):
+                is_bold = has_text and not find_all(paragraph, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]")
+                paragraph.insert(0, make("r", make("rPr", *([make("b")] if is_bold else [])), make_text(label.text)))
+            if not role.startswith(("ul", "ol")) and (has_text or find_all(paragraph, ".//w:bookmarkStart")):
+                self.open_lists.clear()
+            remove_all(paragraph, "w:pPr")
+            if role != "text":
+                paragraph.insert(0, make("pPr", make("pStyle", val=role)))
+
+    def _get_heading_level(self, paragraph: Element) -> int | None:
+        name = self.styles.get_name(paragraph)
+        built_in = re.fullmatch(r"heading ([1-9])", name)
+        outline = self.styles.get_paragraph_value(paragraph, "w:pPr/w:outlineLvl") or _guess_outline_level(name)
+        level = int(built_in[1]) if built_in else int(outline) + 1
+        if not 1 <= level <= 9 or name in self.roles or find_all(paragraph, "ancestor::w:tc"):
+            return None
+        return level if get_text(paragraph) else None
+
+    def _demote_body_text(self) -> None:
+        """Report templates often number their ordinary paragraphs with a heading style."""
+        by_style = defaultdict(list)
+        for paragraph, level in self.heading_levels.items():
+            if level:
+                by_style[self.styles.get_id(paragraph), level, self._is_bold(paragraph)].append(paragraph)
+        for (_, _, is_bold), paragraphs in by_style.items():
+            texts = [get_text(each) for each in paragraphs]
+            sentences = sum(text.endswith((".", ";")) and len(text.split()) > 3 for text in texts)
+            for paragraph, text in zip(paragraphs, texts, strict=True):
+                is_body_style = self.labels.get(paragraph) and not is_bold and sentences * 2 >= len(texts)
+                if is_body_style or len(text) > MAX_HEADING_LENGTH:
+                    self.heading_levels[paragraph] = None
+                    self.notices.add("long_heading", text)
+
+    def _is_bold(self, paragraph: Element) -> bool:
+        style, runs = self.styles.get_id(paragraph), find_all(paragraph, ".//w:r[normalize-space(w:t)]")
+        return all(is_on(self.styles.get_run_values(run, style, "b")["b"]) for run in runs)
+
+    def _get_role(self, paragraph: Element, label: Label | None) -> str:
+        if self.styles.get_id(paragraph) == NOTES_HEADING:
+            return "h2"
+        if level := self.heading_levels[paragraph]:
+            if self.ranks.index(level) > 2:
+                self.notices.add("deep_heading", get_text(paragraph))
+            return f"h{min(self.ranks.index(level) + 2, 4)}"
+        name = self.styles.get_name(paragraph)
+        return (self._get_list_role(name, label) if label else None) or self.roles.get(name, "text")
+
+    def _get_list_role(self, style_name: str, label: Label) -> str | None:
+        """Numbers stay as text, except in a list that Signpost wrote and that a browser would number the same."""
+        indented = re.fullmatch(r"list (?:bullet|number) (\d)", style_name)
+        level = label.level or (int(indented[1]) - 1 if indented else 0)
+        count = self.open_lists.get(level, 0) + 1
+        is_ordered = self.is_download and style_name.startswith("list number") and label.text == f"{count}. "
+        if not (label.is_bullet or is_ordered):
+            return None
+        self.open_lists = {each: items for each, items in self.open_lists.items() if each < level}
+        self.open_lists[level] = count if is_ordered else 0
+        return f"{'ol' if is_ordered else 'ul'}{min(len(self.open_lists) - 1, _MAX_DEPTH)}"
+
+    def _write_runs(self, paragraph: Element, style: str | None) -> None:
+        for run in find_all(paragraph, ".//w:r"):
+            values = self.styles.get_run_values(run, style, *_FORMATTING)
+            values["strike"] = "1" if is_on(values["dstrike"]) else values["strike"]
+            properties = [make(name) for name in ("b", "i", "strike") if is_on(values[name])]
+            if alignment := values["vertAlign"]:
+                properties.append(make("vertAlign", val=alignment))
+            _convert_symbols(run)
+            remove_all(run, "w:rPr")
+            if properties:
+                run.insert(0, make("rPr", *properties))
+
+
+def _guess_outline_level(style_name: str) -> int:
+    """Recognise a template's own heading style by its name. Level 9 is body text."""
+    named = re.search(r"(sub[- ]?)?(?:heading|section ?title) ?([1-9])?$", style_name)
+    if not named or re.search("table|figure|box|toc", style_name):
+        return 9
+    return int(named[2]) - 1 if named[2] else int(bool(named[1]))
+
+
+def _shows_lone_number(paragraph: Element) -> bool:
+    """Return whether a paragraph with no text needs its number, as in the first column of a table."""
+    return bool(find_all(paragraph, "self::*[parent::w:tc or .//w:bookmarkStart][not(w:pPr/w:rPr/w:vanish)]"))
+
+
+def _convert_symbols(run: Element) -> None:
+    """Mark text in a symbol font, in which “ü” is a tick, so that mammoth translates it."""
+    for font in find_all(run, "w:rPr/w:rFonts/@w:ascii[. = 'Symbol' or contains(., 'dings')]"):
+        for text in run.findall(w("t")):
+            replace(text, *(make("sym", font=font, char=f"{ord(each):04X}") for each in text.text or ""))

@@ -1,0 +1,74 @@
+"""Make a web copy of a picture as Word shows it."""
+
+from base64 import b64encode
+from io import BytesIO
+
+from PIL import Image, ImageOps
+
+from signpost.inputs import limits
+from signpost.inputs.limits import LimitError
+from signpost.word.elements import Element, find, is_on
+from signpost.word.package import Package
+
+MAX_SIDE = 1600
+_FORMATS = ("PNG", "JPEG", "GIF", "BMP", "TIFF", "WEBP")
+_SIDES = ("left", "top", "right", "bottom")
+
+
+class Pictures:
+    def __init__(self, package: Package) -> None:
+        self._package = package
+        self._count = self._pixels = 0
+
+    def to_data_url(self, reference: Element) -> str | None:
+        """Return the picture of an `a:blip` or `v:imagedata`, without its metadata, or None if it cannot be read."""
+        part = self._package.parts.get(find(reference, "@r:embed | @r:id"))
+        if part is None:
+            return None
+        try:
+            with Image.open(BytesIO(self._package.archive.read(part)), formats=_FORMATS) as source:
+                source.draft(None, (MAX_SIDE, MAX_SIDE))
+                if source.width * source.height > limits.MAX_IMAGE_PIXELS:
+                    return None
+                self._check_limits(source)
+                image_format = "jpeg" if source.format in ("JPEG", "MPO") else "png"
+                picture = _transform(source, reference)
+            picture.info.clear()
+            output = BytesIO()
+            picture.save(output, image_format, quality=90)
+        except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+            return None
+        return f"data:image/{image_format};base64,{b64encode(output.getvalue()).decode()}"
+
+    def _check_limits(self, source: Image.Image) -> None:
+        self._count += 1
+        self._pixels += source.width * source.height
+        if self._count > limits.MAX_WORD_PICTURES or self._pixels > limits.MAX_WORD_PIXELS:
+            raise LimitError("has too many pictures, or they are too large", code="too_many_pictures")
+
+
+def _transform(source: Image.Image, reference: Element) -> Image.Image:
+    """Crop, flip and rotate. The file keeps the part that was cropped off, which its author may not want seen."""
+    transform = find(reference, "../../*/a:xfrm")
+    settings = {} if transform is None else transform.attrib
+    degrees = int(settings.get("rot", 0)) / 60_000
+    # Word records a camera's orientation as a rotation. Other programs leave it in the picture.
+    picture = source if degrees else ImageOps.exif_transpose(source)
+    picture = picture.convert("RGBA" if source.has_transparency_data else "RGB")
+    left, top, right, bottom = (max(_get_crop(reference, side), 0) for side in _SIDES)
+    width, height = picture.size
+    picture = picture.crop((left * width, top * height, (1 - right) * width, (1 - bottom) * height))
+    picture.thumbnail((MAX_SIDE, MAX_SIDE))
+    if is_on(settings.get("flipH")):
+        picture = ImageOps.mirror(picture)
+    if is_on(settings.get("flipV")):
+        picture = ImageOps.flip(picture)
+    return picture.rotate(-degrees, Image.Resampling.BICUBIC, expand=True, fillcolor="white")
+
+
+def _get_crop(reference: Element, side: str) -> float:
+    """Return the fraction that is cropped from one side."""
+    if value := find(reference, f"../a:srcRect/@{side[0]}"):
+        return float(value[:-1]) / 100 if value.endswith("%") else int(value) / 100_000
+    value = reference.get(f"crop{side}", "0")
+    return int(value[:-1]) / 65_536 if value.endswith("f") else float(value)

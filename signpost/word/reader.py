@@ -1,0 +1,133 @@
+"""Convert a Word file to HTML. Mammoth does the conversion, after the XML is rewritten to keep what it would lose."""
+
+import zlib
+from dataclasses import dataclass
+from io import BytesIO
+from zipfile import BadZipFile, ZipFile
+
+import mammoth
+from django.utils.html import format_html
+from lxml import etree
+
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.limits import LimitError
+from signpost.word import tables
+from signpost.word.drawings import DrawingReader
+from signpost.word.elements import Element, find_all, get_text, get_value, replace
+from signpost.word.notes import append_notes
+from signpost.word.notices import Notices
+from signpost.word.numbering import Numbering
+from signpost.word.package import Package
+from signpost.word.paragraphs import STYLE_MAP, ParagraphWriter
+from signpost.word.placeholders import Placeholders
+from signpost.word.styles import Styles
+from signpost.word.tidy import get_plain_text, tidy
+from signpost.word.visible_text import reduce_to_visible
+
+# What the ZIP, XML and Word libraries raise for a damaged file.
+_PARSE_ERRORS = (
+    BadZipFile,
+    zlib.error,
+    EOFError,
+    etree.XMLSyntaxError,
+    LookupError,
+    ValueError,
+    TypeError,
+    RuntimeError,
+)
+_RELATIONSHIPS = "{http://schemas.openxmlformats.org/package/2006/relationships}"
+_COLOURED_TEXT = (
+    ".//w:r[w:t][not(parent::w:hyperlink)]/w:rPr"
+    "[w:highlight[@w:val != 'none'] or w:u[@w:val != 'none'] or w:color[@w:val != 'auto' and @w:val != '000000']]"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class WordDocument:
+    """A document as sanitised HTML with embedded pictures, and sentences that name what was left out or changed.
+
+    The HTML includes the title. `p.left-out` marks where something could not be shown. In a file that Signpost wrote,
+    `p.summary` and `p.status` are its front matter, and `div[data-block]` holds a block that Word cannot edit.
+    """
+
+    title: str
+    html: str
+    notices: list[str]
+
+
+def read_word(data: bytes) -> WordDocument:
+    """Raises UnreadableInputError, with advice for the user, if the file cannot be read."""
+    try:
+        return _read(Package(data))
+    except UnreadableInputError:
+        raise
+    except LimitError as error:
+        raise UnreadableInputError(f"This file {error}. Make it smaller, or split it.", code=error.code) from error
+    except _PARSE_ERRORS as error:
+        raise UnreadableInputError(
+            "This file is damaged or incomplete. Open it in Word and save a new copy.", code="damaged"
+        ) from error
+
+
+def _read(package: Package) -> WordDocument:
+    body, styles = package.body, Styles(package.read_first("styles"))
+    notices, placeholders = Notices(), Placeholders()
+    if len(find_all(body, ".//w:p")) > limits.MAX_WORD_PARAGRAPHS:
+        raise LimitError(f"has more than {limits.MAX_WORD_PARAGRAPHS:,} paragraphs and cells", code="too_much_text")
+    reduce_to_visible(body, styles, notices)
+    for kind in ("footnote", "endnote"):
+        notes = package.read_first(f"{kind}s")
+        reduce_to_visible(notes, styles, notices)
+        append_notes(body, notes, kind, notices)
+    _name_page_design(package, styles, notices)
+
+    numbering = Numbering(package.read_first("numbering"), styles, notices)
+    # Text boxes do not interrupt the main text's numbers, and a section break alone has no number.
+    main_text = find_all(body, ".//w:p[not(ancestor::w:txbxContent)][not(w:pPr/w:sectPr) or .//w:t]")
+    labels = {each: numbering.count(each) for each in (*main_text, *find_all(body, ".//w:txbxContent//w:p"))}
+
+    _unwrap_content_controls(body, placeholders)
+    DrawingReader(package, placeholders, notices).replace_all(body)
+    tables.unwrap_boxes(body, placeholders)
+    ParagraphWriter(body, labels, styles, notices).write_all()
+    tables.prepare_tables(body, styles)
+
+    soup = tidy(placeholders.fill(_convert(package, notices)), notices)
+    title = soup.find("p", class_="title", recursive=False)
+    return WordDocument(get_plain_text(title) if title else "", str(soup), notices.as_list())
+
+
+def _name_page_design(package: Package, styles: Styles, notices: Notices) -> None:
+    for part in (*package.read_all("header"), *package.read_all("footer")):
+        reduce_to_visible(part, styles, Notices())
+        lines = [*map(get_text, find_all(part, ".//w:p")), *find_all(part, ".//v:textpath/@string")]
+        if any(lines) or find_all(part, ".//w:drawing | .//w:pict"):
+            notices.add("headers", " ".join(line for line in lines if not line.isdecimal()))
+    shaded_cells = f".//w:tr[position() > 1][not(w:trPr/w:tblHeader)]/w:tc[{tables.SHADED}]"
+    if find_all(package.body, _COLOURED_TEXT) or find_all(package.body, shaded_cells):
+        notices.add("colour")
+
+
+def _unwrap_content_controls(body: Element, placeholders: Placeholders) -> None:
+    for control in find_all(body, ".//w:sdt"):
+        tag, content = get_value(control, "w:sdtPr/w:tag") or "", find_all(control, "w:sdtContent/*")
+        if tag.startswith("signpost:") and not find_all(control, "ancestor::w:p | ancestor::w:tbl"):
+            content = placeholders.wrap(format_html('<div data-block="{}">', tag.rpartition(":")[2]), content)
+        replace(control, *content)
+
+
+def _convert(package: Package, notices: Notices) -> str:
+    """Run mammoth on the rewritten text and its links."""
+    links = etree.Element(f"{_RELATIONSHIPS}Relationships")
+    for key in set(find_all(package.body, ".//w:hyperlink/@r:id")):
+        etree.SubElement(links, f"{_RELATIONSHIPS}Relationship", Id=key, Type="", Target=package.links.get(key, ""))
+    file = BytesIO()
+    with ZipFile(file, "w") as archive:
+        archive.writestr("word/document.xml", etree.tostring(package.body.getparent()))
+        archive.writestr("word/_rels/document.xml.rels", etree.tostring(links))
+    result = mammoth.convert_to_html(file, style_map=STYLE_MAP, include_default_style_map=False)
+    for each in result.messages:
+        if "was ignored" in each.message:
+            notices.add("symbol" if "w:sym" in each.message else "unknown")
+    return str(result.value)

@@ -1,0 +1,100 @@
+"""Tidy mammoth's HTML: remove empty markup and unusable links, and join pictures and tables to their captions."""
+
+import re
+from html import unescape
+
+import nh3
+from bs4 import BeautifulSoup, Tag
+
+from signpost.word.notices import Notices
+
+_TAGS = {
+    *("h2", "h3", "h4", "p", "br", "ul", "ol", "li", "blockquote", "div", "img"),
+    *("b", "i", "s", "sup", "sub", "a", "table", "thead", "tbody", "tr", "th", "td"),
+}
+_ATTRIBUTES = {
+    "a": {"href"},
+    "img": {"src", "alt"},
+    "p": {"class"},
+    "div": {"class", "data-block"},
+    **{cell: {"colspan", "rowspan"} for cell in ("th", "td")},
+}
+_LINK_SCHEMES = {"http", "https", "mailto", "tel"}
+_TEXT_TAGS = ["p", "h2", "h3", "h4"]
+_SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_INLINE = r"(?:</?(?:b|i|s|sup|sub)>)"
+_LEADING_SPACE = re.compile(rf"(<(?:p|h\d|li)\b[^>]*>)((?:\s|<br />|{_INLINE})+)")
+_TRAILING_SPACE = re.compile(rf"((?:\s|<br />|{_INLINE})+)(</(?:p|h\d|li)>)?")
+
+
+def tidy(html: str, notices: Notices) -> BeautifulSoup:
+    html = re.sub(r"<input\b[^>]*>", lambda box: "☒" if "checked" in box[0] else "☐", html)
+    clean = nh3.clean(
+        _trim(html), tags=_TAGS, attributes=_ATTRIBUTES, url_schemes=_LINK_SCHEMES | {"data"}, link_rel=None
+    )
+    soup = BeautifulSoup(clean, "html.parser")
+    for link in soup.find_all("a"):
+        if str(link.get("href", "")).partition(":")[0].lower() not in _LINK_SCHEMES:
+            if link.get_text().strip():
+                notices.add("link", link.get_text())
+            link.unwrap()
+    for heading in soup.find_all(["h2", "h3", "h4", "th"]):
+        for bold in heading.find_all("b"):
+            bold.unwrap()
+    _make_figures(soup)
+    _remove_empty(soup)
+    _attach_captions(soup)
+    return soup
+
+
+def _trim(html: str) -> str:
+    """Remove the spaces, tabs and line breaks that people use for layout."""
+
+    def keep_tags(text: str) -> str:
+        return "".join(re.findall(_INLINE, text))
+
+    html = re.sub(r"\s{2,}|[\t\n]", " ", html)
+    html = _LEADING_SPACE.sub(lambda match: match[1] + keep_tags(match[2]), html)
+    return _TRAILING_SPACE.sub(lambda match: keep_tags(match[1]) + match[2] if match[2] else match[0], html)
+
+
+def _make_figures(soup: BeautifulSoup) -> None:
+    for image in reversed(soup.find_all("img")):
+        paragraph, figure = image.find_parent(_TEXT_TAGS), image.wrap(soup.new_tag("figure"))
+        if paragraph:
+            paragraph.insert_after(figure)
+
+
+def _remove_empty(soup: BeautifulSoup) -> None:
+    for tag in reversed(soup.find_all([*_TEXT_TAGS, "div", "table", "b", "i", "s", "sup", "sub", "a"])):
+        if tag.get_text().strip() or tag.find("img") or tag.has_attr("data-block"):
+            continue
+        if tag.name in (*_TEXT_TAGS, "div", "table"):
+            tag.decompose()
+        else:
+            tag.unwrap()
+
+
+def _attach_captions(soup: BeautifulSoup) -> None:
+    """Word puts a caption below a picture and above a table, unless its author chooses otherwise."""
+    for caption in soup.find_all("p", class_="caption"):
+        del caption["class"]
+        before, after = caption.find_previous_sibling(), caption.find_next_sibling()
+        places = [(before, "figure"), (after, "table"), (after, "figure"), (before, "table")]
+        if caption.get_text().startswith("Table"):
+            places.sort(key=lambda place: place[1] != "table")
+        owner = next((tag for tag, name in places if _lacks_caption(tag, name)), None)
+        if owner and not caption.find("a"):
+            caption.name = "caption" if owner.name == "table" else "figcaption"
+            owner.insert(0 if owner.name == "table" else 1, caption)
+
+
+def _lacks_caption(tag: Tag | None, name: str) -> bool:
+    return tag is not None and tag.name == name and not tag.find(["caption", "figcaption"], recursive=False)
+
+
+def get_plain_text(tag: Tag) -> str:
+    """Return an element's text on one line, for a field that has no formatting."""
+    html = re.sub(r"<sup>(\d+)</sup>", lambda match: match[1].translate(_SUPERSCRIPTS), tag.decode_contents())
+    html = re.sub(r"<br/>|</(?:p|li|td|th|h\d)>|<[ou]l>", " ", html)
+    return " ".join(unescape(re.sub(r"<[^>]*>", "", html)).split())
