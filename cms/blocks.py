@@ -12,7 +12,8 @@ from governance.files import images, snapshot_html
 from signpost.blocks import ContentStreamBlock
 from signpost.blocks.choosers import ReadableDocumentBlock
 from signpost.blocks.media import ImageBlock
-from signpost.blocks.text import HeadingBlock, TableBlock
+from signpost.blocks.tables import TableBlock, is_plain_grid
+from signpost.blocks.text import HeadingBlock
 
 # Earlier migrations refer to HeadingBlock in this module.
 __all__ = ["AttachmentBlock", "GovernedStreamBlock", "HeadingBlock", "PrioritiesBlock"]
@@ -35,9 +36,11 @@ class SnapshotImageBlock(ImageBlock):
 
 
 class SnapshotTableBlock(TableBlock):
-    """A table in Wagtail's own markup, which existing snapshots were hashed with."""
+    """A table in Wagtail's own markup, which existing snapshots were hashed with, where that can show it."""
 
     def render_basic(self, value: TypedTable, context: Any = None) -> SafeString:
+        if value.columns and not is_plain_grid(value):
+            return super().render_basic(value, context)
         return TypedTableBlock.render_basic(self, value, context)
 
 

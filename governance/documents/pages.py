@@ -42,12 +42,13 @@ VIEW_GOVERNANCE_PERMISSION = "governance.view_edition"
 READABLE_TAGS = {
     *("h2", "h3", "h4", "p", "br", "hr", "blockquote", "strong", "b", "em", "i", "a", "ul", "ol", "li"),
     *("table", "caption", "thead", "tbody", "tr", "th", "td"),
-    *("code", "div", "span", "figure", "figcaption", "details", "summary"),
+    *("code", "sup", "sub", "s", "div", "span", "figure", "figcaption", "details", "summary"),
 }
 READABLE_ATTRIBUTES = {
     **{tag: {"class"} for tag in ("p", "strong", "ol", "ul", "figure", "details", "summary")},
     "a": {"href"},
-    "th": {"scope"},
+    "th": {"scope", "colspan", "rowspan"},
+    "td": {"colspan", "rowspan"},
     "div": {"class", "tabindex"},
     "span": {"class", "aria-hidden", "data-image"},
 }

@@ -14,7 +14,7 @@ from markdown_it.token import Token
 
 TAGS = {
     "p", "br", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "li", "strong", "em", "b", "i", "a", "blockquote",
-    "code", "pre", "hr", "table", "caption", "thead", "tbody", "tr", "th", "td", "img",
+    "code", "pre", "hr", "table", "caption", "thead", "tbody", "tr", "th", "td", "img", "sup", "sub", "s",
 }  # fmt: skip
 ATTRIBUTES = {"a": {"href", "title"}, "ol": {"start"}, "img": {"src", "alt", "title"}, "code": {"class"}}
 SCHEMES = {"http", "https", "mailto", "tel"}

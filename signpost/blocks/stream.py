@@ -13,7 +13,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.text import slugify
 from wagtail import blocks
 
-from signpost.blocks import media, text
+from signpost.blocks import media, tables, text
 
 MIN_HEADINGS_FOR_CONTENTS = 3
 _SUBHEADING = re.compile(r'<h3(?: data-block-key="[^"]*")?>(.*?)</h3>', re.DOTALL)
@@ -57,7 +57,7 @@ class ContentStreamBlock(blocks.StreamBlock):
     heading = text.HeadingBlock()
     paragraph = text.ParagraphBlock()
     image = media.ImageBlock()
-    table = text.TableBlock()
+    table = tables.TableBlock()
     callout = text.CalloutBlock()
     steps = text.StepsBlock()
     accordion = text.AccordionBlock()

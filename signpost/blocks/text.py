@@ -2,19 +2,16 @@
 
 from typing import Any
 
-from django.template.loader import render_to_string
 from django.utils.html import format_html
-from django.utils.safestring import SafeString, mark_safe
+from django.utils.safestring import SafeString
 from wagtail import blocks
-from wagtail.contrib.typed_table_block.blocks import TypedTable, TypedTableBlock
 from wagtail.rich_text import RichText
 
 from signpost.blocks.choosers import validate_file_id
 
 # Images and documents have their own blocks, so that a governed document can snapshot them.
-PARAGRAPH_FEATURES = ["h3", "h4", "bold", "italic", "code", "ol", "ul", "link", "hr"]
-NESTED_FEATURES = ["bold", "italic", "code", "ol", "ul", "link"]
-CELL_FEATURES = ["bold", "italic", "code", "link"]
+NESTED_FEATURES = ["bold", "italic", "superscript", "subscript", "strikethrough", "code", "ol", "ul", "link"]
+PARAGRAPH_FEATURES = ["h3", "h4", *NESTED_FEATURES, "hr"]
 
 
 class HeadingBlock(blocks.CharBlock):
@@ -41,24 +38,6 @@ class ParagraphBlock(blocks.RichTextBlock):
     class Meta:
         label = "Text"
         description = "Paragraphs, subheadings, lists and links."
-
-
-class TableBlock(TypedTableBlock):
-    text = blocks.CharBlock(required=False, label="Plain text")
-    rich = blocks.RichTextBlock(required=False, features=CELL_FEATURES, label="Text with bold and links")
-
-    def render_basic(self, value: TypedTable, context: Any = None) -> SafeString:
-        if not value or not value.columns:
-            return SafeString()
-        return mark_safe(render_to_string("blocks/table.html", {"table": value}))  # noqa: S308 (autoescaped)
-
-    def get_searchable_content(self, value: TypedTable) -> list[str]:
-        cells = [text for row in value.rows for cell in row for text in cell.block.get_searchable_content(cell.value)]
-        return [text for text in (value.caption, *(column["heading"] for column in value.columns), *cells) if text]
-
-    class Meta:
-        icon = "table"
-        description = "Rows and columns, with a heading for each column."
 
 
 class CalloutBlock(blocks.StructBlock):
