@@ -14,6 +14,7 @@ from wagtail.permissions import register_permission_policy
 from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
+from cms.downloads import admin as download_admin
 from cms.media import permissions as media_permissions
 from cms.media import views as media_views
 from cms.media.forms import DOCUMENT_LINK_RULE
@@ -34,6 +35,8 @@ hooks.register("construct_homepage_summary_items", dashboard.remove_site_summary
 hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
 hooks.register("register_log_actions", audit.register_log_actions)
 hooks.register("register_admin_urls", translation_admin.admin_urls, order=-1)
+hooks.register("register_admin_urls", download_admin.admin_urls)
+hooks.register("register_page_header_buttons", download_admin.header_buttons)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.
 hooks.register("before_serve_document", media_views.serve_cleaned_document, order=1000)

@@ -42,6 +42,7 @@ urlpatterns = [
     path("strategies/", documents.documents, name="documents"),
     path("strategies/<slug:document>/", documents.document, name="document"),
     path("strategies/<slug:document>/<slug:edition>/", documents.edition, name="edition"),
+    path("strategies/<slug:document>/<slug:edition>/download.<slug:form>", documents.download, name="edition-download"),
     path(
         "strategies/<slug:document>/<slug:edition>/files/<sha256:sha256>/<str:name>",
         documents.file,

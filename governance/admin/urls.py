@@ -24,6 +24,7 @@ urlpatterns = [
     path("editions/new/", editions.new, name="edition-new"),
     path("documents/new/", editions.new_document, name="document-new"),
     path("editions/<int:pk>/", editions.edition, name="edition"),
+    path("editions/<int:pk>/download.<slug:form>", editions.download, name="edition-download"),
     path("editions/<int:pk>/submit/", editions.submit, name="edition-submit"),
     path("editions/<int:pk>/agenda/", editions.put_on_agenda, name="edition-list"),
     path("meetings/", meeting_views.meetings, name="meetings"),

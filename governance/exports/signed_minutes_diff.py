@@ -47,7 +47,10 @@ def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]
 def _extract_lines(docx: bytes) -> list[str]:
     """Return the paragraphs and table rows of a Word file, without the status and checkpoint lines."""
     body = Document(BytesIO(docx)).element.body
-    lines = (" ".join(line.split()) for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/w:p")))
+    lines = (
+        " ".join(line.split())
+        for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/*[self::w:p or self::w:tbl]"))
+    )
     return [line for line in map(_in_current_style, lines) if line and not is_generated_line(line)]
 
 

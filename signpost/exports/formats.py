@@ -1,6 +1,7 @@
 """The file formats in which an outline can be downloaded."""
 
 from dataclasses import dataclass
+from functools import cache
 from importlib import import_module
 
 from signpost.exports.letterhead import Letterhead
@@ -35,3 +36,9 @@ FORMATS: dict[str, FileFormat] = {
         "Word", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", "signpost.exports.to_docx"
     ),
 }
+
+
+@cache
+def available_formats() -> dict[str, str]:
+    """Return the label of each format that this server can produce, by extension."""
+    return {extension: each.label for extension, each in sorted(FORMATS.items()) if each.is_available()}

@@ -6,6 +6,11 @@ from dataclasses import dataclass, fields, replace
 from itertools import groupby
 from typing import Any, ClassVar, TypeAlias
 
+# In a Word file, an HTML element with this attribute becomes a content control, tagged with its value.
+CONTROL_ATTRIBUTE = "data-word-tag"
+# The tag of content that is not part of a page's own text.
+GENERATED = "signpost:generated"
+
 
 @dataclass(frozen=True, slots=True)
 class Heading:
@@ -89,6 +94,13 @@ class Outline:
     standing: str = ""
     # An introduction for the document's web page. It is not printed.
     summary: str = ""
+    # A warning for the top of every page, such as “Not for publication”.
+    marking: str = ""
+    language: str = "en-GB"
+
+    @property
+    def full_title(self) -> str:
+        return f"{self.title}: {self.subtitle}" if self.subtitle else self.title
 
     @property
     def printed_parts(self) -> Iterator[Part]:

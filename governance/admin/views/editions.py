@@ -3,6 +3,7 @@
 from functools import partial
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
@@ -35,11 +36,14 @@ from governance.documents.actions import editions as edition_actions
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.exceptions import ActionError
+from governance.exports import edition as edition_export
 from governance.meetings.actions import agenda
 from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Route, Submission
 from governance.public import selectors as public_selectors
 from governance.redaction import permissions as redaction_permissions
 from governance.states import EditionState
+from signpost.exports.formats import available_formats
+from signpost.exports.responses import file_response
 
 
 @read_only_view
@@ -112,6 +116,17 @@ def _parallel_warnings(edition: Edition) -> list[str]:
 
 
 @read_only_view
+def download(request: HttpRequest, pk: int, form: str) -> HttpResponse:
+    """Send the approved or submitted text as a Word file or PDF."""
+    edition = _edition(pk)
+    if not redaction_permissions.can_read_draft(edition, request.user):
+        raise PermissionDenied
+    if (outline := edition_export.for_officer(edition)) is None:
+        raise Http404
+    return file_response(request, outline, form)
+
+
+@read_only_view
 def edition(request: HttpRequest, pk: int) -> HttpResponse:
     edition, by = _edition(pk), get_current_person(request)
     others = _get_actions(edition, by)
@@ -137,6 +152,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         workshop_links=workshop_links(workshop, by),
         referral=amend.find_referral(edition),
         draft=draft,
+        formats=available_formats(),
         may_open_files=draft.pin and redaction_permissions.can_open_files(draft.pin, request.user),
         difference=_difference(edition),
         texts=[

@@ -9,6 +9,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.evidence import selectors as evidence_selectors
+from governance.exports import edition as edition_export
 from governance.files import storage
 from governance.ledger import visibility
 from governance.models import Document, Edition, KeptFile, PinnedFile
@@ -16,6 +17,8 @@ from governance.public import selectors as public_selectors
 from governance.public.slugs import get_by_slug
 from governance.redaction import report_files
 from governance.states import EditionState
+from signpost.exports.formats import available_formats
+from signpost.exports.responses import file_response
 from signpost.photos.location import open_without_location
 
 # Media types that are safe to show inline.
@@ -65,11 +68,22 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     context = {
         "public": public,
         "route": route,
+        "formats": available_formats(),
         "has_coproduction": coproduction_selectors.has_public_record(public.edition),
         "findings": evidence_selectors.list_findings(public.edition) if kind == Document.Kind.JSNA else (),
         "judgements": evidence_selectors.list_judgements(public.edition) if kind == Document.Kind.SEF else (),
     }
     return render(request, "governance/documents/edition.html", context)
+
+
+@require_safe
+def download(request: HttpRequest, document: str, edition: str, form: str) -> HttpResponse:
+    """Send the adopted text as a Word file or PDF."""
+    public = document_selectors.public_edition(_edition(document, edition))
+    outline = edition_export.for_public(public) if public else None
+    if outline is None:
+        raise Http404
+    return file_response(request, outline, form)
 
 
 @require_safe

@@ -96,6 +96,8 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
         return {"kind": "decision", "pk": numbers["decision"], "name": "publish"}
     if pattern.name.startswith("decision-changes"):
         return {"pk": numbers["changes"]}
+    if pattern.name == "edition-download":
+        return {"pk": numbers["edition"], "form": "docx"}
     if pattern.name == "end":
         return {"kind": "terms", "pk": terms}
     if pattern.name == "record-file":

@@ -69,7 +69,7 @@ def pdf():
 
 
 def docx_text(docx):
-    return "\n".join(paragraph.text for paragraph in WordFile(BytesIO(docx)).paragraphs)
+    return "\n".join(paragraph.text for paragraph in WordFile(BytesIO(docx)).element.xpath("//w:p"))
 
 
 def outline_text(outline):
@@ -82,7 +82,8 @@ def test_a_word_file_has_real_headings_and_a_table_with_a_heading_row():
     headings = {
         paragraph.style.name: paragraph.text for paragraph in file.paragraphs if "Heading" in paragraph.style.name
     }
-    assert headings["Heading 1"] == "Minutes"
+    assert headings["Heading 1"] == "1. The strategy"
+    assert [each.text for each in file.paragraphs if each.style.name == "Title"] == ["Minutes"]
     assert "What we will do" in headings.values()
     assert file.core_properties.language == "en-GB"
     assert file.tables[0].rows[0]._tr.trPr.xpath("w:tblHeader")

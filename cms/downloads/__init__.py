@@ -1,0 +1,1 @@
+"""Download a page's latest draft as a Word file or PDF."""

@@ -1,0 +1,49 @@
+"""The download view, and its entries in the page editor's menu."""
+
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import URLPattern, path, reverse
+from django.views.decorators.http import require_safe
+from wagtail.admin.widgets import Button
+from wagtail.models import Page
+
+from cms.downloads.presenters import build_outline
+from cms.models import StandardPage
+from cms.models.governed_pages import EditionPage
+from localoffer.models import GuidePage
+from signpost.exports.formats import available_formats
+from signpost.exports.responses import file_response
+
+PAGE_TYPES = (EditionPage, GuidePage, StandardPage)
+
+
+@require_safe
+def download(request: HttpRequest, page_id: int, extension: str) -> HttpResponse:
+    page = get_object_or_404(Page.objects.type(*PAGE_TYPES), pk=page_id).specific
+    if not page.permissions_for_user(request.user).can_edit():
+        raise PermissionDenied
+    return file_response(request, build_outline(page), extension)
+
+
+def admin_urls() -> list[URLPattern]:
+    return [path("downloads/<int:page_id>.<slug:extension>", download, name="page-download")]
+
+
+def header_buttons(page: Page, user: Any, **kwargs: Any) -> list[Button]:
+    page = page.specific_deferred
+    if not isinstance(page, PAGE_TYPES) or not page.permissions_for_user(user).can_edit():
+        return []
+    return [
+        Button(
+            f"Download as {label}",
+            url=reverse("page-download", args=[page.pk, extension]),
+            icon_name="download",
+            # Without this, the browser warns about leaving the editor.
+            attrs={"download": ""},
+            priority=35,
+        )
+        for extension, label in available_formats().items()
+    ]

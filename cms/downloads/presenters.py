@@ -1,0 +1,76 @@
+"""A page's latest draft as a printable document."""
+
+from typing import Any
+
+from django.conf import settings
+from django.utils import timezone
+from django.utils.html import format_html, linebreaks
+from wagtail.blocks import StreamValue
+from wagtail.models import Page
+
+from cms.blocks import SnapshotImageBlock
+from cms.models import ActionPlanPage, StandardPage
+from governance.documents.pages import GovernedPage
+from governance.exports.edition import get_marking
+from governance.plan import snapshot as plan_snapshot
+from governance.states import EditionState
+from signpost.blocks import LiveBlock
+from signpost.dates import format_date
+from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
+from signpost.exports.page_text import prepare_text
+
+EASY_READ_PIXELS = 160
+
+
+def build_outline(page: Page) -> Outline:
+    draft = page.get_latest_revision_as_object()
+    summary = draft.introduction if isinstance(draft, StandardPage) else draft.summary
+    parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
+    if isinstance(draft, ActionPlanPage) and (plan := plan_snapshot.plan_html(page.pk)):
+        parts.append(_wrap(GENERATED, plan))
+    saved = page.latest_revision_created_at
+    status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")
+    language = page.locale.language_code
+    return Outline(
+        draft.title,
+        "",
+        (prepare_text("\n".join(parts)),),
+        status,
+        marking=get_marking(page.pk),
+        language="en-GB" if language == settings.LANGUAGE_CODE else language,
+    )
+
+
+def _describe_status(page: Page) -> str:
+    if isinstance(page, GovernedPage):
+        edition = page.edition
+        if edition is None or edition.state == EditionState.DRAFTING:
+            return "Draft, not approved."
+        return "Working copy. It may differ from the version that the boards received."
+    if not page.live:
+        return "Draft, not published."
+    if page.has_unpublished_changes:
+        return "Draft, with changes that are not published."
+    return "Published as a private page." if page.get_view_restrictions().exists() else "Published."
+
+
+def _render_block(child: StreamValue.StreamChild) -> str:
+    if child.block_type == "image":
+        return SnapshotImageBlock().render(child.value)
+    if child.block_type == "easy_read":
+        return "".join(map(_render_easy_read_row, child.value))
+    html = str(child.render())
+    if isinstance(child.block, LiveBlock) or child.block_type in ("attachment", "video"):
+        empty = format_html("<p>{}: nothing to show yet.</p>", child.block.label)
+        return _wrap(f"signpost:block:{child.id}", html.strip() or empty)
+    return html
+
+
+def _render_easy_read_row(row: Any) -> str:
+    picture = SnapshotImageBlock().render({"image": row["image"], "alt": "", "caption": ""})
+    small = picture.replace("<img ", f'<img class="easy-read" width="{EASY_READ_PIXELS}" ')
+    return small + format_html("<p>{}</p>", row["text"] or "")
+
+
+def _wrap(tag: str, html: str) -> str:
+    return format_html('<div {}="{}">', CONTROL_ATTRIBUTE, tag) + f"{html}</div>"

@@ -1,0 +1,110 @@
+"""Write the inside of a paragraph: formatted text, links and pictures."""
+
+import re
+from base64 import b64decode
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from io import BytesIO
+from itertools import groupby
+from urllib.parse import quote
+
+from bs4.element import NavigableString, PageElement, Tag
+from django.conf import settings
+from docx.document import Document as WordFile
+from docx.opc.constants import RELATIONSHIP_TYPE
+from docx.oxml.ns import qn
+from docx.shared import Cm, Twips
+
+from signpost.exports.word.elements import Element, make
+from signpost.exports.word.styles import Styles
+
+MAX_PICTURE_HEIGHT = Cm(15)
+_EMBEDDED = re.compile(r"data:image/(?:png|jpeg|gif);base64,")
+_LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
+# In the order that Word's schema requires.
+_SWITCHES = {"b": {"b", "strong", "summary"}, "i": {"i", "em"}, "strike": {"s", "del"}}
+
+
+@dataclass(slots=True)
+class Span:
+    """Text or a picture, with the names of the tags around it."""
+
+    text: str
+    tags: frozenset[str]
+    href: str
+    picture: Tag | None = None
+
+
+def read_spans(nodes: Iterable[PageElement]) -> list[Span]:
+    """Flatten inline HTML, collapsing white space as a browser does. A line break becomes a newline."""
+    spans: list[Span] = []
+    for span in _flatten(nodes, frozenset(), ""):
+        if not spans or spans[-1].text.endswith((" ", "\n")):
+            span.text = span.text.lstrip(" ")
+        if span.text or span.picture:
+            spans.append(span)
+    while spans and not spans[-1].picture and not spans[-1].text.strip():
+        spans.pop()
+    if spans:
+        spans[-1].text = spans[-1].text.rstrip(" ")
+    return spans
+
+
+def _flatten(nodes: Iterable[PageElement], tags: frozenset[str], href: str) -> Iterator[Span]:
+    for node in nodes:
+        if type(node) is NavigableString:
+            yield Span(re.sub(r"[ \t\r\n]+", " ", node), tags, href)
+        elif not isinstance(node, Tag):
+            continue
+        elif node.name == "br":
+            yield Span("\n", tags, href)
+        elif node.name != "img":
+            yield from _flatten(node.children, tags | {node.name}, str(node.get("href", href)))
+        elif _EMBEDDED.match(str(node.get("src"))):
+            yield Span("", tags, href, node)
+        else:
+            yield Span(f"[Image: {node.get('alt') or 'not included'}]", tags, href)
+
+
+class RunWriter:
+    def __init__(self, document: WordFile, styles: Styles) -> None:
+        self.part, self.styles = document.part, styles
+
+    def write(self, paragraph: Element, spans: list[Span], width: int) -> None:
+        for href, group in groupby(spans, key=lambda span: span.href if _LINK.match(span.href) else ""):
+            runs = [self._make_run(span, width, is_link=bool(href)) for span in group]
+            paragraph.extend([self._make_link(href, runs)] if href else runs)
+
+    def _make_link(self, href: str, runs: list[Element]) -> Element:
+        if href.startswith("#"):
+            return make("hyperlink", *runs, anchor=href[1:])
+        url = quote(settings.SITE_URL + href if href.startswith("/") else href, safe="%/:?#[]@!$&'()*+,;=")
+        link = make("hyperlink", *runs)
+        link.set(qn("r:id"), self.part.relate_to(url, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
+        return link
+
+    def _make_run(self, span: Span, width: int, *, is_link: bool) -> Element:
+        if span.picture:
+            return make("r", make("drawing", self._make_picture(span.picture, width)))
+        properties = [make(name) for name, tags in _SWITCHES.items() if span.tags & tags]
+        if is_link or "code" in span.tags:
+            properties.insert(0, make("rStyle", val=self.styles.get_id("Hyperlink" if is_link else "HTML Code")))
+        if span.tags & {"sup", "sub"}:
+            properties.append(make("vertAlign", val="superscript" if "sup" in span.tags else "subscript"))
+        run = make("r", make("rPr", *properties)) if properties else make("r")
+        for text in filter(None, re.split(r"([\t\n])", span.text)):
+            if text in "\t\n":
+                run.append(make("tab" if text == "\t" else "br"))
+            else:
+                run.add_t(text)
+        return run
+
+    def _make_picture(self, tag: Tag, width: int) -> Element:
+        """Return a picture at its size on a screen, reduced if necessary to fit."""
+        file = BytesIO(b64decode(str(tag["src"]).partition(",")[2]))
+        _, image = self.part.get_or_add_image(file)
+        pixels = int(str(tag["width"])) if str(tag.get("width")).isdecimal() else image.px_width
+        fitted = min(pixels * 15, width, MAX_PICTURE_HEIGHT.twips * image.px_width // image.px_height)
+        picture = self.part.new_pic_inline(file, Twips(fitted), None)
+        picture.docPr.set("descr", str(tag.get("alt", "")))
+        return picture
