@@ -58,7 +58,7 @@ def _agenda(meeting: Meeting) -> Iterator[Part]:
             ("Action", "Owner", "Due date"),
             tuple((each.text, each.owner_title, _due_date(each)) for each in outstanding),
         )
-    current_papers = list(papers.current_papers(meeting).for_the_public())
+    current_papers = papers.printed_papers(meeting)
     related = "submission__passage__edition__document", "work_item__decision"
     agenda = meeting.agenda.order_by("number").select_related(*related)
     for item in agenda.for_the_public():
@@ -85,7 +85,7 @@ def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
         yield from paragraphs(item.recommendation, label="Recommendation")
     if public_papers := [each for each in item_papers if not exempt_information.is_private_paper(each)]:
         yield Bullets(tuple(map(formatting.format_paper, public_papers)))
-    if item.submission:
+    if item.submission and any(each.pin_id for each in item_papers):
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
         if gap := coproduction_selectors.get_gap(item.submission):
@@ -93,7 +93,7 @@ def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
-    for paper in papers.current_papers(meeting).for_the_public():
+    for paper in papers.printed_papers(meeting):
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.format_paper(paper))

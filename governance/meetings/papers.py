@@ -86,6 +86,24 @@ def current_papers(meeting: Meeting) -> PaperQuerySet:
     return papers.select_related("agenda_item", "pin", "file").order_by("agenda_item__number", "number")
 
 
+def printed_papers(meeting: Meeting) -> list[Paper]:
+    """Return the papers that the agenda lists: the latest published version of each, and those that are to follow.
+
+    A draft agenda lists all the current papers.
+    """
+    current = list(current_papers(meeting).for_the_public())
+    if meeting.papers_published_at is None:
+        return current
+    versions = (each if is_to_follow(each) else _last_published(each) for each in current)
+    return [each for each in versions if each]
+
+
+def _last_published(paper: Paper | None) -> Paper | None:
+    while paper and paper.published_at is None:
+        paper = paper.replaces
+    return paper
+
+
 def public(meeting: Meeting) -> PaperQuerySet:
     """Return the published, non-private papers, including superseded ones."""
     papers = meeting.papers.public()

@@ -238,3 +238,21 @@ def test_forward_plan_lists_noticed_decisions(client, send_board):
 )
 def test_unknown_url_returns_404(client, db, address):
     assert client.get(address).status_code == 404
+
+
+def test_late_paper_is_in_no_printed_document_until_it_is_published(client, send_board, submission):
+    clerk, starts_at = send_board.clerk, timezone.now() + timedelta(days=21)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=starts_at, by=clerk)
+    item = agenda.list_item(meeting=meeting, title="Finance", by=clerk)
+    publish_papers(meeting, clerk)
+    agenda.list_item(meeting=meeting, submission=submission, urgent_reason="It cannot wait.", by=clerk)
+    file = file_actions.store_file(name="budget.txt", data=b"Ten pounds.", by=clerk)
+    papers.attach_paper(agenda_item=item, file=file, by=clerk)
+
+    def printed():
+        text = "".join(text_at(client, f"/meetings/{meeting.pk}/{kind}/") for kind in ("agenda", "pack"))
+        return TEXT in text, "budget.txt" in text
+
+    assert printed() == (False, False)
+    publish_papers(meeting, clerk)
+    assert printed() == (True, True)
