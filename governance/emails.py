@@ -1,4 +1,4 @@
-"""Email notifications about meetings and decisions.
+"""Email notifications to officers about drafts and decisions.
 
 They are sent after the transaction commits. Each one gives only a link: the content of a decision, and who it
 concerns, stays behind the sign-in.
@@ -11,16 +11,18 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.models import Condition, Decision, Edition, Meeting, Person, Post, Submission, Terms
+from governance.models import Condition, Decision, Edition, Person, Post, Submission, Terms
 from governance.rules import effective_dates, separation_of_duties, terms_of_reference
 from governance.states import GRANTING, ConditionState
 from signpost.mail import send_notification
 
 
-def notify_papers_published(meeting: Meeting) -> None:
-    """Email the body's current members who have an account."""
-    message = f"Read the agenda and papers:\n\n{absolute_url(_meeting_path(meeting))}"
-    notify(_members(meeting), f"Agenda published: {meeting}", message)
+def notify_submitted(submission: Submission) -> None:
+    """Email the clerks of the body that a draft has reached. The title is left out, because it may be exempt."""
+    clerks = permissions.holders(post=Post.CLERK, body=submission.body, on=timezone.localdate())
+    url = absolute_url(reverse("governance_admin:edition", args=[submission.passage.edition_id]))
+    message = f"A draft is waiting for a meeting of the {submission.body}. Read it and add it to an agenda:\n\n{url}"
+    notify(clerks, f"Draft submitted to the {submission.body}", message)
 
 
 def notify_sign_off_needed(decision: Decision) -> None:
@@ -45,23 +47,6 @@ def notify_sign_off_needed(decision: Decision) -> None:
         f"Please confirm a decision of the {decision.body_name}",
         f"{intro}\n\n{absolute_url(_confirmation_path(decision))}",
     )
-
-
-def notify_venue_changed(meeting: Meeting) -> None:
-    """Email the members, if the papers have been published."""
-    if meeting.papers_published_at is None:
-        return
-    message = f"The venue for this meeting has changed. New venue: {meeting.place or 'to be confirmed'}.\n\n{absolute_url(_meeting_path(meeting))}"
-    notify(_members(meeting), f"Change of venue: {meeting}", message)
-
-
-def notify_meeting_called_off(meeting: Meeting) -> None:
-    """Email the members, if the papers have been published."""
-    if meeting.papers_published_at is None:
-        return
-    state = meeting.get_state_display().lower()
-    message = f"This meeting is {state}. View the meeting details:\n\n{absolute_url(_meeting_path(meeting))}"
-    notify(_members(meeting), f"{meeting.get_state_display()}: {meeting}", message)
 
 
 def notify_removed_from_agenda(submission: Submission) -> None:
@@ -123,27 +108,12 @@ def notify(people: Iterable[Person], subject: str, message: str) -> None:
             send_notification(person.user.email, subject, f"{message}\n")
 
 
-def _members(meeting: Meeting) -> Iterable[Person]:
-    seats = meeting.body.memberships.filter(pk__in=_current_membership_ids(meeting))
-    return Person.objects.filter(memberships__in=seats).distinct()
-
-
-def _meeting_path(meeting: Meeting) -> str:
-    return reverse("governance:meeting", args=[meeting.pk])
-
-
 def _confirmation_path(decision: Decision) -> str:
     """Return the admin path of the decision's agenda item, or of its confirmation page if it has none."""
     if decision.agenda_item is None:
         return reverse("governance_admin:decision-confirm", args=[decision.pk])
     item = decision.agenda_item
     return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}#item-{item.pk}"
-
-
-def _current_membership_ids(meeting: Meeting) -> list[int]:
-    return [
-        each.pk for each in meeting.body.memberships.model.objects.on(timezone.localdate()).filter(body=meeting.body)
-    ]
 
 
 def absolute_url(path: str) -> str:

@@ -25,6 +25,7 @@ from governance.admin.plan import viewsets as plan
 from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.views import dashboard, editions
+from governance.admin.views.meetings import home_panel
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
 from governance.admin.workshops import viewsets as workshops
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
@@ -40,6 +41,7 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
     modeladmin_register(register)
 
 hooks.register("construct_homepage_panels", dashboard.add_tasks_panel)
+hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
 hooks.register("after_edit_page", editions.continue_to_submit)
 hooks.register("before_serve_document", attachments.check_document_access)

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
 
-from django.core.mail import EmailMessage, send_mail
+from django.core.mail import EmailMessage
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import transaction
 
@@ -26,15 +26,18 @@ def mute_notifications() -> Iterator[None]:
         _muted.reset(token)
 
 
-def send_notification(address: str, subject: str, body: str) -> None:
+def send_notification(
+    address: str, subject: str, body: str, *, attachments: Sequence[tuple[str, str, str]] = ()
+) -> None:
     """Send one email on commit. A delivery failure is logged, not raised, because the change is already saved."""
     if not _muted.get():
-        transaction.on_commit(partial(_send, address, " ".join(subject.split()), body))
+        message = EmailMessage(" ".join(subject.split()), body, to=[address], attachments=attachments)
+        transaction.on_commit(partial(_send, message))
 
 
-def _send(address: str, subject: str, body: str) -> None:
+def _send(message: EmailMessage) -> None:
     try:
-        send_mail(subject, body, None, [address])
+        message.send()
     except OSError as error:  # includes SMTPException
         mail_errors.record_failure(error)
         logger.warning("A notification email could not be sent (%s).", mail_errors.describe(error))

@@ -35,7 +35,8 @@ class PersonForm(forms.Form):
         label="Email address",
         max_length=254,
         required=False,
-        help_text="Only if they need to sign in. We will link their account, or invite them if they have none.",
+        help_text="Agendas go to this address. We will link their account. If they have none and you are an "
+        "administrator, we will invite them.",
     )
 
     def clean(self) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from governance.admin.views import (
     registers,
 )
 from governance.admin.views.actions import registry as action_registry
+from governance.admin.views.meetings import papers as paper_views
 from governance.admin.views.meetings import views as meeting_views
 
 app_name = "governance_admin"
@@ -37,6 +38,7 @@ urlpatterns = [
     path("meetings/<int:pk>/print/<slug:kind>/", meeting_views.printed, name="printed"),
     path("meetings/<int:pk>/print/<slug:kind>/<slug:form>/", meeting_views.printed_file, name="printed-file"),
     path("items/<int:pk>/", meeting_views.write_up, name="item"),
+    path("papers/<int:pk>/", paper_views.open_paper, name="paper"),
     path("decisions/<int:pk>/confirm/", meeting_views.confirm, name="decision-confirm"),
     path("decisions/<int:pk>/changes/", condition_views.changes, name="decision-changes"),
     path("decisions/<int:pk>/changes/download/", condition_views.download_changes, name="decision-changes-file"),

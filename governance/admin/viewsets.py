@@ -327,11 +327,12 @@ class PersonAdmin(GovernanceModelAdmin):
     search_fields = ("name", "organisation")
     inspect_view_class = PersonInspect
     inspect_template_name = "governance/admin/bodies/person.html"
-    inspect_view_fields = ["organisation", "user"]
+    inspect_view_fields = ["organisation", "email", "user"]
     edit_handler = ObjectList(
         [
             FieldPanel("name"),
             FieldPanel("organisation"),
+            FieldPanel("email"),
             FieldPanel(
                 "user",
                 heading="Account",

@@ -13,7 +13,7 @@ from governance.audit.event_text import EVENT_TEXT
 from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
 from governance.ledger import registry as ledger_registry
 from governance.ledger.actors import account_reference
-from governance.models import Appointment, Attendance, ConsultationComment, LedgerEntry, Membership, Person
+from governance.models import Apology, Appointment, Attendance, ConsultationComment, LedgerEntry, Membership, Person
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import redaction_notice
 
@@ -73,8 +73,9 @@ def _placeholders(row: Model | str | None, payload: dict[str, Any]) -> dict[str,
     for name in ("meeting", "body", "number"):
         if hasattr(row, name):
             values[name] = getattr(row, f"{name}_name", getattr(row, name))
-    if isinstance(row, Attendance):
+    if isinstance(row, Apology | Attendance):
         values["member"] = row.membership
+    if isinstance(row, Attendance):
         values["state"] = Attendance.State(payload.get("row", {}).get("state", row.state)).label.lower()
     if isinstance(row, Appointment | Membership):
         values["body"] = row.body

@@ -135,6 +135,8 @@ _MEETINGS = {
     "item.closed": "marked item {number} as exempt ({meeting})",
     "item.opened": "made item {number} public ({meeting})",
     "item.summarised": "wrote the public summary of item {number} ({meeting})",
+    "apology.recorded": "recorded apologies from {member} ({meeting})",
+    "apology.withdrawn": "withdrew the apologies from {member} ({meeting})",
     "attendance.recorded": "recorded the attendance of {member}: {state} ({meeting})",
     "attendance.imported": "imported the attendance of {member} from Modern.gov: {state} ({meeting})",
     "interest.declared": "recorded a declaration of interest: {what}",

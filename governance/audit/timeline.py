@@ -136,6 +136,7 @@ def of_meeting(meeting: Meeting) -> list[Line]:
 def _meeting_records(meeting: Meeting) -> list[Model]:
     items = meeting.items.all()
     rows = [meeting, *items, *meeting.attendance.all(), *meeting.papers.all(), *meeting.minutes.all()]
+    rows += meeting.apologies.all()
     decisions = Decision.objects.filter(agenda_item__in=items)
     confirmations = Confirmation.objects.filter(decision__in=decisions)
     actions = MeetingAction.objects.filter(Q(agenda_item__in=items) | Q(closed_at_meeting=meeting))

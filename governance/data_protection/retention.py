@@ -18,6 +18,7 @@ from governance.documents.review_dates import months_after
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
 from governance.models import (
+    Apology,
     Attendance,
     ConfirmationLink,
     Erasure,
@@ -76,6 +77,7 @@ CLASSES = (
         lambda: Paper.objects.exclude(access="open"),
         "meeting__starts_at",
     ),
+    RecordClass("apologies", "Apologies sent in advance", 72, lambda: Apology.objects.all(), "meeting__starts_at"),
     RecordClass("attendance", "Who attended", 72, lambda: Attendance.objects.all(), "meeting__starts_at"),
     RecordClass(
         "members", "Memberships that have ended", 72, lambda: Membership.objects.exclude(valid_to=None), "valid_to"

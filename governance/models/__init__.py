@@ -40,7 +40,7 @@ from governance.models.delivery.scrutiny import ScrutinyDetail
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
-from governance.models.meetings import AgendaItem, Attendance, Interest, Meeting, Minutes, Paper
+from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
 from governance.models.redaction.reader import redacted
 from governance.models.snapshots import Pin, PinAuthor, PinnedFile
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Basis, Submission
@@ -55,6 +55,7 @@ __all__ = [
     "Access",
     "AgendaItem",
     "Ambition",
+    "Apology",
     "Appointment",
     "Attendance",
     "Basis",

@@ -26,6 +26,11 @@ class Person(Ledgered):
 
     name = models.CharField(max_length=200)
     organisation = models.CharField(max_length=200, blank=True)
+    email = models.EmailField(
+        "email address",
+        blank=True,
+        help_text="For agendas. Leave blank to use their account’s address. Never published.",
+    )
     user = models.OneToOneField(
         settings.AUTH_USER_MODEL,
         null=True,
@@ -46,6 +51,13 @@ class Person(Ledgered):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def contact_email(self) -> str:
+        """The address for emails that need no sign-in, or an empty string if there is none."""
+        if self.email and ERASED not in self.email:
+            return self.email
+        return self.user.email if self.user and self.user.is_active else ""
 
 
 class DatedQuerySet(GovernedQuerySet):

@@ -106,6 +106,23 @@ class Attendance(Ledgered):
         return f"{self.membership}: {self.get_state_display()}"
 
 
+class Apology(Ledgered):
+    """A member's apologies, sent before a meeting. It prefills their attendance, and is not itself public."""
+
+    meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="apologies")
+    membership = models.ForeignKey(Membership, on_delete=models.PROTECT, related_name="apologies")
+    is_withdrawn = models.BooleanField("withdrawn", default=False)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        verbose_name_plural = "apologies"
+        constraints = [models.UniqueConstraint(fields=["meeting", "membership"], name="apology_once")]
+
+    def __str__(self) -> str:
+        return f"Apologies from {self.membership}"
+
+
 class AgendaItemQuerySet(GovernedQuerySet):
     def listed(self) -> Self:
         """Exclude items that were removed from the agenda."""
@@ -119,6 +136,7 @@ class AgendaItem(Ledgered):
         DECIDE = "decide", "To decide"
         DISCUSS = "discuss", "To discuss"
         NOTE = "note", "To note"
+        STANDING = "standing", "Standing item"
 
     meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="items")
     number = models.PositiveSmallIntegerField()

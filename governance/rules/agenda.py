@@ -1,7 +1,21 @@
 """Rules for agenda items."""
 
+import re
+
 from governance.models import AgendaItem
 from signpost.errors import ErrorDetail
+
+_STANDING_TITLE = re.compile(
+    r"(welcome|introductions|apologies( for absence)?|(declarations?|disclosures?) of interests?|matters arising.*"
+    r"|(approval of (the )?)?minutes( (of|from) (the )?((last|previous) )?meeting.*)?)"
+    r"(\s*[,;:/&].*| and .*|\.)?",
+    re.IGNORECASE,
+)
+
+
+def is_standing_title(title: str) -> bool:
+    """Return whether the title names business that opens every meeting, such as apologies or the last minutes."""
+    return bool(_STANDING_TITLE.fullmatch(title.strip()))
 
 
 def validate_on_agenda(item: AgendaItem) -> list[str]:

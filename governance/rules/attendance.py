@@ -125,6 +125,11 @@ def members(meeting: Meeting) -> QuerySet[Membership]:
     return Membership.objects.on(day_of(meeting)).filter(body=meeting.body_id).select_related("person")
 
 
+def members_with_apologies(meeting: Meeting) -> QuerySet[Membership]:
+    """Return the members who sent apologies in advance."""
+    return members(meeting).filter(apologies__meeting=meeting, apologies__is_withdrawn=False).order_by("person__name")
+
+
 def voting_seats(meeting: Meeting) -> QuerySet[Membership]:
     """Return the voting seats. A substitute has no seat of their own."""
     return members(meeting).filter(voting=True, substitute=False)

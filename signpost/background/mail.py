@@ -13,12 +13,14 @@ from signpost.background.tasks import BACKEND, EMAIL_QUEUE, PermanentTaskError
 
 
 class QueuedEmailBackend(BaseEmailBackend):
-    """Queue messages for EMAIL_DELIVERY_BACKEND. Attachments are too large to queue, so they are sent at once."""
+    """Queue messages for EMAIL_DELIVERY_BACKEND. An attachment other than a calendar entry may be too large to
+    queue, so its message is sent at once.
+    """
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         count = 0
         for message in email_messages:
-            if message.attachments:
+            if not all(map(_is_calendar_entry, message.attachments)):
                 count += get_delivery_connection(fail_silently=self.fail_silently).send_messages([message])
             elif message.recipients():
                 send_email.enqueue(**_serialize(message))
@@ -48,6 +50,10 @@ def send_email(*, content_subtype: str, **fields: Any) -> None:
         raise
 
 
+def _is_calendar_entry(attachment: object) -> bool:
+    return isinstance(attachment, tuple) and attachment[2].startswith("text/calendar")
+
+
 def _serialize(message: EmailMessage) -> dict[str, Any]:
     # Building the message rejects bad headers now, and gives every attempt the same Message-ID.
     headers = {"Message-ID": message.message()["Message-ID"], **message.extra_headers}
@@ -58,5 +64,6 @@ def _serialize(message: EmailMessage) -> dict[str, Any]:
         **{name: [str(address) for address in getattr(message, name)] for name in ("to", "cc", "bcc", "reply_to")},
         "headers": {name: str(value) for name, value in headers.items()},
         "alternatives": [[str(content), kind] for content, kind in getattr(message, "alternatives", ())],
+        "attachments": [list(attachment) for attachment in message.attachments],
         "content_subtype": message.content_subtype,
     }

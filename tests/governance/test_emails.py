@@ -58,11 +58,15 @@ def overdue(send_board):
     return action
 
 
-def test_submission_does_not_email_administrators(send_board, sent):
+def test_submission_emails_only_the_clerk_without_its_title(send_board, sent):
     get_user_model().objects.create_superuser("root@example.org")
     edition = making.draft(send_board, titled="Placement of Sam Jones")
 
-    assert sent(submit.submit_edition, edition=edition, route=making.route(send_board), by=send_board.lead) == []
+    (mail,) = sent(submit.submit_edition, edition=edition, route=making.route(send_board), by=send_board.lead)
+
+    assert mail[0] == send_board.clerk.user.email
+    assert reverse("governance_admin:edition", args=[edition.pk]) in mail[2]
+    assert "Sam" not in mail[1] + mail[2]
 
 
 def test_members_are_emailed_when_papers_are_published(send_board, sent):
@@ -89,13 +93,13 @@ def test_members_are_emailed_when_papers_are_published(send_board, sent):
     assert "Council House" in mail[2]
 
 
-def test_chair_is_emailed_on_recording_and_lead_officer_on_confirmation(send_board, item, sent):
+def test_chair_is_emailed_on_recording_and_lead_officer_on_confirmation(send_board, wellbeing, item, sent):
     on_record = sent(making.record, before=send_board, agenda_item=item)
     decision = item.decisions.get()
     on_confirm = sent(confirm.confirm_decision, decision=decision, by=send_board.chair)
 
     assert [mail[0] for mail in on_record] == [send_board.chair.user.email]
-    assert [mail[0] for mail in on_confirm] == [send_board.lead.user.email]
+    assert sorted(mail[0] for mail in on_confirm) == sorted([send_board.lead.user.email, wellbeing.clerk.user.email])
     assert not [mail for mail in on_record + on_confirm if decision.title in mail[1] + mail[2]]
 
 
@@ -134,7 +138,7 @@ def test_mail_failure_does_not_undo_decision(send_board, item, sent, monkeypatch
     def fails(*args, **kwargs):
         raise ConnectionRefusedError
 
-    monkeypatch.setattr("signpost.mail.send_mail", fails)
+    monkeypatch.setattr("signpost.mail.EmailMessage.send", fails)
 
     assert sent(making.record, before=send_board, agenda_item=item) == []
     assert item.decisions.exists()

@@ -5,6 +5,8 @@ from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from django.utils.text import slugify
+
 from cms.demo.accounts import ACCOUNTS
 from cms.models import User
 from governance.bodies.actions import appointments, registers
@@ -178,7 +180,11 @@ def _seat_members(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair
     seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
-        person = registers.save_record(row=Person(name=name, organisation=ORGANISATIONS.get(seat, "")), by=COMMAND)
+        # One member of each board has no address, so that the clerk sees the warning.
+        email = "" if seat == Seat.VOLUNTARY else f"{slugify(name)}@example.org"
+        person = registers.save_record(
+            row=Person(name=name, organisation=ORGANISATIONS.get(seat, ""), email=email), by=COMMAND
+        )
         seat_member(person=person, seat=seat, post_title=post_title)
 
 

@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 from cms.demo.dates import weekday
+from cms.demo.governance.boards import moment
 from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
@@ -11,7 +12,15 @@ from governance.documents.actions import editions, implications, reviews
 from governance.exports.minutes import generate_draft
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger.actors import Command
-from governance.meetings.actions import action_items, agenda, papers, private_session, work_programme
+from governance.meetings.actions import (
+    action_items,
+    agenda,
+    apologies,
+    papers,
+    private_session,
+    schedule,
+    work_programme,
+)
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
 from governance.rules.types import Privacy
@@ -52,6 +61,7 @@ def load(today: date) -> None:
     _add_implications(health, lead, clerk, today)
     _submit_in_private(board, health, lead)
     _publish_papers(health.meetings.get(state=MeetingState.SCHEDULED), clerk)
+    _prepare_next_meeting(board, clerk, today)
     in_force = Edition.objects.filter(state=EditionState.IN_FORCE, pins__isnull=False).distinct().get()
     reviews.set_review(edition=in_force, review_by=today + timedelta(weeks=26), by=lead)
 
@@ -116,6 +126,20 @@ def _add_planned_items(board: Body, cabinet: Body, clerk: Person, today: date) -
         by=clerk,
     )
     forward_plan_actions.give_notice(planned=planned, by=clerk)
+
+
+def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
+    """Publish the Partnership Board's next agenda, for its members' home pages, and take one member's apologies."""
+    starts_at = moment(weekday(today + timedelta(weeks=5)), hour=10)
+    meeting = schedule.schedule_meeting(
+        body=board, starts_at=starts_at, place="Council House, Committee Room 2", source=INVENTED, by=clerk
+    )
+    agenda.list_item(meeting=meeting, title="Apologies and declarations of interest", by=clerk)
+    agenda.list_item(
+        meeting=meeting, title="Update from the parent carer forum", purpose=AgendaItem.Purpose.DISCUSS, by=clerk
+    )
+    papers.publish_papers(meeting=meeting, by=clerk)
+    apologies.record_apologies(meeting=meeting, members=[board.memberships.get(person__name="Ingrid Vale")], by=clerk)
 
 
 def _add_implications(health: Body, lead: Person, clerk: Person, today: date) -> None:

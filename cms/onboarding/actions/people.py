@@ -68,6 +68,8 @@ def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, use
 def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User, by: Actor) -> list[User]:
     account, is_new = _get_or_create_account(details, user=user) if details.email else (None, False)
     person = _get_or_create_person(details, account, by=by)
+    if details.email and account is None:
+        _set_email(person, details.email, by=by)
     if details.seat:
         appointments.seat_member(
             person=person,
@@ -83,7 +85,18 @@ def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User,
     return [account] if account and is_new else []
 
 
-def _get_or_create_account(details: NewPerson, *, user: User) -> tuple[User, bool]:
+def _set_email(person: Person, email: str, *, by: Actor) -> None:
+    if not person.contact_email:
+        person.email = email
+        registers.save_record(row=person, by=by)
+    elif person.contact_email.casefold() != email.casefold():
+        message = (
+            f"{person.name} already has a different email address. Change it under People, or leave it blank here."
+        )
+        raise ActionError([ErrorDetail(message, code="other_email")])
+
+
+def _get_or_create_account(details: NewPerson, *, user: User) -> tuple[User | None, bool]:
     role = Group.objects.get(name=ROLES[Post(details.post)] if details.post else "Board member")
     if account := User.objects.filter(email__iexact=details.email).first():
         if not account.is_superuser and can_change_roles(user, account):
@@ -91,6 +104,8 @@ def _get_or_create_account(details: NewPerson, *, user: User) -> tuple[User, boo
                 account.groups.add(role)
         return account, False
     if not user.has_perm("cms.add_user"):
+        if not details.post:  # a member can be sent agendas without an account
+            return None, False
         message = (
             f"{details.email} has no account, and only an administrator can create one. "
             "Ask them to invite this person, or leave the email address blank."

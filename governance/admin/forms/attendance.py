@@ -6,9 +6,24 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
+from governance.admin.forms.base import OptimisticLockForm
 from governance.admin.forms.fields import ClockInput, set_choices, set_queryset
 from governance.models import Attendance, Meeting, Membership
 from governance.rules import attendance
+
+
+class ApologiesForm(OptimisticLockForm):
+    members = forms.ModelMultipleChoiceField(
+        Membership.objects.none(),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        label="Members who have sent apologies",
+        help_text="Untick anyone who can now attend.",
+    )
+
+    def configure(self, about: Meeting) -> None:
+        set_queryset(self, "members", attendance.members(about).order_by("person__name"))
+        self.initial["members"] = [member.pk for member in attendance.members_with_apologies(about)]
 
 
 class AttendanceForm(forms.Form):
@@ -39,10 +54,13 @@ class AttendanceForm(forms.Form):
         places: QuerySet[Membership],
         begins: time,
         recorded: Attendance | None = None,
+        sent_apologies: bool = False,
     ) -> None:
         later = attendance.attendance_periods(recorded)[1:] if recorded else ()
         initial = {name: getattr(recorded, name, None) for name in self.base_fields} if recorded else {}
         initial |= {"back_at": later[0].arrived, "left_again_at": later[0].left} if later else {}
+        if sent_apologies:
+            initial.setdefault("state", Attendance.State.APOLOGIES)
         super().__init__(data, prefix=f"member-{membership.pk}", initial=initial)
         self.membership, self.begins = membership, begins
         # No attendance has been recorded for this member yet.
@@ -138,6 +156,7 @@ _ARIA_LABELS = {
 def attendance_forms(meeting: Meeting, data: Any = None) -> list[AttendanceForm]:
     """Return a form for each member of the body on the day of the meeting."""
     recorded = {each.membership_id: each for each in meeting.attendance.all()}
+    with_apologies = set(attendance.members_with_apologies(meeting))
     places = attendance.voting_seats(meeting).order_by("person__name")
     return [
         AttendanceForm(
@@ -146,6 +165,7 @@ def attendance_forms(meeting: Meeting, data: Any = None) -> list[AttendanceForm]
             places=places,
             begins=attendance.begins_at(meeting),
             recorded=recorded.get(membership.pk),
+            sent_apologies=membership in with_apologies,
         )
         for membership in attendance.members(meeting).order_by("person__name")
     ]

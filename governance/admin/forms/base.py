@@ -41,7 +41,9 @@ class OptimisticLockForm(BaseActionForm):
         super().clean()  # a model form checks unique fields only if this is called
         name, now = self.add_prefix("seen"), self.initial["seen"]
         if self.cleaned_data.pop("seen", now) != now and name in self.data:
-            self.data = {each: now if each == name else self.data[each] for each in self.data}
+            data: Any = copy(self.data)  # a QueryDict's copy is mutable, and keeps fields with several values
+            data[name] = now
+            self.data = data
             self.add_error(
                 None,
                 forms.ValidationError(

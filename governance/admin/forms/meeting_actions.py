@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from django import forms
+from django.conf import settings
 from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm, OptimisticLockForm, PrefilledForm, ReasonForm
@@ -29,6 +30,7 @@ from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.approvals import selectors as approval_selectors
 from governance.exports.minutes import generate_draft
 from governance.files.actions import ACCEPTED
+from governance.meetings import emails
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
 from governance.meetings.actions.action_items import CLOSED_STATES
@@ -49,6 +51,19 @@ class PublishForm(BaseActionForm):
         label="Reason for late publication",
         help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
+
+    def configure(self, about: Meeting) -> None:
+        if about.starts_at <= timezone.now():
+            return
+        if not settings.CAN_SEND_EMAIL:
+            self.warning = "Email is not set up on this site, so you will need to send members the papers yourself."
+            return
+        self.intro = "Members will be emailed a link to the papers."
+        if names := ", ".join(map(str, emails.find_members_without_email(about))):
+            self.warning = (
+                f"These members have no email address: {names}. Add their addresses under People before you publish, "
+                "or send them the papers yourself."
+            )
 
 
 class MeetingDateForm(BaseActionForm):

@@ -49,7 +49,12 @@ class AgendaItemForm(forms.Form):
         widget=textarea(3),
         help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for an edition.",
     )
-    purpose = forms.ChoiceField(choices=AgendaItem.Purpose, required=False, initial=AgendaItem.Purpose.DECIDE)
+    purpose = forms.ChoiceField(
+        choices=[("", "Automatic"), *AgendaItem.Purpose.choices],
+        required=False,
+        help_text="Automatic makes apologies, declarations of interest and minutes standing items, which go first. "
+        "Anything else is “To decide”.",
+    )
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
     urgent_reason = forms.CharField(
         required=False,
@@ -71,5 +76,5 @@ class AgendaItemForm(forms.Form):
         lawful = exempt_information.available_grounds(meeting.body, timezone.localdate(meeting.starts_at))
         set_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
 
-    def clean_purpose(self) -> AgendaItem.Purpose:
-        return AgendaItem.Purpose(self.cleaned_data["purpose"] or AgendaItem.Purpose.DECIDE)
+    def clean_purpose(self) -> AgendaItem.Purpose | None:
+        return AgendaItem.Purpose(self.cleaned_data["purpose"]) if self.cleaned_data["purpose"] else None

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
-from governance import permissions
+from governance import emails, permissions
 from governance.coproduction import actions as coproduction_actions
 from governance.documents import workflow
 from governance.documents.actions import implications, snapshots
@@ -160,7 +160,9 @@ def submit_to_stage(
         submitted_at=timezone.now(),
         submitted_by=person_of(by),
     )
-    return chain.save_with_entry(submission, action="submission.proposed", by=by)
+    chain.save_with_entry(submission, action="submission.proposed", by=by)
+    emails.notify_submitted(submission)
+    return submission
 
 
 def withdraw_edition(*, edition: Edition, reason: str, by: Person) -> Edition:

@@ -1,5 +1,7 @@
 """Add, amend, reorder and remove agenda items. Only the body's clerk can do this."""
 
+from collections.abc import Iterable
+
 from django.db.models import Max, QuerySet
 from django.utils import timezone
 
@@ -42,7 +44,7 @@ def list_item(
     submission: Submission | None = None,
     recommendation: str = "",
     access: Access = Access.OPEN,
-    purpose: AgendaItem.Purpose = AgendaItem.Purpose.DECIDE,
+    purpose: AgendaItem.Purpose | None = None,
     presented_by: str = "",
     number: int | None = None,
     urgent_reason: str = "",
@@ -50,6 +52,9 @@ def list_item(
     came_from: AgendaItem | None = None,
 ) -> AgendaItem:
     """Add an item to the agenda, at the end unless `number` is given. A submission's text becomes its paper.
+
+    Without a `purpose`, the title decides whether it is a standing item or for decision. A standing item goes before
+    the other business until the agenda is published.
 
     `urgent_reason` is the chair's reason for adding it without notice after the papers are published. `edition`
     links an edition that is discussed but not decided on. The item inherits the privacy of its submission or of
@@ -72,6 +77,9 @@ def list_item(
                 meeting=meeting, by=by, title=title, submission=submission, number=number, urgent_reason=urgent_reason
             )
         )
+        if purpose is None:
+            is_standing = submission is None and agenda_rules.is_standing_title(title)
+            purpose = AgendaItem.Purpose.STANDING if is_standing else AgendaItem.Purpose.DECIDE
         item = AgendaItem(
             meeting=meeting,
             number=number or (meeting.agenda.aggregate(last=Max("number"))["last"] or 0) + 1,
@@ -84,6 +92,9 @@ def list_item(
             urgent_reason=urgent_reason,
             **private | {"access": access},
         )
+        if purpose == AgendaItem.Purpose.STANDING and number is None and (position := _find_standing_position(item)):
+            _renumber(_items_between(item, position).order_by("-number"), 1, by=by)
+            item.number = position
         chain.save_with_entry(item, action="item.listed", by=by)
         if submission:
             submission.state = SubmissionState.SCHEDULED
@@ -168,6 +179,9 @@ def amend_item(
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(validate_item_amendment(agenda_item=item, by=by, title=title, number=number))
+        becomes_standing = purpose != item.purpose and purpose == AgendaItem.Purpose.STANDING
+        if becomes_standing and number in {None, item.number}:
+            number = _find_standing_position(item)
         if number and number != item.number:
             _move_to(item, number, by=by)
         item.title, item.recommendation = title, recommendation
@@ -181,10 +195,23 @@ def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
     between = list(_items_between(item, number).order_by("number" if step > 0 else "-number"))
     item.number = 0
     chain.save_with_entry(item, action="item.renumbered", by=by)
-    for moved in between:
-        moved.number -= step
-        chain.save_with_entry(moved, action="item.renumbered", by=by)
+    _renumber(between, -step, by=by)
     item.number = number
+
+
+def _renumber(items: Iterable[AgendaItem], step: int, *, by: Person) -> None:
+    for item in items:
+        item.number += step
+        chain.save_with_entry(item, action="item.renumbered", by=by)
+
+
+def _find_standing_position(item: AgendaItem) -> int | None:
+    """Return the number of the first other business above `item`. None if there is none, or the numbers are fixed."""
+    meeting = item.meeting
+    if meeting.state != MeetingState.SCHEDULED or meeting.modern_gov_id:
+        return None
+    business = meeting.agenda.filter(number__lt=item.number).exclude(purpose=AgendaItem.Purpose.STANDING)
+    return business.order_by("number").values_list("number", flat=True).first()
 
 
 def _items_between(item: AgendaItem, number: int) -> QuerySet[AgendaItem]:
@@ -236,9 +263,8 @@ def remove_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaIt
         item.state = ItemState.TAKEN_OFF
         chain.save_with_entry(item, action="item.taken_off", by=by, why=reason)
         later = item.meeting.agenda.filter(number__gt=item.number).order_by("number")
-        for later_item in () if later.filter(decisions__isnull=False).exists() else later:
-            later_item.number -= 1
-            chain.save_with_entry(later_item, action="item.renumbered", by=by)
+        if not later.filter(decisions__isnull=False).exists():
+            _renumber(later, -1, by=by)
         if work_item := WorkItem.objects.filter(agenda_item=item).first():
             # Keep the link to the agenda item, so that a private item stays private in the programme.
             work_item.meeting = None

@@ -97,7 +97,7 @@ def validate_attendance(
             ErrorDetail("Attendance cannot be recorded until the meeting has started.", code="meeting_not_started")
         )
     if membership:
-        errors += _validate_member_on_date(meeting, membership)
+        errors += validate_member_on_date(meeting, membership)
         errors += _validate_substitute(meeting, membership, state, in_place_of)
     errors += _validate_not_in_future(meeting, *(at for stretch in stretches for at in (stretch.arrived, stretch.left)))
     return errors + _validate_time_order(stretches, attendance_rules.begins_at(meeting))
@@ -182,7 +182,7 @@ def validate_interest(
     if membership.body_id != meeting.body_id:
         errors.append(ErrorDetail(f"{membership.person} is not a member of the {meeting.body}.", code="not_a_member"))
     else:
-        errors += _validate_member_on_date(meeting, membership)
+        errors += validate_member_on_date(meeting, membership)
     if dispensation.strip() and dispensation_by is None:
         errors.append(ErrorDetail("Select who granted the dispensation.", code="dispensation_grantor_required"))
     if dispensation_by and not dispensation.strip():
@@ -305,7 +305,7 @@ def _validate_confirmed_unchanged(meeting: Meeting, confirmed: dict[AgendaItem, 
     return errors
 
 
-def _validate_member_on_date(meeting: Meeting, membership: Membership) -> list[str]:
+def validate_member_on_date(meeting: Meeting, membership: Membership) -> list[str]:
     if attendance_rules.members(meeting).filter(pk=membership.pk).exists():
         return []
     return [

@@ -6,11 +6,11 @@ Papers tabled at a meeting are published afterwards. Only the body's clerk can d
 from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 
-from governance import emails, permissions
+from governance import permissions
 from governance.documents import implications, workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.meetings import papers
+from governance.meetings import emails, papers
 from governance.models import (
     CLOSED,
     Access,
@@ -197,6 +197,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         reason = short_notice_reason.strip()
         raise_if_errors(validate_publication(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
+        notify_members = emails.notify_late_papers if meeting.papers_published_at else emails.notify_papers_published
         for paper in papers.current_papers(meeting).unpublished():
             paper.published_at = now
             chain.save_with_entry(paper, action="paper.published", by=by, why=reason)
@@ -212,7 +213,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
             workflow.sync_workflow(submission.passage.edition)
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
-            emails.notify_papers_published(meeting)
+            notify_members(meeting)
         return meeting
 
 

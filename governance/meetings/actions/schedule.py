@@ -6,11 +6,11 @@ from datetime import date, datetime, timedelta
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from governance import emails
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.lib import dates
-from governance.meetings.actions import papers
+from governance.meetings import emails
+from governance.meetings.actions import apologies, papers
 from governance.meetings.actions.agenda import list_item
 from governance.meetings.actions.base import release_submission, validate_clerk
 from governance.models import (
@@ -78,11 +78,13 @@ def validate_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_pas
 def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Meeting:
     """Change an upcoming meeting's venue or, until its papers are published, its time.
 
-    A change of venue is emailed to the people who were sent the papers.
+    A change of venue is emailed to the people who were sent the papers. A change of day withdraws any apologies.
     """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_meeting_amendment(meeting=meeting, starts_at=starts_at, by=by))
+        if timezone.localdate(starts_at) != timezone.localdate(meeting.starts_at):
+            apologies.withdraw_apologies(meeting=meeting, by=by)
         has_moved = place != meeting.place
         meeting.starts_at, meeting.place = starts_at, place
         chain.save_with_entry(meeting, action="meeting.amended", by=by)
@@ -218,13 +220,17 @@ def validate_undo_hold(*, meeting: Meeting, by: Person, reason: str | None = Non
 def cancel_meeting(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """Cancel the meeting and release its submissions for another."""
     with chain.write_transaction():
-        return _call_off(meeting, MeetingState.CANCELLED, reason=reason, by=by)
+        meeting = _call_off(meeting, MeetingState.CANCELLED, reason=reason, by=by)
+        emails.notify_meeting_called_off(meeting)
+        return meeting
 
 
 def mark_inquorate(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """Mark the meeting as inquorate and release its submissions for another."""
     with chain.write_transaction():
-        return _call_off(meeting, MeetingState.INQUORATE, reason=reason, by=by)
+        meeting = _call_off(meeting, MeetingState.INQUORATE, reason=reason, by=by)
+        emails.notify_meeting_called_off(meeting)
+        return meeting
 
 
 def validate_call_off(*, meeting: Meeting, state: MeetingState, by: Person, reason: str | None = None) -> list[str]:
@@ -248,7 +254,10 @@ def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: 
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_postponement(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         meeting = _call_off(meeting, MeetingState.POSTPONED, reason=reason, by=by)
-        return _schedule_continuation(meeting, starts_at, place, by=by)
+        continuation = _schedule_continuation(meeting, starts_at, place, by=by)
+        meeting.refresh_from_db()
+        emails.notify_meeting_called_off(meeting)
+        return continuation
 
 
 def validate_postponement(
@@ -378,7 +387,6 @@ def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person)
     raise_if_errors(validate_call_off(meeting=meeting, state=state, by=by, reason=reason))
     meeting.state = state
     chain.save_with_entry(meeting, action=f"meeting.{state.value}", by=by, why=reason)
-    emails.notify_meeting_called_off(meeting)
     _release_submissions(meeting, reason=reason, by=by)
     return meeting
 

@@ -171,7 +171,9 @@ def _copy_item(source: AgendaItem, meeting: Meeting, by: Person) -> AgendaItem:
         meeting=meeting,
         title=source.title,
         recommendation=source.recommendation,
-        purpose=AgendaItem.Purpose(source.purpose),
+        purpose=AgendaItem.Purpose.STANDING
+        if agenda.is_standing_title(source.title)
+        else AgendaItem.Purpose(source.purpose),
         presented_by=source.presented_by,
         by=by,
     )

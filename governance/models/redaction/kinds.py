@@ -232,6 +232,7 @@ _MEETINGS = (
         ModelPolicy(Mutability.LEDGERED, erased_whole=True, outlasting=frozenset({"meeting_id"})),
         searched_by=("meeting__body",),
     ),
+    Kind("Apology", ModelPolicy(Mutability.LEDGERED, erased_whole=True), searched_by=("meeting__body",)),
     Kind(
         "Interest",
         public=("nature", "dispensation"),
@@ -358,8 +359,12 @@ _DECISIONS = (
 _MEMBERS = (
     Kind(
         "Person",
-        ModelPolicy(Mutability.LEDGERED, salted=frozenset({"name", "organisation", "user_id"})),
-        never_public={"name": "redacted through each membership", "organisation": "for officers"},
+        ModelPolicy(Mutability.LEDGERED, salted=frozenset({"name", "organisation", "email", "user_id"})),
+        never_public={
+            "name": "redacted through each membership",
+            "organisation": "for officers",
+            "email": "for officers",
+        },
         read_by=("memberships__body", "appointments__body"),
         slug="person",
     ),

@@ -43,10 +43,21 @@ def test_a_clerk_pastes_a_list_from_the_board_page(clerk, board):
 
 
 def test_a_clerk_cannot_create_an_account_and_the_rest_of_the_list_is_not_saved(clerk, board):
-    response = paste(clerk, board, "Name,Seat,Email\nAl Fox,councillor,\nBo Lin,councillor,bo@example.org")
+    response = paste(
+        clerk, board, "Name,Seat,Post,Email\nAl Fox,councillor,,\nBo Lin,councillor,Vice chair,bo@example.org"
+    )
 
     assert "Line 3: bo@example.org has no account" in response.text
     assert not Person.objects.filter(name="Al Fox").exists()
+    assert not User.objects.filter(email="bo@example.org").exists()
+
+
+def test_a_clerk_adds_a_members_address_without_an_account(clerk, board):
+    add(clerk, board, name="Bo Lin", seat="councillor", email="bo@example.org")
+    again = add(clerk, board, name="Bo Lin", seat="school", email="other@example.org")
+
+    assert "different email address" in again.text
+    assert Person.objects.get(name="Bo Lin").email == "bo@example.org"
     assert not User.objects.filter(email="bo@example.org").exists()
 
 

@@ -218,7 +218,7 @@ def test_new_agenda_preselects_standing_items(cast, clerk, submission):
     shown = clerk.get(page(new))
     (offered,) = shown.context["take_again"]
     assert f'action="{url}"' in officers.text(shown)
-    assert "Item 2: A burst pipe" in officers.text(shown)
+    assert "Item 3: A burst pipe" in officers.text(shown)
 
     clerk.post(url, {"agenda_items": offered.form.initial["agenda_items"]})
 

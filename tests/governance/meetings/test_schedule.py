@@ -288,7 +288,7 @@ def test_carry_forward_to_new_meeting_is_atomic(send_board, submission):
     )
 
     submission.refresh_from_db()
-    assert [each.title for each in new_meeting.agenda.order_by("number")] == ["The strategy", "Apologies"]
+    assert [each.title for each in new_meeting.agenda.order_by("number")] == ["Apologies", "The strategy"]
     assert (submission.state, new_meeting.place) == (SubmissionState.SCHEDULED, meeting.place)
     with raises_code(ActionError, "items_already_moved"):
         schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send_board.clerk)
@@ -303,7 +303,7 @@ def test_carry_forward_needs_outstanding_items(send_board):
 
 
 def test_nothing_is_decided_at_a_meeting_that_was_called_off(send_board, submission):
-    agenda_item = called_off(send_board, submission).agenda.get(number=1)
+    agenda_item = called_off(send_board, submission).agenda.get(submission=submission)
 
     with raises_code(ActionError, "meeting_called_off"):
         record(send_board, agenda_item)

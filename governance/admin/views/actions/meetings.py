@@ -4,13 +4,14 @@ from functools import partial
 from typing import Any
 
 from governance.admin.forms import meeting_actions as forms
+from governance.admin.forms.attendance import ApologiesForm
 from governance.admin.forms.base import ReasonForm
 from governance.admin.forms.decisions import MakePublicForm
 from governance.admin.forms.work_programme import DraftAgendaForm, RecurringItemsForm
 from governance.admin.views.actions.base import GovernanceAction, store_uploads
 from governance.imports.actions import meetings
 from governance.lib import dates
-from governance.meetings.actions import action_items, base, papers, private_session, schedule, work_programme
+from governance.meetings.actions import action_items, apologies, base, papers, private_session, schedule, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Person, WorkItem
@@ -70,6 +71,15 @@ MEETING = {
         "meeting",
         papers.validate_publication,
         form=forms.PublishForm,
+    ),
+    "apologies": GovernanceAction(
+        "Record apologies",
+        "Apologies saved.",
+        apologies.record_apologies,
+        "meeting",
+        apologies.validate_apologies,
+        form=ApologiesForm,
+        button="Save apologies",
     ),
     "edit": GovernanceAction(
         "Edit date and venue",

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
+from django.conf import settings
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
@@ -22,7 +23,7 @@ from governance.admin.views.meetings import next_step
 from governance.audit import timeline
 from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
-from governance.meetings import papers, work_programme
+from governance.meetings import emails, papers, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
 from governance.meetings.actions import base, schedule
@@ -35,11 +36,13 @@ from governance.models import (
     Meeting,
     MeetingAction,
     Minutes,
+    Paper,
     Person,
     Post,
     Submission,
 )
 from governance.redaction import permissions as redaction_permissions
+from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, SubmissionState
 from signpost.exports.outline import Outline, Part
@@ -95,6 +98,8 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
     is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
     has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
     step = next_step.find(meeting, by, items=items, actions=[*meeting_actions, *actions_on_minutes]) if by else None
+    is_ahead = meeting.starts_at > timezone.now()
+    emails_members = is_ahead and by is not None and not base.validate_clerk(body=meeting.body, by=by)
     return render_admin(
         request,
         "meetings/meeting",
@@ -114,6 +119,12 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         available_actions=[each for each in meeting_actions if not (step and each.url == step.url)],
         relist=_relist_actions(meeting, by),
         official_record=action_registry.get_available("meeting", meeting, by, names=("record",), in_place=True),
+        is_upcoming=is_ahead and meeting.state in schedule.TO_COME,
+        apologies=attendance_rules.members_with_apologies(meeting),
+        record_apologies=action_registry.get_available("meeting", meeting, by, names=("apologies",)),
+        is_email_off=emails_members and not settings.CAN_SEND_EMAIL,
+        without_email=emails.find_members_without_email(meeting) if emails_members else [],
+        readable_papers=_get_readable_papers(request, meeting),
         to_take=attendance_blockers,
         attendance=rows,
         chairs=permissions.holders(post=Post.CHAIR, body=meeting.body, on=timezone.localdate(meeting.starts_at)),
@@ -141,6 +152,11 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         now_day=f"{timezone.localdate():%Y-%m-%d}",
         saved=timeline.last_of_meeting(meeting),
     )
+
+
+def _get_readable_papers(request: HttpRequest, meeting: Meeting) -> list[Paper]:
+    supplied = papers.current_papers(meeting).exclude(pin=None, file=None)
+    return list(supplied if redaction_permissions.can_open_files(meeting, request.user) else supplied.public())
 
 
 def _notice(meeting: Meeting) -> papers.Notice | None:

@@ -42,6 +42,16 @@ def test_an_email_waits_for_the_worker_arrives_unchanged_and_is_then_deleted():
     assert not DBTaskResult.objects.exists()
 
 
+def test_an_email_with_a_calendar_entry_is_queued():
+    entry = ("meeting.ics", "LOCATION:Café\r\n", "text/calendar; method=REQUEST")
+    mail.EmailMessage("Hello", "Text", to=["a@example.org"], attachments=[entry]).send()
+    assert not mail.outbox
+
+    run_tasks()
+
+    assert mail.outbox[0].attachments == [entry]
+
+
 def test_an_email_with_an_attachment_is_sent_at_once():
     mail.EmailMessage("Hello", "Text", to=["a@example.org"], attachments=[("a.txt", "A", "text/plain")]).send()
     assert len(mail.outbox[0].attachments) == 1

@@ -1,0 +1,89 @@
+"""Emails to a meeting's members. Most have no account, so these link only to public pages."""
+
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import date_format
+
+from governance import permissions
+from governance.emails import absolute_url
+from governance.meetings import ical
+from governance.models import CLOSED, Meeting, Person, Post
+from governance.rules import attendance
+from governance.states import MeetingState
+from signpost.mail import send_notification
+
+
+def notify_papers_published(meeting: Meeting) -> None:
+    """Send the link to the agenda pack, with a calendar entry."""
+    pack_url = absolute_url(reverse("governance:printed-file", args=[meeting.pk, "pack", "pdf"]))
+    clerks = permissions.holders(post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    contacts = " or ".join(sorted(clerk.contact_email for clerk in clerks if clerk.contact_email))
+    paragraphs = [
+        f"The {meeting.body_name} will meet on {_format_start(meeting)}.\nVenue: {_format_venue(meeting)}",
+        f"Read the agenda pack (PDF). You do not need to sign in:\n{pack_url}",
+        *_describe_exempt_papers(meeting),
+        f"If you cannot attend, send your apologies to the clerk: {contacts}" if contacts else "",
+        "Open the attachment to add the meeting to your calendar.",
+    ]
+    _notify_members(meeting, "Agenda published", paragraphs)
+
+
+def notify_late_papers(meeting: Meeting) -> None:
+    intro = f"Papers have been added or corrected for the {_describe(meeting)}."
+    _notify_members(meeting, "Supplementary papers", [intro, *_describe_exempt_papers(meeting)], with_calendar=False)
+
+
+def notify_venue_changed(meeting: Meeting) -> None:
+    intro = f"The venue has changed for the {_describe(meeting)}.\nNew venue: {_format_venue(meeting)}"
+    _notify_members(meeting, "Change of venue", [intro, "Open the attachment to update your calendar."])
+
+
+def notify_meeting_called_off(meeting: Meeting) -> None:
+    """Say that the meeting was cancelled, postponed or inquorate. The reason is left out, as it may be personal."""
+    state = meeting.get_state_display()
+    if meeting.state == MeetingState.INQUORATE:
+        _notify_members(meeting, state, [f"The {_describe(meeting)} was inquorate."], with_calendar=False)
+        return
+    paragraphs = [f"The {_describe(meeting)} is {state.lower()}. Open the attachment to remove it from your calendar."]
+    if meeting.continued_as:
+        start = _format_start(meeting.continued_as)
+        paragraphs.append(f"It is now planned for {start}. We will send a new calendar entry with the agenda.")
+    _notify_members(meeting, state, paragraphs)
+
+
+def find_members_without_email(meeting: Meeting) -> list[Person]:
+    return [person for person in _get_members(meeting) if not person.contact_email]
+
+
+def _notify_members(meeting: Meeting, heading: str, paragraphs: list[str], *, with_calendar: bool = True) -> None:
+    """Send a separate email to each address, if the agenda has been published."""
+    if meeting.papers_published_at is None:
+        return
+    url = absolute_url(reverse("governance:meeting", args=[meeting.pk]))
+    body = "\n\n".join([*filter(None, paragraphs), f"Meeting details and papers:\n{url}\n"])
+    for address in sorted({person.contact_email for person in _get_members(meeting)} - {""}):
+        attachments = [ical.build_attachment(meeting, url=url, recipient=address)] if with_calendar else []
+        send_notification(address, f"{heading}: {meeting}", body, attachments=attachments)
+
+
+def _get_members(meeting: Meeting) -> QuerySet[Person]:
+    return Person.objects.filter(pk__in=attendance.members(meeting).values("person")).select_related("user")
+
+
+def _describe_exempt_papers(meeting: Meeting) -> list[str]:
+    if not meeting.agenda.filter(access__in=CLOSED).exists():
+        return []
+    return ["Papers for exempt items are not public. Sign in to read them, or ask the clerk if you have no account."]
+
+
+def _describe(meeting: Meeting) -> str:
+    return f"meeting of the {meeting.body_name} on {_format_start(meeting)}"
+
+
+def _format_start(meeting: Meeting) -> str:
+    return date_format(timezone.localtime(meeting.starts_at), r"l j F Y \a\t H:i")
+
+
+def _format_venue(meeting: Meeting) -> str:
+    return meeting.place or "to be confirmed"

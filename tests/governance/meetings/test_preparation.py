@@ -1,0 +1,215 @@
+"""Before a meeting: members' emails and home page, apologies, standing items and opening papers."""
+
+from datetime import timedelta
+
+import pytest
+from django.http import QueryDict
+from django.urls import reverse
+from django.utils import timezone
+from icalendar import Calendar
+
+from governance.admin.forms import attendance_forms
+from governance.admin.forms.attendance import ApologiesForm
+from governance.audit import integrity
+from governance.bodies.actions import registers
+from governance.exceptions import ActionError
+from governance.files.actions import store_file
+from governance.meetings.actions import agenda, apologies, papers, schedule, work_programme
+from governance.models import AgendaItem, LedgerPayload, Seat
+from governance.rules.agenda import is_standing_title
+from governance.rules.attendance import members_with_apologies
+from tests.errors import raises_code
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(quorate_board_data):
+    cast, asha = quorate_board_data["cast"], quorate_board_data["members"][0].person
+    asha.email = "asha@example.org"
+    registers.save_record(row=asha, by=making.BY)
+    starts_at = timezone.now().replace(microsecond=0) + timedelta(days=21)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=starts_at, place="Café; Room 1", by=cast.clerk)
+    agenda.list_item(meeting=meeting, submission=quorate_board_data["submission"], by=cast.clerk)
+    return quorate_board_data | {"meeting": meeting}
+
+
+@pytest.fixture
+def meeting(initial_data):
+    return initial_data["meeting"]
+
+
+@pytest.fixture
+def email_from(cast, meeting, mailoutbox, django_capture_on_commit_callbacks):
+    """Run an action on the meeting and return the one email that it sends."""
+
+    def run(action, **arguments):
+        mailoutbox.clear()
+        with django_capture_on_commit_callbacks(execute=True):
+            action(meeting=meeting, by=cast.clerk, **arguments)
+        (mail,) = mailoutbox
+        return mail
+
+    return run
+
+
+def read_event(mail, method):
+    (part,) = (part for part in mail.message().walk() if part.get_content_type() == "text/calendar")
+    calendar = Calendar.from_ical(part.get_payload(decode=True))
+    assert part.get_param("method") == calendar["method"] == method
+    return calendar.events[0]
+
+
+def attach_appendix(meeting, by):
+    file = store_file(name="appendix.txt", data=b"The figures", by=by)
+    return papers.attach_paper(agenda_item=meeting.agenda.get(), file=file, by=by)
+
+
+def list_titles(meeting):
+    return dict(meeting.agenda.values_list("number", "title"))
+
+
+def test_member_without_account_gets_pack_link_and_calendar_entry(meeting, email_from):
+    mail = email_from(papers.publish_papers)
+
+    event = read_event(mail, "REQUEST")
+    assert mail.to == ["asha@example.org"]
+    assert f"/meetings/{meeting.pk}/pack.pdf" in mail.body
+    assert (event.start, event["location"]) == (meeting.starts_at, "Café; Room 1")
+    assert not LedgerPayload.objects.filter(canonical__contains="asha@").exists()
+
+
+def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_from):
+    later = meeting.starts_at + timedelta(days=7)
+
+    first = read_event(email_from(papers.publish_papers), "REQUEST")
+    moved = read_event(email_from(schedule.amend_meeting, starts_at=meeting.starts_at, place="Library"), "REQUEST")
+    mail = email_from(schedule.postpone_meeting, starts_at=later, reason="Snow.")
+
+    postponed = read_event(mail, "CANCEL")
+    assert first["uid"] == moved["uid"] == postponed["uid"]
+    assert first["sequence"] < moved["sequence"] < postponed["sequence"]
+    assert (moved["location"], postponed["status"]) == ("Library", "CANCELLED")
+    assert f"{timezone.localdate(later).day} {timezone.localdate(later):%B %Y}" in mail.body
+
+
+def test_late_paper_is_emailed_without_another_invitation(cast, meeting, email_from):
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    attach_appendix(meeting, cast.clerk)
+
+    mail = email_from(papers.publish_papers)
+
+    assert mail.subject.startswith("Supplementary papers")
+    assert mail.attachments == []
+
+
+def test_clerk_is_told_who_cannot_be_emailed(clerk, meeting, settings):
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
+
+    assert "no email address: Bola Head, Cal Parent." in officers.words(clerk.get(url))
+    assert "no email address: Bola Head ; Cal Parent ." in officers.words(clerk.post(url, follow=True))
+    settings.CAN_SEND_EMAIL = False
+    assert "Email is not set up" in officers.words(clerk.get(reverse("governance_admin:meeting", args=[meeting.pk])))
+
+
+def test_home_page_shows_members_next_meeting_and_published_pack(cast, meeting, members, lead):
+    person = members[1].person
+    person.user = officers.account("bola")
+    client = officers.signed_in(registers.save_record(row=person, by=making.BY), role="Board member")
+    schedule.schedule_meeting(body=cast.board, starts_at=meeting.starts_at + timedelta(days=30), by=cast.clerk)
+
+    before = officers.text(client.get("/admin/"))
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+
+    assert "Café; Room 1" in before
+    assert "pack.pdf" not in before
+    assert f"/meetings/{meeting.pk}/pack.pdf" in officers.text(client.get("/admin/"))
+    assert "Your next meeting" not in officers.text(lead.get("/admin/"))
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
+    assert "Café; Room 1" not in officers.text(client.get("/admin/"))
+
+
+def test_unpublished_papers_open_only_for_the_bodys_people(cast, clerk, meeting):
+    attach_appendix(meeting, cast.clerk)
+    draft_url, file_url = (reverse("governance_admin:paper", args=[paper.pk]) for paper in meeting.papers.all())
+    page_url = reverse("governance_admin:meeting", args=[meeting.pk])
+    outsider = officers.of_role("Governance officer")
+
+    assert file_url in officers.text(clerk.get(page_url))
+    assert "Every child is heard." in officers.text(clerk.get(draft_url))
+    assert clerk.get(file_url).getvalue() == b"The figures"
+    assert file_url not in officers.text(outsider.get(page_url))
+    assert outsider.get(file_url, follow=True).status_code == 404
+
+
+def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting, members):
+    apologies.record_apologies(meeting=meeting, members=members[:2], by=cast.clerk)
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
+
+    page = clerk.post(url, {"members": [members[1].pk]}, follow=True)
+
+    assert "Apologies: Bola Head" in officers.words(page)
+    assert [row["state"].value() for row in attendance_forms(meeting)] == ["", "apologies", ""]
+    assert not meeting.attendance.exists()
+    assert integrity.verify().is_whole
+
+
+def test_concurrent_apologies_keep_every_tick(meeting, members):
+    form = ApologiesForm(QueryDict(f"seen=stale&members={members[0].pk}&members={members[1].pk}"), about=meeting)
+
+    assert form.has_error("__all__", "concurrent_edit")
+    assert len(form["members"].value()) == 2
+
+
+def test_apologies_lapse_when_the_day_changes(cast, meeting, members):
+    apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
+
+    schedule.amend_meeting(meeting=meeting, starts_at=meeting.starts_at + timedelta(days=2), place="", by=cast.clerk)
+
+    assert not members_with_apologies(meeting)
+
+
+def test_apologies_need_the_clerk_a_member_and_an_upcoming_meeting(cast, meeting, members):
+    assert apologies.validate_apologies(meeting=meeting, by=cast.lead)
+    with raises_code(ActionError, "not_a_member_on_date"):
+        apologies.record_apologies(
+            meeting=meeting, members=[making.member(cast.wellbeing, Seat.NHS, "Dee")], by=cast.clerk
+        )
+    with making.clock(meeting.starts_at + timedelta(minutes=1)), raises_code(ActionError, "meeting_not_upcoming"):
+        apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
+
+
+def test_standing_items_go_first_until_the_agenda_is_published(cast, clerk, meeting):
+    clerk.post(reverse("governance_admin:meeting-items", args=[meeting.pk]), {"title": "Apologies", "access": "open"})
+    news = agenda.list_item(meeting=meeting, title="News", by=cast.clerk)
+    agenda.amend_item(agenda_item=news, title="News", purpose=AgendaItem.Purpose.STANDING, number=3, by=cast.clerk)
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
+
+    assert list_titles(meeting) == {1: "Apologies", 2: "News", 3: "Strategy 2026", 4: "Minutes"}
+    assert [item.purpose for item in meeting.agenda] == ["standing", "standing", "decide", "standing"]
+
+
+def test_recurring_apologies_once_marked_for_decision_become_standing(cast, meeting):
+    earlier = schedule.schedule_meeting(body=cast.board, starts_at=meeting.starts_at - timedelta(days=7), by=cast.clerk)
+    old = agenda.list_item(meeting=earlier, title="Apologies", purpose=AgendaItem.Purpose.DECIDE, by=cast.clerk)
+
+    (item,) = work_programme.copy_items(meeting=meeting, agenda_items=[old], by=cast.clerk)
+
+    assert (item.number, item.purpose) == (1, AgendaItem.Purpose.STANDING)
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [
+        ("Welcome, introductions and apologies", True),
+        ("Declarations of Interest", True),
+        ("Minutes of the meeting held on 3 May", True),
+        ("Welcome pack for families", False),
+        ("Minutes of the Youth Forum", False),
+    ],
+)
+def test_standing_titles(title, expected):
+    assert is_standing_title(title) is expected
