@@ -3,6 +3,7 @@
 A body is shown the changes since its own last decision, not since the last draft.
 """
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from difflib import SequenceMatcher
@@ -90,9 +91,8 @@ class Difference:
 
 def between(before: Pin, after: Pin, *, since: Decision | None = None) -> Difference:
     """Return the diff between two snapshots."""
-    return Difference(
-        before, after, since, tuple(_diff_paragraphs(_extract_paragraphs(before), _extract_paragraphs(after)))
-    )
+    old, new = ([pin.title, *extract_paragraphs(pin.html)] for pin in (before, after))
+    return Difference(before, after, since, between_lines(old, new))
 
 
 def since_own_decision(body: Body, pin: Pin) -> Difference | None:
@@ -120,16 +120,20 @@ def words_between(before: str, after: str) -> tuple[Words, ...]:
     return tuple(_diff_words(before.split(), after.split()))
 
 
-def _extract_paragraphs(pin: Pin) -> list[str]:
-    """Return the snapshot's title and paragraphs."""
-    soup = BeautifulSoup(pin.html, "html.parser")
-    paragraphs = [pin.title]
-    for element in soup.find_all(_PARAGRAPH_TAGS):
-        if not element.find(_PARAGRAPH_TAGS) and (text := " ".join(element.get_text(" ").split())):
+def extract_paragraphs(html: str) -> list[str]:
+    """Return the text of each paragraph, list item and table row."""
+    soup = BeautifulSoup(html, "html.parser")
+    for struck in soup.find_all("s"):
+        struck.append(" (struck out)")
+    paragraphs = []
+    # Innermost first, so that a list item is left with its own text and not that of a list inside it.
+    for element in reversed([each for each in soup.find_all(_PARAGRAPH_TAGS) if not each.find_parent("tr")]):
+        if text := " ".join(element.get_text(" ").split()):
             # The hash shows that an image was replaced even when its alt text is the same.
             image = element.select_one("[data-image]")
             paragraphs.append(f"{text} (file {image['data-image'][:8]})" if image else text)
-    return paragraphs
+        element.clear()
+    return paragraphs[::-1]
 
 
 def _diff_paragraphs(before: list[str], after: list[str]) -> Iterator[Paragraph]:
@@ -144,10 +148,10 @@ def _diff_paragraphs(before: list[str], after: list[str]) -> Iterator[Paragraph]
 def _diff_replaced(old: list[str], new: list[str]) -> Iterator[Paragraph]:
     """Pair similar paragraphs as changed, and yield the rest as added or removed."""
     unmatched = list(old)
+    words = {text: Counter(text.split()) for text in (*old, *new)}
     for text in new:
-        similar = next(
-            (old_text for old_text in unmatched if _similarity(old_text, text) >= _SIMILARITY_THRESHOLD), None
-        )
+        candidates = (each for each in unmatched if _shares_enough_words(words[each], words[text]))
+        similar = next((each for each in candidates if _similarity(each, text) >= _SIMILARITY_THRESHOLD), None)
         if similar is None:
             yield _make_paragraph(text, Change.ADDED)
             continue
@@ -168,6 +172,12 @@ def _diff_words(before: list[str], after: list[str]) -> Iterator[Words]:
             yield Words(" ".join(before[old_from:old_to]), Change.REMOVED)
         if new_from < new_to:
             yield Words(" ".join(after[new_from:new_to]), Change.ADDED)
+
+
+def _shares_enough_words(old: Counter[str], new: Counter[str]) -> bool:
+    """Rule out most pairs quickly. When a long text is replaced, each paragraph is compared with every other."""
+    shared = sum(min(old[word], new[word]) for word in old.keys() & new.keys())
+    return shared >= _SIMILARITY_THRESHOLD * min(old.total(), new.total())
 
 
 def _similarity(old: str, new: str) -> float:

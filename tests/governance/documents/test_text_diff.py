@@ -24,6 +24,15 @@ def test_the_same_text_has_no_difference():
     assert between(["One.", "Two."], ["One.", "Two."]).sentence == "Nothing changed."
 
 
+@pytest.mark.parametrize(
+    "html", ["<table><tr><td>{}</td><td><p>weeks</p></td></tr></table>", "<ul><li>{}<ul><li>weeks</li></ul></li></ul>"]
+)
+def test_change_beside_a_nested_paragraph_is_shown(html):
+    difference = text_diff.between(Pin(html=html.format(20)), Pin(html=html.format(12)))
+
+    assert any("12" in each.after for each in difference.changed)
+
+
 def test_a_changed_paragraph_shows_its_words():
     (changed,) = between(["Every child is heard."], ["Every young child is heard."]).changed
 
