@@ -11,7 +11,7 @@ MESSAGES = {
     "comments": "Comments were left out",
     "hidden_text": "Hidden text was left out",
     "headers": "Headers, footers and any watermark were left out",
-    "contents": "Word’s table of contents was left out, because its page numbers no longer apply",
+    "contents": "Word’s table of contents was left out, because the site makes its own",
     "chart": "Charts were left out. To keep one, cut it in Word and paste it back as a picture (PNG)",
     "diagram": "SmartArt diagrams lost their layout, and only their text is kept",
     "shape": "Shapes, lines and arrows were left out",
@@ -31,6 +31,7 @@ MESSAGES = {
     "nested_table": "Tables inside other tables are shown as one line for each row",
     "moved_picture": "Pictures inside tables or lists were moved to just after them",
     "heading_link": "Links in main headings were removed",
+    "live_block": "Live data, documents and videos that are not already in this draft became ordinary text, which will not update",
 }
 
 
@@ -42,7 +43,7 @@ class Notices:
         """Record one case. `example` is text that helps to find it in Word."""
         examples = self._examples.setdefault(code, [])
         if example.strip():
-            examples.append(f"{prefix}“{Truncator(example).words(8, truncate='…')}”")
+            examples.append(f"{prefix}“{Truncator(example.strip('“”')).words(8, truncate='…')}”")
 
     def as_list(self) -> list[str]:
         return [ErrorDetail(self._describe(code), code=code) for code in MESSAGES if code in self._examples]

@@ -19,7 +19,7 @@ _WORDS = {
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """A paragraph's bullet or number. `text` includes any space after the number."""
+    """A paragraph's bullet or number. `text` includes a space after the number."""
 
     level: int
     text: str = ""
@@ -89,7 +89,7 @@ class Numbering:
                 counts[other] = level.start
             elif other == index:
                 counts[other] += 1
-        self._used.add((list_id, index))
+            self._used.add((list_id, other))
 
     def _find_definition(self, list_id: str | None, *, follow_link: bool = True) -> Element | None:
         if list_id not in self._lists:
@@ -115,10 +115,9 @@ def _read_levels(definition: Element, instance: Element) -> dict[int, _Level]:
         if not found:
             continue
         level, restart = found[0], get_value(instance, f"{override}/w:startOverride")
-        gap = "" if get_value(level, "w:suff") == "nothing" else " "
         levels[index] = _Level(
             format=get_value(level, ".//w:numFmt") or "decimal",
-            template=(find(level, "w:lvlText/@w:val") or "")[:255] + gap,
+            template=(find(level, "w:lvlText/@w:val") or "")[:255] + " ",
             start=int(restart or get_value(level, "w:start") or 0),
             restarts=restart is not None,
             restart_above=int(get_value(level, "w:lvlRestart") or index),

@@ -6,7 +6,18 @@ Mammoth looks only at a paragraph's own style and a run's own formatting, not at
 import re
 from collections import defaultdict
 
-from signpost.word.elements import Element, find_all, get_text, is_on, make, make_text, remove_all, replace, w
+from signpost.word.elements import (
+    Element,
+    find_all,
+    get_text,
+    get_value,
+    is_on,
+    make,
+    make_text,
+    remove_all,
+    replace,
+    w,
+)
 from signpost.word.notes import NOTES_HEADING
 from signpost.word.notices import Notices
 from signpost.word.numbering import Label
@@ -34,6 +45,7 @@ STYLE_MAP = "\n".join(
             for tag in ("ul", "ol")
             for depth in range(_MAX_DEPTH + 1)
         ),
+        "p.captionAbove => p.caption.above:fresh",
         "p.quote => blockquote > p:fresh",
         "p.callout => div.callout > p:fresh",
         "b => b",
@@ -71,6 +83,9 @@ class ParagraphWriter:
                 paragraph.insert(0, make("r", make("rPr", *([make("b")] if is_bold else [])), make_text(label.text)))
             if not role.startswith(("ul", "ol")) and (has_text or find_all(paragraph, ".//w:bookmarkStart")):
                 self.open_lists.clear()
+            if not self.open_lists and not find_all(paragraph, "*[not(self::w:pPr)]"):
+                # Mammoth would join the callouts or quotations on either side of an empty paragraph.
+                paragraph.append(make("r", make_text(" ")))
             remove_all(paragraph, "w:pPr")
             if role != "text":
                 paragraph.insert(0, make("pPr", make("pStyle", val=role)))
@@ -111,6 +126,8 @@ class ParagraphWriter:
                 self.notices.add("deep_heading", get_text(paragraph))
             return f"h{min(self.ranks.index(level) + 2, 4)}"
         name = self.styles.get_name(paragraph)
+        if name == "caption" and is_on(get_value(paragraph, "w:pPr/w:keepNext")):
+            return "captionAbove"
         return (self._get_list_role(name, label) if label else None) or self.roles.get(name, "text")
 
     def _get_list_role(self, style_name: str, label: Label) -> str | None:

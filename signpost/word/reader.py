@@ -22,7 +22,8 @@ from signpost.word.package import Package
 from signpost.word.paragraphs import STYLE_MAP, ParagraphWriter
 from signpost.word.placeholders import Placeholders
 from signpost.word.styles import Styles
-from signpost.word.tidy import get_plain_text, tidy
+from signpost.word.text import get_plain_text
+from signpost.word.tidy import tidy
 from signpost.word.visible_text import reduce_to_visible
 
 # What the ZIP, XML and Word libraries raise for a damaged file.

@@ -1,7 +1,6 @@
 """Tidy mammoth's HTML: remove empty markup and unusable links, and join pictures and tables to their captions."""
 
 import re
-from html import unescape
 
 import nh3
 from bs4 import BeautifulSoup, Tag
@@ -19,9 +18,8 @@ _ATTRIBUTES = {
     "div": {"class", "data-block"},
     **{cell: {"colspan", "rowspan"} for cell in ("th", "td")},
 }
-_LINK_SCHEMES = {"http", "https", "mailto", "tel"}
+_LINK_SCHEMES = {"http", "https", "mailto", "tel", "sms"}
 _TEXT_TAGS = ["p", "h2", "h3", "h4"]
-_SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _INLINE = r"(?:</?(?:b|i|s|sup|sub)>)"
 _LEADING_SPACE = re.compile(rf"(<(?:p|h\d|li)\b[^>]*>)((?:\s|<br />|{_INLINE})+)")
 _TRAILING_SPACE = re.compile(rf"((?:\s|<br />|{_INLINE})+)(</(?:p|h\d|li)>)?")
@@ -76,25 +74,25 @@ def _remove_empty(soup: BeautifulSoup) -> None:
 
 
 def _attach_captions(soup: BeautifulSoup) -> None:
-    """Word puts a caption below a picture and above a table, unless its author chooses otherwise."""
+    """Word puts a caption below a picture and above a table, unless its author chooses otherwise.
+
+    A caption below a quotation is its attribution.
+    """
     for caption in soup.find_all("p", class_="caption"):
-        del caption["class"]
+        is_above = "above" in caption.attrs.pop("class")
         before, after = caption.find_previous_sibling(), caption.find_next_sibling()
-        places = [(before, "figure"), (after, "table"), (after, "figure"), (before, "table")]
+        places = [(before, "figure"), (before, "blockquote"), (after, "table"), (after, "figure"), (before, "table")]
+        if is_above or caption.get_text().startswith("Fig"):
+            places.pop(1)
+        if is_above:
+            places.sort(key=lambda place: place[0] is before)
         if caption.get_text().startswith("Table"):
             places.sort(key=lambda place: place[1] != "table")
         owner = next((tag for tag, name in places if _lacks_caption(tag, name)), None)
         if owner and not caption.find("a"):
             caption.name = "caption" if owner.name == "table" else "figcaption"
-            owner.insert(0 if owner.name == "table" else 1, caption)
+            owner.insert(0 if owner.name == "table" else len(owner.contents), caption)
 
 
 def _lacks_caption(tag: Tag | None, name: str) -> bool:
     return tag is not None and tag.name == name and not tag.find(["caption", "figcaption"], recursive=False)
-
-
-def get_plain_text(tag: Tag) -> str:
-    """Return an element's text on one line, for a field that has no formatting."""
-    html = re.sub(r"<sup>(\d+)</sup>", lambda match: match[1].translate(_SUPERSCRIPTS), tag.decode_contents())
-    html = re.sub(r"<br/>|</(?:p|li|td|th|h\d)>|<[ou]l>", " ", html)
-    return " ".join(unescape(re.sub(r"<[^>]*>", "", html)).split())

@@ -30,6 +30,13 @@ def test_lists_share_a_count_until_one_restarts():
     assert numbers(*(item(0, each) for each in (1, 4, 2, 3, 3, 1, 4)), numbering=numbering) == "1. A1 2. 1. 2. 3. A2"
 
 
+def test_setting_a_paragraphs_number_does_not_repeat_its_section():
+    values = "".join(
+        f'<w:lvlOverride w:ilvl="{n}"><w:startOverride w:val="{v}"/></w:lvlOverride>' for n, v in enumerate((1, 5))
+    )
+    assert numbers(item(), item(1, 2), item(0, 2), numbering=REPORT + instance(2, 1, values)) == "1. 1.5 2."
+
+
 def test_numbers_come_from_inherited_styles_unless_turned_off():
     styles = style("Para", '<w:pPr><w:numPr><w:numId w:val="1"/></w:numPr></w:pPr>')
     styles += style("Child", '<w:basedOn w:val="Para"/>')
