@@ -26,6 +26,7 @@ EXTENSIONS = {"image/png": "png", "image/jpeg": "jpg"}
 _IMG = re.compile(r"<img\b[^>]*>")
 _DATA_URL = re.compile(r"data:(image/png|image/jpeg);base64,(.+)")
 _PLACEHOLDER = re.compile(r'<span data-image="([0-9a-f]{64})" class="([^"]*)">(?:Image: )?(.*?)</span>', re.DOTALL)
+_TABLE = re.compile(r'(<div class="scrolls"[^>]*>\s*)?<table>.*?</table>', re.DOTALL)
 _HEADING = re.compile(r"<h2>(.*?)</h2>", re.DOTALL)
 
 
@@ -59,7 +60,12 @@ def insert_images(markup: str, sources: dict[str, str]) -> SafeString:
             return "This image is not available."
         return format_html('<img src="{}" class="{}" alt="{}">', sources[match[1]], match[2], html.unescape(match[3]))
 
-    return mark_safe(_PLACEHOLDER.sub(insert, markup))  # noqa: S308 (sanitised before it was stored)
+    return mark_safe(_PLACEHOLDER.sub(insert, _wrap_tables(markup)))  # noqa: S308 (sanitised before it was stored)
+
+
+def _wrap_tables(markup: str) -> str:
+    """Let a wide table scroll on a phone, instead of widening the page."""
+    return _TABLE.sub(lambda each: each[0] if each[1] else f'<div class="scrolls" tabindex="0">{each[0]}</div>', markup)
 
 
 def with_images(pin: Pin, get_url: Callable[[PinnedFile], str]) -> SafeString:
