@@ -21,6 +21,7 @@ nav:
   - tutorial.md
   - Guides:
       - guides/pages.md
+      - guides/word.md
       - guides/listings.md
       - guides/statutory-duties.md
       - guides/providers-and-moderators.md

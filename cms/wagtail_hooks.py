@@ -23,6 +23,7 @@ from cms.operations.status import views as status_views
 from cms.templating.page_links import CachedPageLinkHandler
 from cms.translations import admin as translation_admin
 from cms.translations import routing
+from cms.word import admin as word_admin
 
 register_permission_policy(get_image_model(), media_permissions.get_image_policy(), exact_class=True)
 
@@ -37,6 +38,8 @@ hooks.register("register_log_actions", audit.register_log_actions)
 hooks.register("register_admin_urls", translation_admin.admin_urls, order=-1)
 hooks.register("register_admin_urls", download_admin.admin_urls)
 hooks.register("register_page_header_buttons", download_admin.header_buttons)
+hooks.register("register_admin_urls", word_admin.admin_urls)
+hooks.register("register_page_header_buttons", word_admin.page_header_buttons)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.
 hooks.register("before_serve_document", media_views.serve_cleaned_document, order=1000)

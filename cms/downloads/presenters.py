@@ -41,6 +41,12 @@ def build_outline(page: Page) -> Outline:
     )
 
 
+def build_marked_outline(draft: Page) -> Outline:
+    """Return the body with every block marked, to find what each one becomes in Word."""
+    parts = (_render_block(child) if _is_marked(child) else _mark(child, _render_block(child)) for child in draft.body)
+    return Outline(draft.title, "", (prepare_text("\n".join(parts)),), "Draft")
+
+
 def _describe_status(page: Page) -> str:
     if isinstance(page, GovernedPage):
         edition = page.edition
@@ -60,10 +66,18 @@ def _render_block(child: StreamValue.StreamChild) -> str:
     if child.block_type == "easy_read":
         return "".join(map(_render_easy_read_row, child.value))
     html = str(child.render())
-    if isinstance(child.block, LiveBlock) or child.block_type in ("attachment", "video"):
+    if _is_marked(child):
         empty = format_html("<p>{}: nothing to show yet.</p>", child.block.label)
-        return _wrap(f"signpost:block:{child.id}", html.strip() or empty)
+        return _mark(child, html.strip() or empty)
     return html
+
+
+def _is_marked(child: StreamValue.StreamChild) -> bool:
+    return isinstance(child.block, LiveBlock) or child.block_type in ("attachment", "video")
+
+
+def _mark(child: StreamValue.StreamChild, html: str) -> str:
+    return _wrap(f"signpost:block:{child.id}", html)
 
 
 def _render_easy_read_row(row: Any) -> str:

@@ -10,6 +10,7 @@ from governance.documents.pages import GovernedPage
 from governance.models import Document
 from governance.plan import snapshot
 from signpost.blocks import ContentField
+from signpost.word.panels import WordImportPanel
 
 
 class EditionPage(GovernedPage):
@@ -23,7 +24,7 @@ class EditionPage(GovernedPage):
     summary = models.TextField(blank=True, help_text="Summarise the document in two or three plain sentences.")
     body = ContentField("cms.blocks.GovernedStreamBlock", blank=True)
 
-    content_panels = [*GovernedPage.content_panels, FieldPanel("summary"), FieldPanel("body")]
+    content_panels = [*GovernedPage.content_panels, WordImportPanel(), FieldPanel("summary"), FieldPanel("body")]
 
     class Meta:
         abstract = True

@@ -18,6 +18,7 @@ from signpost.blocks import ContentField, ContentStreamBlock
 from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
 from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q
 from signpost.reserved_urls import OrdinaryPageMixin
+from signpost.word.panels import WordImportPanel
 
 MAX_PATH_LENGTH = 500
 HELP_PAGE_SLUG = "help-now"
@@ -101,6 +102,7 @@ class StandardPage(CachedPrivacyMixin, OrdinaryPageMixin, Page):
 
     content_panels = [
         *Page.content_panels,
+        WordImportPanel(),
         FieldPanel("introduction"),
         FieldPanel("body"),
         MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the body"),

@@ -20,6 +20,7 @@ from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
 from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q
 from signpost.reserved_urls import OrdinaryPageMixin
+from signpost.word.panels import WordImportPanel
 
 _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
 _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
@@ -125,6 +126,7 @@ class GuidePage(CachedPrivacyMixin, Page):
 
     content_panels = [
         *Page.content_panels,
+        WordImportPanel(),
         FieldPanel("summary"),
         FieldPanel("body"),
         FieldPanel("is_about_danger"),

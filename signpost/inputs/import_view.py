@@ -63,6 +63,10 @@ class ImportView(WagtailAdminTemplateMixin, View):
         """Return the form for choices that depend on the file. If it has fields, it is shown before the preview."""
         return forms.Form(data)
 
+    def get_preview_key(self, options: forms.Form) -> str:
+        """Return text that changes whenever the user must see a new preview before confirming."""
+        return repr(options.cleaned_data)
+
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         is_post = request.method == "POST"
         self.token, self.warnings = request.GET.get("upload", ""), list[str]()
@@ -103,7 +107,7 @@ class ImportView(WagtailAdminTemplateMixin, View):
                 return redirect(self.action_url)
             options.full_clean()
             if result := self._try_import(options, errors_to=form, dry_run=True):
-                return self.render(form=options, preview=result, choices=repr(options.cleaned_data))
+                return self.render(form=options, preview=result, choices=self.get_preview_key(options))
             self.upload.delete()
             self.token = ""
         return self.render(form=form)
@@ -114,7 +118,7 @@ class ImportView(WagtailAdminTemplateMixin, View):
         if not options.is_valid():
             return self.render(form=options)
         # Import only what was previewed. Changed choices get a new preview.
-        choices = repr(options.cleaned_data)
+        choices = self.get_preview_key(options)
         is_confirmed = self.request.POST.get("confirm") == choices
         result = self._try_import(options, errors_to=options, dry_run=not is_confirmed)
         if not (result and is_confirmed):

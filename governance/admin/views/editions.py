@@ -64,10 +64,17 @@ def new(request: HttpRequest, by: Person | None) -> HttpResponse:
         if created := run_action(request, "Draft created.", create):
             for warning in _parallel_warnings(created):
                 messages.warning(request, warning)
-            return redirect("wagtailadmin_pages:edit", created.page_id)
+            return _open_draft(request, created)
     errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
-        request, "form", "New edition", _crumb(), form=edition_form, blocking_errors=errors, button="Create draft"
+        request,
+        "form",
+        "New edition",
+        _crumb(),
+        form=edition_form,
+        blocking_errors=errors,
+        button="Create draft",
+        offers_word=True,
     )
 
 
@@ -75,19 +82,31 @@ def new(request: HttpRequest, by: Person | None) -> HttpResponse:
 def new_document(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Add a strategy or plan and, if the form gives a period, open its first draft in the page editor."""
     document_form = DocumentForm(request.POST or None)
+    document_form.fields["period"].required = "from-word" in request.POST
     if by and document_form.is_valid():
         success = (
             "Draft created." if document_form.cleaned_data["period"] else "Saved. You can now start its first edition."
         )
         created = run_action(request, success, partial(_create_document, by=by, **document_form.cleaned_data))
         if isinstance(created, Edition):
-            return redirect("wagtailadmin_pages:edit", created.page_id)
+            return _open_draft(request, created)
         if created:
             return redirect(f"{reverse('governance_admin:edition-new')}?document={created.pk}")
     errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
-        request, "form", "New strategy or plan", _crumb(), form=document_form, blocking_errors=errors, button="Save"
+        request,
+        "form",
+        "New strategy or plan",
+        _crumb(),
+        form=document_form,
+        blocking_errors=errors,
+        button="Save",
+        offers_word=True,
     )
+
+
+def _open_draft(request: HttpRequest, edition: Edition) -> HttpResponse:
+    return redirect("word:revise" if "from-word" in request.POST else "wagtailadmin_pages:edit", edition.page_id)
 
 
 @transaction.atomic

@@ -209,7 +209,12 @@ def validate_begin_edition(*, by: Person, document: Document | None = None, peri
             ]
         )
     reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=today)
-    if get_index_page(page_model_for(document)) is None:
+    try:
+        page_model = page_model_for(document)
+    except LookupError:
+        message = f"A document of the type “{document.get_kind_display()}” cannot be drafted on this site."
+        return [*reasons, ErrorDetail(message, code="no_page_type")]
+    if get_index_page(page_model) is None:
         reasons.append(
             ErrorDetail(
                 "The index page for these documents does not exist yet. Ask the site administrator to run "

@@ -40,6 +40,20 @@ def test_a_lead_officer_begins_an_edition_and_writes_it(lead, edition):
     assert reverse("governance_admin:edition", args=[begun.pk]) in officers.text(lead.get(response.url))
 
 
+def test_edition_can_start_from_word(lead, edition):
+    sent = {"document": edition.document_id, "title": "Strategy 2030", "period": "2030", "from-word": ""}
+
+    response = lead.post(reverse("governance_admin:edition-new"), sent)
+
+    assert response.url == reverse("word:revise", args=[Edition.objects.get(slug="2030").page_id])
+
+
+def test_type_with_no_page_cannot_be_drafted(lead, edition):
+    sent = {"title": "Ours", "kind": "statement", "overseen_by": edition.document.overseen_by_id, "period": "2030"}
+
+    assert "cannot be drafted" in officers.text(lead.post(reverse("governance_admin:document-new"), sent))
+
+
 def test_school_year_slug_is_hyphenated(lead, edition):
     sent = {"document": edition.document_id, "title": "Strategy 2030", "period": "2030/31"}
 

@@ -1,0 +1,54 @@
+"""A Word file for trying the import, and the draft page that it makes."""
+
+from io import BytesIO
+
+from django.core.files.base import ContentFile
+from wagtail.documents.models import Document
+
+from cms.demo.images import illustration
+from cms.models import HomePage, StandardPage
+from cms.word import actions
+from cms.word.content import WordContent
+from cms.word.revision import CurrentDraft
+from governance.files.images import read_original
+
+SECTIONS = {
+    "Purpose": ["This invented policy explains who can get travel training.", "Training is free."],
+    "Who can apply": ["Young people aged 11 to 25 can apply.", "A school can apply with the family’s agreement."],
+    "What happens next": ["A trainer visits within four weeks of an application under paragraph 3."],
+}
+
+
+def load() -> None:
+    from signpost.word.reader import read_word  # noqa: PLC0415 (slow to import)
+
+    data = _build_file()
+    Document.objects.create(title="Sample Word file to import", file=ContentFile(data, name="travel-training.docx"))
+    content = WordContent(read_word(data).html)
+    parts = content.apply_choices(
+        dict.fromkeys(content.get_bold_lines(), "h3"), dict.fromkeys(content.get_pictures(), "A bus at a bus stop")
+    )
+    page = StandardPage(title=content.title, introduction="This draft was imported from Word.")
+    actions.save_draft(page, CurrentDraft(page).merge(parts), parent=HomePage.objects.get())
+
+
+def _build_file() -> bytes:
+    import docx  # noqa: PLC0415 (slow to import)
+
+    word = docx.Document()
+    word.sections[0].header.paragraphs[0].text = "Draft for comment"
+    word.add_paragraph("Travel training policy", "Title")
+    for heading, paragraphs in SECTIONS.items():
+        word.add_heading(heading)
+        for text in paragraphs:
+            word.add_paragraph(text, "List Number")
+    word.add_paragraph().add_run("Stages of training").bold = True
+    table = word.add_table(rows=0, cols=2, style="Light Grid Accent 1")
+    for row in (("Stage", "Who travels"), ("Planning", "You and your trainer"), ("Practice", ""), ("Check", "You")):
+        for cell, text in zip(table.add_row().cells, row, strict=True):
+            cell.text = text
+    table.cell(1, 1).merge(table.cell(2, 1))
+    word.add_picture(BytesIO(read_original(illustration("bus"))), width=docx.shared.Cm(12))
+    file = BytesIO()
+    word.save(file)
+    return file.getvalue()

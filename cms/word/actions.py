@@ -1,0 +1,70 @@
+"""Save imported blocks as a draft."""
+
+from base64 import b64decode
+from io import BytesIO
+from typing import Any
+
+from django.core.files.images import ImageFile
+from django.db import transaction
+from django.utils.text import slugify
+from wagtail.coreutils import find_available_slug
+from wagtail.images import get_image_model
+from wagtail.models import Page, Revision
+
+from cms.word.revision import RawBlock, is_new_picture
+from signpost.reserved_urls import is_reserved
+
+
+def get_summary_field(page: Page) -> str:
+    return "summary" if hasattr(page, "summary") else "introduction"
+
+
+def _make_slug(title: str) -> str:
+    slug = slugify(title)[:80].strip("-") or "page"
+    return f"{slug}-page" if is_reserved(slug) else slug
+
+
+@transaction.atomic
+def save_draft(page: Page, blocks: list[RawBlock], *, parent: Page | None = None, user: Any = None) -> Revision:
+    """Save a revision with these blocks, first adding a new page under `parent`. Raises ValidationError."""
+    if parent is not None:
+        page.slug = find_available_slug(parent, _make_slug(page.title))
+        page.live, page.owner = False, user
+        parent.add_child(instance=page)
+    page.body = _store_pictures(blocks, user)
+    if parent is not None:
+        page.save()
+    for comment in get_displaced_comments(page, blocks):
+        comment.contentpath, comment.position = "title", ""
+        comment.save(update_position=True)
+    return page.save_revision(user=user, log_action=True)
+
+
+def get_displaced_comments(page: Page, blocks: list[RawBlock]) -> list[Any]:
+    """Return the open comments on blocks that are being replaced. Wagtail would no longer show them."""
+    kept = {block["id"] for block in blocks}
+    return [
+        comment
+        for comment in page.wagtail_admin_comments.all()
+        if not comment.resolved_at
+        and comment.contentpath.startswith("body.")
+        and comment.contentpath.split(".")[1] not in kept
+    ]
+
+
+def _store_pictures(blocks: list[RawBlock], user: Any) -> list[RawBlock]:
+    urls = dict.fromkeys(block["value"]["image"] for block in blocks if is_new_picture(block))
+    ids = {url: _store_picture(url, number, user) for number, url in enumerate(urls, 1)}
+    return [
+        block | {"value": block["value"] | {"image": ids[block["value"]["image"]]}} if is_new_picture(block) else block
+        for block in blocks
+    ]
+
+
+def _store_picture(data_url: str, number: int, user: Any) -> int:
+    """Add a picture to the library. Its title has none of the document's text, which may later be redacted."""
+    media_type, _, data = data_url.partition(";base64,")
+    file = ImageFile(BytesIO(b64decode(data)), name=f"word-picture.{media_type.rpartition('/')[2]}")
+    image = get_image_model().objects.create(title=f"Picture {number} from Word", file=file, uploaded_by_user=user)
+    image.get_file_hash()
+    return int(image.pk)

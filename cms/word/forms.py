@@ -1,0 +1,100 @@
+"""The forms of a Word import."""
+
+from pathlib import PurePath
+from typing import Any
+
+from django import forms
+from django.utils.html import format_html
+
+from cms.word.actions import get_summary_field
+from cms.word.content import MAX_TITLE_LENGTH, WordContent
+from cms.word.parts import Part
+from cms.word.revision import CurrentDraft, strip_number
+from signpost.inputs.exceptions import UnreadableInputError
+
+LEVELS = [("text", "Bold text"), ("h2", "Heading"), ("h3", "Subheading")]
+
+
+class UploadForm(forms.Form):
+    file = forms.FileField(label="Word file", help_text="A .docx file.")
+
+    def clean_file(self) -> Any:
+        from signpost.word.reader import read_word  # noqa: PLC0415 (slow to import)
+
+        file = self.cleaned_data["file"]
+        try:
+            self.document = read_word(file.read())
+            WordContent(self.document.html)
+        except UnreadableInputError as error:
+            raise forms.ValidationError(str(error), code=error.code) from error
+        return file
+
+
+class ChoicesForm(forms.Form):
+    """The title, summary, headings and alt text. With no data it is bound to its defaults, for the first preview."""
+
+    title = forms.CharField(max_length=MAX_TITLE_LENGTH)
+    summary = forms.CharField(required=False, widget=forms.Textarea({"rows": 2}))
+    bold_lines = forms.ChoiceField(choices=LEVELS, required=False, initial="text", label="Default for these lines")
+
+    def __init__(self, data: Any, *, content: WordContent, draft: CurrentDraft, file_name: str) -> None:
+        super().__init__(data or {})
+        self.content = content
+        self._set_up_front_matter(draft.page, file_name, is_posted=bool(data))
+        levels = draft.get_heading_levels()
+        self.headings = {
+            position: self._add(
+                f"heading_{position}",
+                forms.ChoiceField(
+                    choices=[("", "Default"), *LEVELS],
+                    required=False,
+                    label=text,
+                    initial=None if content.is_download else levels.get(strip_number(text)),
+                ),
+            )
+            for position, text in content.get_bold_lines().items()
+        }
+        self.pictures = {
+            position: (
+                picture["image"],
+                self._add(
+                    f"alt_{position}",
+                    forms.CharField(
+                        required=False,
+                        label=f"Alt text for picture {number}",
+                        initial=draft.get_alt_text(picture["image"]),
+                    ),
+                ),
+            )
+            for number, (position, picture) in enumerate(content.get_pictures().items(), 1)
+            if not picture["alt"]
+        }
+        if not data:
+            self.data = {name: field.initial for name, field in self.fields.items()}
+
+    def _add(self, name: str, field: forms.Field) -> forms.BoundField:
+        self.fields[name] = field
+        return self[name]
+
+    def _set_up_front_matter(self, page: Any, file_name: str, *, is_posted: bool) -> None:
+        title, summary, content = self.fields["title"], self.fields["summary"], self.content
+        title.initial = page.title or content.title or title_from_file_name(file_name)
+        if content.title not in ("", title.initial):
+            title.help_text = format_html("The title in Word is “{}”. Type it here to use it.", content.title)
+        model_field = page._meta.get_field(get_summary_field(page))
+        summary.label, summary.help_text = model_field.verbose_name.capitalize(), model_field.help_text
+        summary.required = is_posted and not model_field.blank
+        summary.initial = getattr(page, model_field.name)
+        if content.is_download and content.summary.split() != summary.initial.split():
+            summary.initial = content.summary
+
+    def get_parts(self) -> list[Part]:
+        data = self.cleaned_data
+        return self.content.apply_choices(
+            {position: data[field.name] or data["bold_lines"] for position, field in self.headings.items()},
+            {position: data[field.name] for position, (_, field) in self.pictures.items()},
+        )
+
+
+def title_from_file_name(name: str) -> str:
+    return PurePath(name).stem.replace("_", " ")[:MAX_TITLE_LENGTH]

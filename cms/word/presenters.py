@@ -1,0 +1,77 @@
+"""The preview of an import, and its differences from the current draft."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from bs4 import BeautifulSoup
+from django.template.defaultfilters import pluralize
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+from django.utils.text import Truncator
+from wagtail.models import Page
+
+from cms.word.actions import get_summary_field
+from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
+from governance.documents import text_diff
+from signpost.blocks import LiveBlock
+
+
+def summarise(blocks: list[RawBlock]) -> str:
+    counts = Counter(block["type"] for block in blocks)
+    texts = "".join(block["value"] for block in blocks if block["type"] == "paragraph")
+    headings = counts["heading"] + texts.count("</h3>") + texts.count("</h4>")
+    totals = {"heading": headings, "table": counts["table"], "picture": counts["image"]}
+    return "The text has {}, {} and {}".format(*(f"{n} {name}{pluralize(n)}" for name, n in totals.items()))
+
+
+def render_block(page: Page, block: RawBlock) -> SafeString:
+    if is_new_picture(block):
+        return format_html(
+            '<figure><img src="{image}" alt="{alt}"><figcaption>{caption}</figcaption></figure>', **block["value"]
+        )
+    definition = page.body.stream_block.child_blocks[block["type"]]
+    return format_html("{}", definition.render(definition.to_python(block["value"])))
+
+
+def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> list[text_diff.Paragraph]:
+    before, after = (list(_get_lines(draft.page, each)) for each in (draft.blocks.values(), blocks))
+    for lines, text in ((before, getattr(draft.page, get_summary_field(draft.page))), (after, summary)):
+        lines.insert(0, " ".join(["Summary:", *text.split()]))
+    return [each for each in text_diff.between_lines(before, after) if each.change != text_diff.Change.SAME]
+
+
+def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
+    """Name the draft's blocks that Word cannot express, and that the new version does not have."""
+    kept = {block["id"] for block in blocks}
+    for key, block in draft.blocks.items():
+        if key in kept or _word_can_express(block):
+            continue
+        definition = draft.page.body.stream_block.child_blocks[block["type"]]
+        opening = Truncator(" ".join(text_diff.extract_paragraphs(render_block(draft.page, block)))).words(8)
+        name = f"{definition.label} (“{opening}”)" if opening else definition.label
+        if isinstance(definition, LiveBlock):
+            yield f"{name}: this live block is not in the Word file."
+        elif block["type"] in ("attachment", "video"):
+            yield f"{name}: this block is not in the Word file."
+        else:
+            yield f"{name}: this block was changed or removed in Word. Any remaining text loses its layout."
+
+
+def _word_can_express(block: RawBlock) -> bool:
+    if block["type"] == "callout":
+        return block["value"]["style"] == "information"
+    return block["type"] in ("heading", "paragraph", "table", "image", "quote")
+
+
+def _get_lines(page: Page, blocks: Iterable[RawBlock]) -> Iterator[str]:
+    for block in blocks:
+        if block["type"] == "image":
+            label = "New picture" if is_new_picture(block) else "Picture"
+            yield f"{label}: {block['value']['alt'] or ''} {block['value']['caption'] or ''}"
+            continue
+        soup = BeautifulSoup(render_block(page, block), "html.parser")
+        for link in soup.find_all("a", href=True):
+            link.append(f" ({link['href']})")
+        for heading in soup.find_all(["h2", "h3", "h4"]):
+            heading.insert(0, "Heading: " if heading.name == "h2" else "Subheading: ")
+        yield from text_diff.extract_paragraphs(str(soup))

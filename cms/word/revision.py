@@ -1,0 +1,147 @@
+"""Merge a Word file into a draft.
+
+Word cannot hold everything about a block, such as its ID or that it is an accordion. So the draft is itself written
+to Word and read back, and a block whose parts appear unchanged in the uploaded file is kept exactly as it is.
+"""
+
+import re
+from base64 import b64decode
+from hashlib import sha1
+from typing import Any
+from urllib.parse import urljoin
+from uuid import uuid4
+
+from bs4 import BeautifulSoup
+from django.conf import settings
+from wagtail.models import Page
+from wagtail.rich_text import expand_db_html
+
+from cms.downloads.presenters import build_marked_outline
+from cms.models import ActionPlanPage
+from cms.word.parts import KEPT, Part, split_into_parts
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.word.notices import Notices
+
+RawBlock = dict[str, Any]
+_NUMBER = re.compile(r"^\(?(?:\d[\d.]*|[a-zA-Z][.)])\)? ")
+
+
+class CurrentDraft:
+    """The page that is being revised. A new page is an empty one."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.blocks: dict[str, RawBlock] = {block["id"]: block for block in page.body.get_prep_value()}
+        # A plan's download ends with its actions, which are not in the page's body.
+        self.marked_ids = {*self.blocks, *(["generated"] if isinstance(page, ActionPlanPage) else [])}
+        self._parts = _read_back(page) if self.blocks else {}
+        self._pictures = self._index_pictures()
+        self._parts = {key: [self._reuse_picture(part) for part in parts] for key, parts in self._parts.items()}
+
+    def get_heading_levels(self) -> dict[str, str]:
+        """Return "h2" or "h3" for the text of each heading, without its number."""
+        levels = {}
+        for block in self.blocks.values():
+            if block["type"] == "heading":
+                levels[strip_number(block["value"] or "")] = "h2"
+            elif block["type"] == "paragraph":
+                subheadings = BeautifulSoup(block["value"], "html.parser").find_all("h3")
+                levels |= {strip_number(each.get_text()): "h3" for each in subheadings}
+        return levels
+
+    def get_alt_text(self, data_url: str) -> str:
+        return self._pictures.get(_hash(data_url), {}).get("alt") or ""
+
+    def merge(self, parts: list[Part]) -> list[RawBlock]:
+        """Return the blocks of the next version."""
+        parts = [self._reuse_picture(part) for part in parts]
+        marked = {part.value for part in parts if part.type == KEPT}
+        unused = {key: [Part(KEPT, key)] if key in marked else each for key, each in self._parts.items()}
+        blocks: list[RawBlock] = []
+        position = 0
+        while position < len(parts):
+            matches = (key for key, each in unused.items() if each and parts[position : position + len(each)] == each)
+            if key := next(matches, None):
+                blocks.append(self.blocks[key])
+                position += len(unused.pop(key))
+            else:
+                self._append(blocks, parts[position])
+                position += 1
+        links = self._get_links()
+        return self._restore_ids([each if each["id"] in self.blocks else _replace_text(each, links) for each in blocks])
+
+    def _restore_ids(self, blocks: list[RawBlock]) -> list[RawBlock]:
+        """Recognise blocks that came from the author's own file, which can differ from a download in small ways."""
+        used = {block["id"] for block in blocks}
+        unused = [block for key, block in self.blocks.items() if key not in used]
+        for block in blocks:
+            same = next((each for each in unused if each | {"id": block["id"]} == block), None)
+            if same and block["id"] not in self.blocks:
+                unused.remove(same)
+                block["id"] = same["id"]
+        return blocks
+
+    def _append(self, blocks: list[RawBlock], part: Part) -> None:
+        if blocks and part.type == blocks[-1]["type"] == "paragraph" and blocks[-1]["id"] not in self.blocks:
+            blocks[-1]["value"] += part.value
+        elif part.type != KEPT:
+            blocks.append({"type": part.type, "value": part.value, "id": str(uuid4())})
+        elif part.value in self.blocks:
+            blocks.append(self.blocks[part.value] | {"id": str(uuid4())})
+
+    def _index_pictures(self) -> dict[str, dict[str, Any]]:
+        """Return the image blocks' values by hash, both as first imported and as downloaded."""
+        pictures = {}
+        for child in self.page.body:
+            if child.block_type == "image" and child.value["image"]:
+                downloaded = [part.value["image"] for part in self._parts.get(child.id, ()) if part.type == "image"]
+                for key in (child.value["image"].file_hash, *map(_hash, downloaded)):
+                    pictures[key] = self.blocks[child.id]["value"]
+        return pictures
+
+    def _reuse_picture(self, part: Part) -> Part:
+        if part.type == "image" and (known := self._pictures.get(_hash(part.value["image"]))):
+            return Part("image", part.value | {"image": known["image"]})
+        return part
+
+    def _get_links(self) -> dict[str, str]:
+        """Map links as they come back from Word to the draft's own, which follow a page when it moves."""
+        links = {}
+        for tag in re.findall(r'<a [^>]*(?:linktype=|href="/)[^>]*>', repr(self.blocks)):
+            if url := re.search(r'href="([^"]+)"', expand_db_html(tag)):
+                links[f'<a href="{urljoin(settings.SITE_URL, url[1])}">'] = tag
+        return links
+
+
+def is_new_picture(block: RawBlock) -> bool:
+    return block["type"] == "image" and isinstance(block["value"]["image"], str)
+
+
+def strip_number(text: str) -> str:
+    return _NUMBER.sub("", text)
+
+
+def _read_back(page: Page) -> dict[str, list[Part]]:
+    from signpost.word.reader import read_word  # noqa: PLC0415 (slow to import)
+
+    download = FORMATS["docx"].render(build_marked_outline(page), Letterhead(""))
+    soup = BeautifulSoup(read_word(download).html, "html.parser")
+    return {str(each["data-block"]): list(split_into_parts(each, Notices())) for each in soup.select("[data-block]")}
+
+
+def _hash(data_url: str) -> str:
+    """Return the hash that Wagtail stores for an image file."""
+    return sha1(b64decode(data_url.partition(",")[2]), usedforsecurity=False).hexdigest()
+
+
+def _replace_text(value: Any, replacements: dict[str, str]) -> Any:
+    match value:
+        case list():
+            return [_replace_text(each, replacements) for each in value]
+        case dict():
+            return {key: _replace_text(each, replacements) for key, each in value.items()}
+        case str():
+            for old, new in replacements.items():
+                value = value.replace(old, new)
+    return value

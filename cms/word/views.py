@@ -1,0 +1,124 @@
+"""Admin screens that import a Word file."""
+
+from functools import cached_property
+from typing import IO, Any
+
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.http import Http404
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from wagtail.images import get_image_model
+from wagtail.models import Page
+from wagtail.permissions import policy_registry
+
+from cms.models import StandardPage
+from cms.models.governed_pages import EditionPage
+from cms.word import actions, presenters
+from cms.word.content import WordContent
+from cms.word.forms import ChoicesForm, UploadForm
+from cms.word.parts import KEPT
+from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
+from localoffer.models import GuidePage
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.import_view import ImportResult, ImportView
+
+
+def get_child_model(parent: Page) -> type[Page] | None:
+    """Return the type of page that a Word file becomes under `parent`, if any."""
+    return next((model for model in (StandardPage, GuidePage) if model.can_create_at(parent)), None)
+
+
+class WordImportView(ImportView):
+    template_name = "wagtailadmin/word/import.html"
+    page_title = "Import from Word"
+    form_class = UploadForm
+    confirm_label = "Save draft"
+    success_message = "Saved as a draft. {summary}."
+    page: Page
+    parent: Page | None = None
+
+    @cached_property
+    def draft(self) -> CurrentDraft:
+        return CurrentDraft(self.page)
+
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        page, view = (self.parent, "wagtailadmin_explore") if self.parent else (self.page, "wagtailadmin_pages:edit")
+        back = {"url": reverse(view, args=[page.pk]), "label": page.get_admin_display_title()}
+        return [*self.breadcrumbs_items, back, {"url": "", "label": self.page_title}]
+
+    def get_details(self, form: UploadForm) -> dict[str, Any]:
+        return {"html": form.document.html, "notices": form.document.notices}
+
+    def get_options_form(self, data: Any) -> ChoicesForm:
+        content = WordContent(self.details["html"], self.draft.marked_ids)
+        return ChoicesForm(data, content=content, draft=self.draft, file_name=self.details["file_name"])
+
+    def get_preview_key(self, options: Any) -> str:
+        """Typing alt text needs no second preview, but somebody else's edit does."""
+        revision = self.page.latest_revision
+        return f"{revision.pk} {revision.created_at}" if revision else "new"
+
+    def run(self, file: IO[bytes], options: Any, *, dry_run: bool) -> ImportResult:
+        blocks = self.draft.merge(options.get_parts())
+        may_add_images = policy_registry.get_by_type(get_image_model()).user_has_permission(self.request.user, "add")
+        if any(map(is_new_picture, blocks)) and not may_add_images:
+            raise UnreadableInputError("This file has pictures, and you do not have permission to add images.")
+        if dry_run:
+            self._prepare_preview(options, blocks)
+            return ImportResult(
+                presenters.summarise(blocks), "", [presenters.render_block(self.page, each) for each in blocks]
+            )
+        self.page.title = options.cleaned_data["title"]
+        setattr(self.page, actions.get_summary_field(self.page), options.cleaned_data["summary"])
+        try:
+            actions.save_draft(self.page, blocks, parent=self.parent, user=self.request.user)
+        except ValidationError as error:
+            raise UnreadableInputError("\n".join(error.messages)) from error
+        return ImportResult(presenters.summarise(blocks), reverse("wagtailadmin_pages:edit", args=[self.page.pk]))
+
+    def _prepare_preview(self, options: ChoicesForm, blocks: list[RawBlock]) -> None:
+        self.notices = [*self.details["notices"], *options.content.notices]
+
+
+class NewPageView(WordImportView):
+    def get_blocking_errors(self) -> list[str]:
+        self.parent = get_object_or_404(Page, pk=self.kwargs["parent_id"]).specific
+        if not self.parent.permissions_for_user(self.request.user).can_add_subpage():
+            raise PermissionDenied
+        if (model := get_child_model(self.parent)) is None:
+            raise Http404
+        self.page = model()
+        self.intro = f"The file will become a draft {model._meta.verbose_name} under “{self.parent.title}”."
+        return []
+
+
+class RevisePageView(WordImportView):
+    def get_blocking_errors(self) -> list[str]:
+        page, user = get_object_or_404(Page, pk=self.kwargs["page_id"], alias_of=None).specific, self.request.user
+        if not isinstance(page, StandardPage | GuidePage | EditionPage):
+            raise Http404
+        if not page.permissions_for_user(user).can_edit():
+            raise PermissionDenied
+        self.page = page.get_latest_revision_as_object()
+        self.intro = f"The file will become the text of “{self.page.title}”, as a draft. Earlier versions stay in the page’s history."
+        lock = page.get_lock()
+        return [lock.get_message(user)] if lock and lock.for_user(user) else []
+
+    def _prepare_preview(self, options: ChoicesForm, blocks: list[RawBlock]) -> None:
+        super()._prepare_preview(options, blocks)
+        if "confirm" in self.request.POST:
+            self.warnings.append("The draft was edited after your preview. Check the changes again, then save.")
+        if options.content.title not in ("", options.cleaned_data["title"]):
+            self.notices.append(
+                f"The title in Word (“{options.content.title}”) is not used. You can change the title below."
+            )
+        if any(part.type == KEPT for part in options.content.parts):
+            self.notices.append(
+                "Live data, attached documents, videos and a plan’s actions are not read from Word. "
+                "Any edits to them were left out."
+            )
+        if actions.get_displaced_comments(self.page, blocks):
+            self.notices.append("Colleagues’ open comments on the changed text will move to the page’s title.")
+        self.losses = list(presenters.list_losses(self.draft, blocks))
+        self.changes = presenters.compare(self.draft, blocks, summary=options.cleaned_data["summary"])
+        self.is_unchanged = blocks == list(self.draft.blocks.values())

@@ -1,0 +1,104 @@
+"""A revised Word file becomes the next version of a draft."""
+
+from io import BytesIO
+
+import docx
+import pytest
+from django.urls import reverse
+from wagtail.models import Comment
+
+from cms.demo.images import image_block
+from cms.models import StandardPage
+from tests.factories import governance as making
+from tests.factories.word import bold, p, picture, word_file
+
+
+@pytest.fixture
+def page(home):
+    text = f'<p>4.2 Wait 20 weeks.</p><ol><li>Go <a linktype="page" id="{home.pk}">home</a></li><li>Rest</li></ol>'
+    values = {
+        "heading": "4. Waiting",
+        "paragraph": text,
+        "listings_by_topic": {"topic": "things-to-do"},
+        "accordion": [{"title": "Why?", "text": "<p>Demand.</p>"}],
+        "callout": {"style": "warning", "text": "<p>Call 999.</p>"},
+        "quote": {"text": "<p>It helped.</p>", "attribution": "A parent"},
+    }
+    body = [*({"type": name, "value": value} for name, value in values.items()), image_block("bus", "A bus")]
+    page = home.add_child(instance=StandardPage(title="Waits", introduction="How long.", body=body))
+    page.save_revision().publish()
+    return StandardPage.objects.get(pk=page.pk)
+
+
+def url(page):
+    return reverse("word:revise", args=[page.pk])
+
+
+def latest(page):
+    return StandardPage.objects.get(pk=page.pk).get_latest_revision_as_object().body.get_prep_value()
+
+
+def download_and_edit(client, page, old="20 weeks", new="12 weeks"):
+    word = docx.Document(BytesIO(client.get(reverse("page-download", args=[page.pk, "docx"])).getvalue()))
+    for text in word.element.xpath("//w:t"):
+        text.text = text.text.replace(old, new)
+    file = BytesIO()
+    word.save(file)
+    return file.getvalue()
+
+
+def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
+    before = latest(page)
+
+    preview = upload(url(page), download_and_edit(client, page))
+    confirm(preview)
+
+    view, after = preview.context["view"], latest(page)
+    assert [(each.before, each.after) for each in view.changes] == [("4.2 Wait 20 weeks.", "4.2 Wait 12 weeks.")]
+    assert not view.losses
+    assert after.pop(1)["value"] == before.pop(1)["value"].replace("20 weeks", "12 weeks")
+    assert after == before
+    assert "20 weeks" in client.get(page.url).text
+
+
+def test_preview_names_the_blocks_that_would_be_lost(page, upload):
+    preview = upload(url(page), word_file(p("New text")))
+
+    losses = preview.context["view"].losses
+    assert [loss.split()[0] for loss in losses] == ["Listings", "Accordion", "Callout"]
+    assert losses[0] in preview.text
+
+
+def test_authors_own_file_keeps_the_earlier_choices(page, upload, confirm):
+    confirm(upload(url(page), word_file(bold("1. Aims"), p(picture()))), bold_lines="h2", alt_1="A map")
+    image = latest(page)[1]
+
+    confirm(upload(url(page), word_file(p("Foreword"), bold("2. Aims"), p(picture()))))
+
+    assert (latest(page)[1]["type"], latest(page)[2]) == ("heading", image)
+
+
+def test_edit_after_the_preview_needs_a_new_preview(page, upload, confirm):
+    preview = upload(url(page), word_file(p("New text")))
+    page.save_revision()
+
+    assert confirm(preview).context["view"].warnings
+    assert "New text" not in str(latest(page))
+
+
+def test_comment_on_replaced_text_stays_visible(page, editor, upload, confirm):
+    Comment.objects.create(page=page, user=editor, text="Too long", contentpath=f"body.{page.body[1].id}")
+
+    confirm(upload(url(page), word_file(p("New text"))))
+
+    assert Comment.objects.get().contentpath == "title"
+
+
+def test_draft_submitted_after_the_preview_is_not_replaced(editor, upload, confirm):
+    board = making.board()
+    edition = making.draft(board)
+    editor.groups.get().page_permissions.update(page=edition.page)
+    preview = upload(url(edition.page), word_file(p("New text")))
+    making.submit(edition, making.route(board), board)
+
+    assert confirm(preview).status_code == 403
