@@ -4,6 +4,7 @@ from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
 from governance.public.views import (
+    circulations,
     confirmations,
     consultations,
     coproduction,
@@ -79,8 +80,11 @@ urlpatterns = [
     path("have-your-say/", consultations.index, name="consultations"),
     path("have-your-say/<int:pk>/", consultations.detail, name="consultation"),
     path("have-your-say/<int:pk>/comment/", consultations.comment, name="consultation-comment"),
+    path("have-your-say/<int:pk>/agree-or-disagree/", consultations.agreement, name="consultation-agreement"),
     path("have-your-say/<int:pk>/results/", consultations.results, name="consultation-results"),
     path("have-your-say/<int:pk>/files/<sha256:sha256>/<str:name>", consultations.file, name="consultation-file"),
     path("have-your-say/your-comment/<slug:token>/", consultations.own_comment, name="consultation-own-comment"),
+    path("have-your-say/review/<slug:token>/", circulations.review, name="review"),
+    path("have-your-say/review/<slug:token>/files/<sha256:sha256>/", circulations.file, name="review-file"),
     path("forward-plan/", meetings.plan, name="forward-plan"),
 ]

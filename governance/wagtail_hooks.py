@@ -16,6 +16,7 @@ from wagtail_modeladmin.options import modeladmin_register
 
 from governance.admin import menu
 from governance.admin import urls as admin_urls
+from governance.admin.consultations import circulations
 from governance.admin.consultations import viewsets as consultations
 from governance.admin.coproduction import viewsets as coproduction
 from governance.admin.evidence import viewsets as evidence
@@ -72,6 +73,9 @@ def governance_viewsets() -> list[ViewSet]:
     return [
         consultations.ConsultationViewSet(),
         consultations.CommentViewSet(),
+        circulations.CirculationViewSet(),
+        circulations.ReviewerViewSet(),
+        circulations.ReviewCommentViewSet(),
         coproduction.RecordViewSet(),
         coproduction.EngagementViewSet(),
         coproduction.ThemeViewSet(),

@@ -129,7 +129,8 @@ def _load_records(report: Callable[[str], None]) -> None:
     evidence.load()
     report("co-production")
     engagement.load()
-    consultations.load(real_today)
+    with mute_notifications():
+        consultations.load(real_today)
     board_reports.load(real_today)
     report("short breaks statement and annual report")
     short_breaks.load(today())

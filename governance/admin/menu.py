@@ -35,6 +35,7 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
 )
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (
     ("Workshops", "workshops_admin:index", "group"),
+    ("Circulated drafts", "circulations_admin:index", "mail"),
     ("Consultations", "consultations_admin:index", "comment"),
     ("Engagement and feedback", "coproduction_admin:index", "comment"),
     ("Stakeholder groups", "groups_admin:index", "group"),

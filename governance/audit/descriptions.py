@@ -13,7 +13,16 @@ from governance.audit.event_text import EVENT_TEXT
 from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
 from governance.ledger import registry as ledger_registry
 from governance.ledger.actors import account_reference
-from governance.models import Apology, Appointment, Attendance, ConsultationComment, LedgerEntry, Membership, Person
+from governance.models import (
+    Apology,
+    Appointment,
+    Attendance,
+    ConsultationComment,
+    LedgerEntry,
+    Membership,
+    Person,
+    Reviewer,
+)
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import redaction_notice
 
@@ -89,7 +98,7 @@ def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
         name, _, pk = entry.subject.partition(":")
         if pk.isdecimal():
             pks_by_model[name].add(int(pk))
-    subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment]
+    subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment, Reviewer]
     models = {str(model._meta.model_name): model for model in subjects}
     return {
         f"{name}:{row.pk}": row

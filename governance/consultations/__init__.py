@@ -1,1 +1,1 @@
-"""Public consultations on a draft, and the comments that they receive."""
+"""Public consultations and private circulations of a draft, and the comments that they receive."""

@@ -10,7 +10,8 @@ from governance.models import Pin
 
 WHOLE_DRAFT = 0
 # Snapshot HTML is sanitised, so a heading never has attributes.
-_HEADING = re.compile(r"<h2>(.*?)</h2>", re.DOTALL)
+_HEADING = re.compile(r"<h([23])>(.*?)</h\1>", re.DOTALL)
+_CONTAINER = re.compile(r"<(/?)(?:aside|blockquote|details|div|figure|ol|section|table|ul)\b")
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,16 +19,24 @@ class Section:
     number: int
     heading: str
     html: str
+    level: int = 2
 
 
-def split_sections(markup: str) -> list[Section]:
+def split_sections(markup: str, *, at_subheadings: bool = False) -> list[Section]:
     """Return the sections in order. Section 0 stands for the whole draft and holds any text before the first heading."""
-    preamble, *parts = _HEADING.split(markup)
-    sections = [Section(WHOLE_DRAFT, "The whole draft", preamble)]
-    for number, (heading, body) in enumerate(zip(parts[::2], parts[1::2], strict=True), start=1):
-        sections.append(Section(number, html.unescape(strip_tags(heading)).strip(), body))
-    return sections
+    sections: list[Section] = []
+    heading, level, start = "The whole draft", 2, 0
+    for match in _HEADING.finditer(markup):
+        body = markup[start : match.start()]
+        if match[1] == "2" or (at_subheadings and not _ends_inside_block(body)):
+            sections.append(Section(len(sections), heading, body, level))
+            heading, level, start = html.unescape(strip_tags(match[2])).strip(), int(match[1]), match.end()
+    return [*sections, Section(len(sections), heading, markup[start:], level)]
 
 
-def section_headings(pin: Pin) -> dict[int, str]:
-    return {section.number: section.heading for section in split_sections(pin.html)}
+def section_headings(pin: Pin, *, at_subheadings: bool = False) -> dict[int, str]:
+    return {section.number: section.heading for section in split_sections(pin.html, at_subheadings=at_subheadings)}
+
+
+def _ends_inside_block(markup: str) -> bool:
+    return sum(-1 if is_closing else 1 for is_closing in _CONTAINER.findall(markup)) > 0

@@ -8,7 +8,17 @@ from governance.consultations.sections import section_headings
 from governance.lib import csv_export
 from governance.models import Consultation, ConsultationComment, FeedbackTheme
 
-CSV_COLUMNS = ("Comment", "Received", "Section", "Text", "Status", "Text to publish", "Reason not published", "Themes")
+CSV_COLUMNS = (
+    "Comment",
+    "Received",
+    "Section",
+    "Text",
+    "Status",
+    "Text to publish",
+    "Reason not published",
+    "Themes",
+    "Answering as",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +62,7 @@ def export_comments(consultation: Consultation) -> str:
             comment.public_text,
             comment.get_rejection_reason_display(),
             "; ".join(theme.title for theme in comment.themes.all()),
+            comment.get_respondent_display(),
         )
         for comment in comments_for_officers(consultation).iterator(chunk_size=500)
     )

@@ -34,6 +34,7 @@ from governance.models import (
     Person,
     Pin,
     PinnedFile,
+    Reviewer,
     Submission,
 )
 from governance.models.redaction import indicators
@@ -138,6 +139,8 @@ def disposed_with(row: Model) -> list[Model]:
     submissions = Submission.objects.filter(passage__edition=row)
     coproduction = [*row.engagements.all(), *row.feedback_themes.all(), *row.engagement_gaps.all()]
     coproduction += row.consultations.all()
+    coproduction += Reviewer.objects.filter(consultation__edition=row)
+    coproduction += ConsultationComment.objects.for_officers().filter(reviewer__consultation__edition=row)
     return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction]
 
 
@@ -336,7 +339,8 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     The database cannot do normalised matching, so a search has to scan all the text.
     """
     sources: list[tuple[type[Model], Any]] = [
-        (ConsultationComment, ConsultationComment.objects.exclude(status=ConsultationComment.Status.HELD))
+        (ConsultationComment, ConsultationComment.objects.exclude(status=ConsultationComment.Status.HELD)),
+        (Reviewer, Reviewer.objects.all()),
     ]
     for model in ledger_registry.recorded_models():
         history = getattr(model, "history", None)

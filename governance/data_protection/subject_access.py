@@ -18,7 +18,17 @@ from governance.audit.timeline import entries
 from governance.data_protection import erasure_scope
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import serialize_unredacted, subject_of
-from governance.models import Appointment, Body, KeptFile, Membership, Person, PinnedFile, Post
+from governance.models import (
+    Appointment,
+    Body,
+    ConsultationComment,
+    KeptFile,
+    Membership,
+    Person,
+    PinnedFile,
+    Post,
+    Reviewer,
+)
 from governance.models.redaction.columns import ERASED, text_columns
 from governance.models.redaction.kinds import KINDS
 from governance.models.redaction.matching import normalize_text, searchable_text
@@ -91,6 +101,7 @@ def search_by_name(
         for row in _rows(model, numbers.get(str(model._meta.model_name), []), references, body):
             if line := _build_match(row, matching_texts.get(subject_of(row), {}), references, since, until):
                 matches.append(line)
+    matches += _consultation_matches(numbers, body, (since or date.min, until or date.max))
     return matches
 
 
@@ -103,6 +114,22 @@ def files(
     entered = set(entries(since=since, until=until).values_list("subject", flat=True))
     stored = [*_rows_for_body(KeptFile, body), *_rows_for_body(PinnedFile, body)]
     return list({file.sha256: file for file in stored if subject_of(file) in entered and file.name != ERASED}.values())
+
+
+def _consultation_matches(
+    numbers: Mapping[str, Collection[int]], body: Body | None, period: tuple[date, date]
+) -> Iterator[SearchMatch]:
+    """Yield the matching reviewers and comments, and all that those reviewers wrote. The ledger dates none of them."""
+    reviewers = numbers.get("reviewer", ())
+    for row in _rows_for_body(Reviewer, body).filter(pk__in=reviewers, invited_on__range=period):
+        says = f"name: {row.name}; email: {row.email or 'none'}; asked to comment on: {row.consultation}"
+        yield SearchMatch(subject_of(row), "reviewer", row.invited_on.isoformat(), says)
+    comments = _rows_for_body(ConsultationComment, body).filter(
+        Q(pk__in=numbers.get("consultationcomment", ())) | Q(reviewer__in=reviewers), received_on__range=period
+    )
+    for row in comments.exclude(status=ConsultationComment.Status.HELD).exclude(text=""):
+        says = f"text: {row.text}" + (f"; published as: {row.public_text}" if row.public_text else "")
+        yield SearchMatch(subject_of(row), "consultation comment", row.received_on.isoformat(), says)
 
 
 def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:

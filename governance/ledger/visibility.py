@@ -11,6 +11,7 @@ from django.db.models import Exists, Max, Model, OuterRef, Q, QuerySet, Subquery
 from governance.ledger.registry import get_model
 from governance.models import (
     AgendaItem,
+    Consultation,
     Decision,
     Document,
     Edition,
@@ -56,7 +57,7 @@ def grounds(*subjects: str) -> dict[str, str]:
 
 @cache_until_changed
 def _grounds() -> dict[str, str]:
-    by_subject = dict(_private_subjects())
+    by_subject = dict.fromkeys(_circulated_subjects(), "Not published") | dict(_private_subjects())
     with unredacted():
         hidden = list(Withholding.objects.filter(lifted_at__isnull=True))
     by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}
@@ -178,6 +179,14 @@ def _public_editions() -> QuerySet[Edition]:
     decided = Decision.objects.open().current().filter(submission__isnull=False).values("submission__passage__edition")
     is_known = ~Q(state=EditionState.DRAFTING) | Q(pk__in=decided)
     return Edition.objects.filter(is_known).exclude(pk__in=private_editions())
+
+
+def _circulated_subjects() -> Iterator[str]:
+    """Yield each private circulation, its snapshot and the snapshot's files."""
+    for pk, pin, file in Consultation.objects.filter(is_private=True).values_list("pk", "pin", "pin__files"):
+        yield from (f"consultation:{pk}", f"pin:{pin}")
+        if file:
+            yield f"pinnedfile:{file}"
 
 
 def _private_subjects() -> Iterator[tuple[str, str]]:

@@ -6,7 +6,13 @@ depend on them. The ledger models depend on none of these.
 
 from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
 from governance.models.conditions import CallIn, Condition
-from governance.models.coproduction.consultations import Consultation, ConsultationComment
+from governance.models.coproduction.consultations import (
+    Consultation,
+    ConsultationComment,
+    ConsultationResponse,
+    Respondent,
+    Reviewer,
+)
 from governance.models.coproduction.engagement import (
     Engagement,
     EngagementGap,
@@ -69,6 +75,7 @@ __all__ = [
     "ConfirmationLink",
     "Consultation",
     "ConsultationComment",
+    "ConsultationResponse",
     "Decision",
     "DecisionNotice",
     "Document",
@@ -115,7 +122,9 @@ __all__ = [
     "ProgressUpdate",
     "Reading",
     "Rectification",
+    "Respondent",
     "RetentionRule",
+    "Reviewer",
     "Route",
     "RouteStage",
     "ScrutinyDetail",

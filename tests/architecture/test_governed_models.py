@@ -91,7 +91,9 @@ UNPROTECTED = {"BoardStageTask"}
 # Bulk data: each import or edit is recorded in the ledger against the indicator.
 UNPROTECTED |= {"Reading"}
 # The public's own text: moderation is recorded in the ledger against the consultation.
-UNPROTECTED |= {"ConsultationComment"}
+UNPROTECTED |= {"ConsultationComment", "ConsultationResponse"}
+# Names and secret links: giving and revoking a link is recorded against the consultation.
+UNPROTECTED |= {"Reviewer"}
 
 
 def test_every_governance_table_has_triggers():

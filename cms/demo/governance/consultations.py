@@ -1,4 +1,4 @@
-"""Two invented consultations: a closed one on the draft strategy, with results, and an open one on a travel plan."""
+"""Invented consultations: a closed one on the draft strategy, and an open one and a circulation on a travel plan."""
 
 import secrets
 from datetime import date, timedelta
@@ -6,9 +6,17 @@ from datetime import date, timedelta
 from cms.demo.dates import as_of
 from cms.demo.governance.boards import COMMAND, INVENTED, moment
 from cms.models import ActionPlanPage, StrategiesPage
-from governance.consultations.actions import comments, consultations
+from governance.consultations.actions import circulations, comments, consultations, responses
 from governance.documents.actions import editions
-from governance.models import Consultation, ConsultationComment, Document, Edition, Person
+from governance.models import (
+    Consultation,
+    ConsultationComment,
+    ConsultationResponse,
+    Document,
+    Edition,
+    Person,
+    Respondent,
+)
 
 # Section number, model-written text, and the title of the theme that it is tagged to.
 STRATEGY_COMMENTS = (
@@ -35,6 +43,17 @@ TRAVEL_COMMENTS = (
     (2, "Travel training should be offered in the summer holidays, before college starts."),
     (3, "Please explain how the monthly payment will be worked out."),
 )
+# The numbers in each group who agree, disagree and are not sure.
+AGREEMENT = {Respondent.PARENT: (21, 8, 3), Respondent.YOUNG_PERSON: (3, 1, 0), Respondent.PROFESSIONAL: (11, 2, 1)}
+REVIEWS = {
+    circulations.Invitee("Parent carer forum", "forum@example.org"): {
+        2: "Please say that families can turn down travel training and keep their transport.",
+        4: "There should be a limit for secondary pupils too.",
+    },
+    circulations.Invitee("Designated clinical officer", "clinical-officer@example.org"): {
+        2: "An occupational therapist should help to decide who is ready for training."
+    },
+}
 
 
 def load(today: date) -> None:
@@ -54,6 +73,7 @@ def _load_closed(edition: Edition, lead: Person, today: date) -> None:
             introduction="We want your views on the draft strategy before the Health and Wellbeing Board decides on it.",
             opens_on=opens_on,
             closes_on=closes_on,
+            asks_agreement=True,
             by=lead,
         )
     with as_of(moment(opens_on + timedelta(weeks=1))):
@@ -63,6 +83,7 @@ def _load_closed(edition: Edition, lead: Person, today: date) -> None:
             comments.tag_comment(
                 comment=comment, themes=[edition.feedback_themes.get(title=theme)] if theme else [], by=lead
             )
+        _load_agreement(consultation)
         reason = ConsultationComment.RejectionReason.INDIVIDUAL_CASE
         comments.reject_comment(comment=_submit(consultation, 0, INDIVIDUAL_CASE), reason=reason, by=lead)
     with as_of(moment(today - timedelta(days=2))):
@@ -103,11 +124,38 @@ def _load_open(strategy: Document, lead: Person, today: date) -> None:
             introduction="We plan to change how we help with travel. Tell us what would work for you and your family.",
             opens_on=opens_on,
             closes_on=today + timedelta(weeks=5),
+            asks_agreement=True,
             by=lead,
         )
     for section, text in TRAVEL_COMMENTS:
         _submit(consultation, section, text)
+    _load_circulation(edition, lead, today)
+
+
+def _load_agreement(consultation: Consultation) -> None:
+    for respondent, counts in AGREEMENT.items():
+        for answer, count in zip(ConsultationResponse.Answer, counts, strict=True):
+            for number in range(count):
+                answers = dict.fromkeys((2, 3, 4)[number % 3 :], answer)
+                responses.submit_response(
+                    consultation=consultation, respondent=respondent, answers=answers, token=secrets.token_hex()
+                )
+
+
+def _load_circulation(edition: Edition, lead: Person, today: date) -> None:
+    circulation = circulations.circulate_draft(
+        edition=edition,
+        introduction="Please check the parts that affect your service or your members before this goes to the board.",
+        closes_on=today + timedelta(weeks=2),
+        reviewers=list(REVIEWS),
+        by=lead,
+    )
+    for reviewer, texts in zip(circulation.reviewers.all(), REVIEWS.values(), strict=True):
+        comments.submit_review(reviewer=reviewer, texts=texts, form_id="")
+    comments.mark_comment(comment=circulation.comments.earliest("pk"), is_dealt_with=True, by=lead)
 
 
 def _submit(consultation: Consultation, section: int, text: str) -> ConsultationComment:
-    return comments.submit_comment(consultation=consultation, section=section, text=text, token=secrets.token_hex(24))
+    return comments.submit_comment(
+        consultation=consultation, section=section, text=text, token=secrets.token_hex(24), respondent=Respondent.PARENT
+    )

@@ -1,1 +1,1 @@
-"""Admin views for public consultations and their comments."""
+"""Admin views for public consultations, circulated drafts and their comments."""

@@ -52,6 +52,9 @@ class NewConsultationForm(ConsultationForm):
     field_order = ["edition"]
     edition = forms.ModelChoiceField(Edition.objects.none(), label="Draft", empty_label="Select a draft")
 
+    class Meta(ConsultationForm.Meta):
+        fields = [*ConsultationForm.Meta.fields, "asks_agreement"]
+
     def configure(self, about: Consultation) -> None:
         set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
         self.initial["opens_on"] = timezone.localdate()
@@ -63,7 +66,7 @@ class CancelForm(ReasonForm):
 
 class ResultsForm(PrefilledForm):
     intro = (
-        "The results page shows this summary, the number of comments, the approved comments, "
+        "The results page shows this summary, the counts for each group, the approved comments, "
         "and each tagged theme that has a response."
     )
     results = forms.CharField(

@@ -30,7 +30,7 @@ class HeldCommentsMenuItem(MenuItem):
 @require_safe
 def index(request: HttpRequest) -> HttpResponse:
     context = {
-        "comments": ConsultationComment.objects.held().select_related("consultation"),
+        "comments": ConsultationComment.objects.held().select_related("consultation", "reviewer"),
         "header_title": TITLE,
         "header_icon": "warning",
         "breadcrumbs_items": [{"label": TITLE, "url": ""}],

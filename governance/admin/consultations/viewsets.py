@@ -13,7 +13,7 @@ from governance.admin.base import Crumb, get_blocking_errors, get_current_person
 from governance.admin.consultations import forms, held_comments
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.audit import timeline
-from governance.consultations import selectors
+from governance.consultations import results, selectors
 from governance.consultations.actions import comments, consultations
 from governance.consultations.sections import section_headings
 from governance.models import Consultation, ConsultationComment, Person
@@ -24,6 +24,15 @@ Status = ConsultationComment.Status
 COMMENTS_PER_PAGE = 50
 HISTORY_LENGTH = 30
 NO_DRAFTS = ErrorDetail("You are not the lead officer for any draft.", code="no_drafts")
+REFER_SCREEN = FormScreen(
+    "refer",
+    "<int:pk>/refer/",
+    forms.ReferForm,
+    comments.refer_comment,
+    title="Refer comment {row.pk} to safeguarding",
+    button="Refer to safeguarding",
+    success="The comment has been referred to the safeguarding team.",
+)
 
 
 class ConsultationViewSet(LedgerViewSet):
@@ -116,6 +125,9 @@ class ConsultationViewSet(LedgerViewSet):
             ),
             counts=selectors.count_comments(consultation),
             themes=selectors.tagged_themes(consultation),
+            tables=list(
+                filter(None, [results.count_comments_by_group(consultation), *results.count_agreement(consultation)])
+            ),
             status_filter=status,
             page=page,
             comments=[(comment, headings.get(comment.section, "")) for comment in page],
@@ -159,15 +171,7 @@ class CommentViewSet(LedgerViewSet):
             button="Save comment",
             success="Comment {row.pk} has been saved.",
         ),
-        FormScreen(
-            "refer",
-            "<int:pk>/refer/",
-            forms.ReferForm,
-            comments.refer_comment,
-            title="Refer comment {row.pk} to safeguarding",
-            button="Refer to safeguarding",
-            success="The comment has been referred to the safeguarding team.",
-        ),
+        REFER_SCREEN,
     ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[ConsultationComment]:
@@ -189,9 +193,11 @@ class CommentViewSet(LedgerViewSet):
 
 
 def _get_consultations(request: HttpRequest) -> QuerySet[Consultation]:
-    """Return all consultations, except those on exempt drafts that this user may not read."""
+    """Return the public consultations, except those on exempt drafts that this user may not read."""
     hidden_pages = redactor_for(request.user).rights.pages
-    return Consultation.objects.exclude(edition__page__in=hidden_pages).select_related("edition")
+    return (
+        Consultation.objects.filter(is_private=False).exclude(edition__page__in=hidden_pages).select_related("edition")
+    )
 
 
 def _get_crumbs(consultation: Consultation) -> list[Crumb]:

@@ -48,7 +48,8 @@ class EngagementForm(ActionModelForm):
     def configure(self, about: Engagement) -> None:
         set_queryset(self, "group", StakeholderGroup.objects.filter(Q(is_active=True) | Q(pk=about.group_id)))
         if not about.pk:
-            self.initial.update(group=self.request.GET.get("group"), held_on=timezone.localdate())
+            self.initial.update({name: self.request.GET.get(name) for name in ("group", "method", "number_reached")})
+            self.initial["held_on"] = self.request.GET.get("held_on", timezone.localdate())
 
     def clean_held_on(self) -> date:
         held_on: date = self.cleaned_data["held_on"]

@@ -126,7 +126,7 @@ def _get_consultation_date(edition: Edition) -> KeyDate | None:
         return None
     if consultation.opens_on > today:
         return KeyDate("Consultation opens", consultation.opens_on)
-    return KeyDate("Consultation closes", consultation.closes_on)
+    return KeyDate("Comments due" if consultation.is_private else "Consultation closes", consultation.closes_on)
 
 
 def _submitted_card(edition: Edition, submission: Submission) -> Card:

@@ -22,6 +22,8 @@ from governance.admin.base import (
     render_admin,
     run_action,
 )
+from governance.admin.consultations.circulations import get_circulations
+from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.forms import DocumentForm, EditionForm, SelectMeetingForm
 from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.available_actions import get_next_steps, meetings_for, workshop_links
@@ -29,6 +31,7 @@ from governance.admin.views.submit_form import SubmitForm
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import timeline
+from governance.consultations.permissions import validate_shareable
 from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions.actions import amend
 from governance.documents import amendments, draft_diff, implications, text_diff
@@ -160,6 +163,9 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         _crumb(),
         edition=edition,
         may_edit_page=edition.page and edition.page.specific.permissions_for_user(request.user).can_edit(),
+        may_circulate=get_drafts_led_by(by).filter(pk=pk).exists() and not validate_shareable(edition),
+        circulations=get_circulations(request).filter(edition=edition),
+        consultations=edition.consultations.filter(is_private=False),
         route=public_selectors.get_route_steps(edition),
         warnings=_parallel_warnings(edition),
         draft_errors=snapshots.validate_snapshot(edition=edition) if is_blocked else [],

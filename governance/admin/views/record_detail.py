@@ -14,7 +14,16 @@ from governance.audit import field_changes, timeline
 from governance.ledger import registry as ledger_registry
 from governance.ledger import visibility
 from governance.ledger.serializers import serialize_redacted, subject_of
-from governance.models import Body, ConsultationComment, KeptFile, Person, PinnedFile, Withholding
+from governance.models import (
+    Body,
+    ConsultationComment,
+    ConsultationResponse,
+    KeptFile,
+    Person,
+    PinnedFile,
+    Reviewer,
+    Withholding,
+)
 from governance.models.base import Ledgered
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
 from governance.models.redaction.reader import redacted
@@ -32,6 +41,8 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     row = get_object_or_404(KINDS[kind]._base_manager.select_related(), pk=pk)
     # Only the safeguarding team reads a held comment, and other officers must not read a withdrawn one.
     if isinstance(row, ConsultationComment) and (row.status == row.Status.HELD or not is_information_officer(request)):
+        raise Http404
+    if isinstance(row, Reviewer | ConsultationResponse) and not is_information_officer(request):
         raise Http404
     return render_admin(
         request,

@@ -2,33 +2,57 @@
 
 The ledger records who moderated which comment against the consultation. It never holds a comment's text."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from django.db import transaction
+from django.utils.crypto import salted_hmac
 from wagtail.log_actions import log
 
 from governance import permissions
+from governance.consultations.actions.consultations import PRIVATE, validate_lead
+from governance.consultations.permissions import can_review
 from governance.consultations.screening import get_screening
 from governance.consultations.sections import section_headings
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, System
 from governance.ledger.serializers import subject_of
-from governance.models import Consultation, ConsultationComment, FeedbackTheme, LegalHold, Person
+from governance.models import Consultation, ConsultationComment, FeedbackTheme, LegalHold, Person, Reviewer
 from governance.models.redaction.related_rows import related_subjects
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status
 NOT_OPEN = ErrorDetail("This consultation is not open, so we cannot accept your comment.", code="consultation_not_open")
+MAX_COMMENTS_PER_LINK = 500
 RELEASE_LOG_ACTION = "governance.consultation_comment.release"
 
 
-def submit_comment(*, consultation: Consultation, section: int, text: str, token: str) -> ConsultationComment:
+def submit_comment(
+    *, consultation: Consultation, section: int, text: str, token: str, respondent: str = ""
+) -> ConsultationComment:
     """Save a comment for moderation, or hold it and raise an alert if it suggests danger. Idempotent for a `token`."""
     raise_if_errors(validate_open(consultation=consultation))
-    if section not in section_headings(consultation.pin):
+    return _receive(consultation, section, text, token, respondent=respondent)
+
+
+def submit_review(*, reviewer: Reviewer, texts: Mapping[int, str], form_id: str) -> list[ConsultationComment]:
+    """Save a reviewer's comments, given by section number. Sending the same form twice saves them once."""
+    if not can_review(reviewer):
+        raise_if_errors([NOT_OPEN])
+    if reviewer.comments.count() + len(texts) > MAX_COMMENTS_PER_LINK:
+        message = f"You can send up to {MAX_COMMENTS_PER_LINK} comments with one link. Ask for another link."
+        raise_if_errors([ErrorDetail(message, code="too_many_comments")])
+    saved = []
+    for section, text in texts.items():
+        token = salted_hmac(reviewer.token, f"{form_id}\n{section}\n{text}", algorithm="sha256").hexdigest()
+        saved.append(_receive(reviewer.consultation, section, text, token, reviewer=reviewer))
+    return saved
+
+
+def _receive(consultation: Consultation, section: int, text: str, token: str, **writer: Any) -> ConsultationComment:
+    if section not in section_headings(consultation.pin, at_subheadings=consultation.is_private):
         raise_if_errors(
             [ErrorDetail("Select the part of the draft that your comment is about.", code="invalid_section")]
         )
@@ -36,7 +60,7 @@ def submit_comment(*, consultation: Consultation, section: int, text: str, token
     is_concern = screening.suggests_danger(text)  # before the transaction, so classifiers do not hold the write lock
     values = {"section": section, "text": text, "status": Status.HELD if is_concern else Status.PENDING}
     with transaction.atomic():
-        comment, is_new = consultation.comments.get_or_create(token=token, defaults=values)
+        comment, is_new = consultation.comments.get_or_create(token=token, defaults=values | writer)
         if is_new and is_concern:
             screening.raise_alert(text=text, source=str(comment))
     return comment
@@ -53,7 +77,7 @@ def withdraw_comment(*, comment: ConsultationComment) -> None:
     if not holds.exists() or comment.status == Status.HELD:
         comment.text = ""
     comment.status = Status.WITHDRAWN
-    comment.public_text = comment.rejection_reason = ""
+    comment.public_text = comment.rejection_reason = comment.respondent = ""
     comment.save()
     comment.themes.clear()
 
@@ -94,11 +118,22 @@ def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackThem
             _save(comment, "tagged", by)
 
 
+def mark_comment(*, comment: ConsultationComment, is_dealt_with: bool, by: Person) -> None:
+    """Mark a reviewer's comment as dealt with, or reopen it."""
+    with chain.write_transaction():
+        comment = _lock(comment)
+        raise_if_errors(validate_mark(comment=comment, by=by))
+        status = Status.DEALT_WITH if is_dealt_with else Status.PENDING
+        if comment.status != status:
+            comment.status = status
+            _save(comment, "dealt_with" if is_dealt_with else "reopened", by)
+
+
 def refer_comment(*, comment: ConsultationComment, by: Person) -> None:
     """Pass the comment to the safeguarding team. Officers and the public can no longer read it."""
     with chain.write_transaction():
         comment = _lock(comment)
-        raise_if_errors(validate_moderate(comment=comment, by=by))
+        raise_if_errors(validate_refer(comment=comment, by=by))
         comment.status, comment.public_text, comment.rejection_reason = Status.HELD, "", ""
         _save(comment, "referred", by)
         get_screening().raise_alert(text=comment.text, source=str(comment))
@@ -123,6 +158,8 @@ def release_comment(*, comment: ConsultationComment, by: Any) -> None:
 
 
 def validate_open(*, consultation: Consultation) -> list[str]:
+    if consultation.is_private:
+        return [NOT_OPEN]
     if consultation.is_open:
         return []
     if consultation.status in (Consultation.Status.CLOSED, Consultation.Status.RESULTS):
@@ -136,6 +173,16 @@ def validate_open(*, consultation: Consultation) -> list[str]:
 
 
 def validate_moderate(*, comment: ConsultationComment, by: Person) -> list[str]:
+    return [PRIVATE] if comment.reviewer_id else validate_refer(comment=comment, by=by)
+
+
+def validate_mark(*, comment: ConsultationComment, by: Person) -> list[str]:
+    if not comment.reviewer_id:
+        return [ErrorDetail("Moderate a public comment instead.", code="not_circulation")]
+    return validate_lead(edition=comment.consultation.edition, by=by) or validate_refer(comment=comment, by=by)
+
+
+def validate_refer(*, comment: ConsultationComment, by: Person) -> list[str]:
     if comment.status == Status.HELD:
         return [ErrorDetail("This comment is with the safeguarding team.", code="comment_held")]
     if comment.status == Status.WITHDRAWN:

@@ -16,10 +16,19 @@ from signpost.errors import ErrorDetail
 
 Status = Consultation.Status
 DRAFT_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
+PRIVATE = ErrorDetail("Comments on a circulated draft are never published.", code="consultation_private")
+CLOSES_IN_PAST = ErrorDetail("The closing date must be today or in the future.", code="closes_in_past")
 
 
 def create_consultation(
-    *, edition: Edition, title: str, introduction: str, opens_on: date, closes_on: date, by: Person
+    *,
+    edition: Edition,
+    title: str,
+    introduction: str,
+    opens_on: date,
+    closes_on: date,
+    by: Person,
+    asks_agreement: bool = False,
 ) -> Consultation:
     """Take a snapshot of the draft as it is now. The snapshot is public from `opens_on`, and is not a submission."""
     with chain.write_transaction():
@@ -33,6 +42,7 @@ def create_consultation(
             introduction=introduction,
             opens_on=opens_on,
             closes_on=closes_on,
+            asks_agreement=asks_agreement,
         )
         return chain.save_with_entry(consultation, action="consultation.created", by=by)
 
@@ -71,7 +81,7 @@ def publish_results(*, consultation: Consultation, results: str, by: Person) -> 
 
 
 def validate_create(*, edition: Edition, by: Person) -> list[str]:
-    if errors := _validate_lead(edition, by):
+    if errors := validate_lead(edition=edition, by=by):
         return errors
     if edition.state not in DRAFT_STATES:
         return [
@@ -91,7 +101,7 @@ def validate_create(*, edition: Edition, by: Person) -> list[str]:
 
 
 def validate_update(*, consultation: Consultation, by: Person) -> list[str]:
-    if errors := _validate_lead(consultation.edition, by):
+    if errors := validate_lead(edition=consultation.edition, by=by):
         return errors
     if consultation.status == Status.CANCELLED:
         return [ErrorDetail("This consultation has been cancelled.", code="consultation_cancelled")]
@@ -101,10 +111,12 @@ def validate_update(*, consultation: Consultation, by: Person) -> list[str]:
 
 
 def validate_publish_results(*, consultation: Consultation, by: Person) -> list[str]:
-    if errors := _validate_lead(consultation.edition, by):
+    if errors := validate_lead(edition=consultation.edition, by=by):
         return errors
     if consultation.status == Status.CANCELLED:
         return [ErrorDetail("This consultation has been cancelled.", code="consultation_cancelled")]
+    if consultation.is_private:
+        return [PRIVATE]
     if consultation.status in (Status.SCHEDULED, Status.OPEN):
         return [
             ErrorDetail(
@@ -135,15 +147,15 @@ def validate_dates(
             )
         elif opens_on < today:
             errors["opens_on"] = ErrorDetail("The opening date must be today or in the future.", code="opens_in_past")
-    others = edition.consultations.filter(cancelled_on=None)
+    others = edition.consultations.filter(is_private=False, cancelled_on=None)
     if consultation:
-        others = others.exclude(pk=consultation.pk)
+        others = others.none() if consultation.is_private else others.exclude(pk=consultation.pk)
     if closes_on < opens_on:
         errors["closes_on"] = ErrorDetail(
             "The closing date must be the same as or after the opening date.", code="closes_before_opening"
         )
     elif closes_on < today and (consultation is None or closes_on != consultation.closes_on):
-        errors["closes_on"] = ErrorDetail("The closing date must be today or in the future.", code="closes_in_past")
+        errors["closes_on"] = CLOSES_IN_PAST
     elif others.filter(opens_on__lte=closes_on, closes_on__gte=opens_on).exists():
         errors["closes_on"] = ErrorDetail(
             "These dates overlap another consultation on the same draft.", code="dates_overlap"
@@ -151,7 +163,7 @@ def validate_dates(
     return errors
 
 
-def _validate_lead(edition: Edition, by: Person) -> list[str]:
+def validate_lead(*, edition: Edition, by: Person) -> list[str]:
     body = edition.document.overseen_by
     if permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
         return []

@@ -30,6 +30,7 @@ from governance.ledger.actors import actor_reference, declare_actor
 from governance.ledger.serializers import serialize_row, subject_of
 from governance.models import (
     Appointment,
+    ConsultationComment,
     Decision,
     Document,
     Edition,
@@ -251,6 +252,8 @@ def _is_withheld(row: Model, part: str) -> bool:
     if isinstance(row, Person):
         return not _public_seats(row).exists()
     if isinstance(row, Minutes) and row.is_unpublished:
+        return True
+    if isinstance(row, ConsultationComment) and row.reviewer_id:
         return True
     if not KINDS[kind].is_redactable:
         return True

@@ -1,5 +1,6 @@
-"""Public consultations on a snapshot of a draft, and the comments that the public sends."""
+"""Public consultations and private circulations of a snapshot of a draft, and what people send in reply."""
 
+import secrets
 from collections.abc import Collection
 from typing import Any, Self
 
@@ -11,6 +12,7 @@ from simple_history.models import HistoricalRecords
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.documents import Edition
+from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import redact_for_reader
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED
@@ -18,13 +20,15 @@ from governance.models.submissions import CLOSED
 
 class ConsultationQuerySet(GovernedQuerySet):
     def public(self) -> "ConsultationQuerySet":
-        """Return the consultations that have opened, except cancelled ones and those on an exempt draft."""
-        started = self.filter(opens_on__lte=timezone.localdate(), cancelled_on=None)
+        """Return the consultations that have opened, except private or cancelled ones and those on an exempt draft."""
+        started = self.filter(is_private=False, opens_on__lte=timezone.localdate(), cancelled_on=None)
         return started.exclude(edition__passages__submissions__access__in=CLOSED)
 
 
 class Consultation(Ledgered):
-    """A period in which anyone can comment on one snapshot of a draft. Both dates are inclusive."""
+    """A period in which anyone can comment on one snapshot of a draft. Both dates are inclusive.
+
+    A private one is a circulation: only its reviewers can read it, and it has no published results."""
 
     class Status(models.TextChoices):
         SCHEDULED = "scheduled", "Not open yet"
@@ -42,6 +46,8 @@ class Consultation(Ledgered):
     results = models.TextField("summary of results", blank=True)
     results_published_on = models.DateField(null=True, blank=True)
     cancelled_on = models.DateField(null=True, blank=True)
+    is_private = models.BooleanField("private circulation", default=False)
+    asks_agreement = models.BooleanField("ask whether people agree with each section", default=False)
 
     objects = ConsultationQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
@@ -75,6 +81,58 @@ class Consultation(Ledgered):
         return self.status == self.Status.OPEN
 
 
+class Reviewer(models.Model):
+    """A person or group with a link to a circulation. Their details stay out of the ledger."""
+
+    consultation = models.ForeignKey(Consultation, on_delete=models.PROTECT, related_name="reviewers")
+    name = models.CharField(max_length=254)
+    email = models.EmailField(blank=True)
+    token = models.CharField(max_length=64, unique=True, editable=False, default=secrets.token_hex)
+    invited_on = models.DateField(default=timezone.localdate)
+    revoked_on = models.DateField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Reviewer {self.pk}"
+
+    def get_private_url(self) -> str:
+        return reverse("governance:review", args=[self.token])
+
+    @property
+    def is_revoked(self) -> bool:
+        return self.revoked_on is not None or self.name == ERASED
+
+
+class Respondent(models.TextChoices):
+    PARENT = "parent", "Parent or carer"
+    YOUNG_PERSON = "young_person", "Young person"
+    PROFESSIONAL = "professional", "Professional"
+    OTHER = "other", "Other"
+
+
+class ConsultationResponse(models.Model):
+    """One anonymous person's agreement or disagreement with the sections of a draft."""
+
+    class Answer(models.TextChoices):
+        AGREE = "agree", "Agree"
+        DISAGREE = "disagree", "Disagree"
+        NOT_SURE = "not_sure", "Not sure"
+
+    consultation = models.ForeignKey(Consultation, on_delete=models.PROTECT, related_name="responses")
+    token = models.CharField(max_length=64, unique=True, editable=False)
+    respondent = models.CharField("answering as", max_length=20, choices=Respondent)
+    answers = models.JSONField(help_text="Answers by section number.")
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Consultation response {self.pk}"
+
+
 class ConsultationCommentQuerySet(models.QuerySet["ConsultationComment"]):
     def counted(self) -> "ConsultationCommentQuerySet":
         """Return the comments that count as responses: all but the withdrawn ones."""
@@ -95,7 +153,7 @@ class ConsultationCommentQuerySet(models.QuerySet["ConsultationComment"]):
 
 
 class ConsultationComment(models.Model):
-    """An anonymous comment. `text` is never public; `public_text` is the version that an officer approved.
+    """A comment on a section. `text` is never public; `public_text` is the version that an officer approved.
 
     It is not in the ledger and has no history, so that withdrawing it leaves no copy."""
 
@@ -105,6 +163,7 @@ class ConsultationComment(models.Model):
         REJECTED = "rejected", "Not for publication"
         HELD = "held", "With the safeguarding team"
         WITHDRAWN = "withdrawn", "Withdrawn"
+        DEALT_WITH = "dealt_with", "Dealt with"
 
     class RejectionReason(models.TextChoices):
         VEXATIOUS = "vexatious", "It is abusive or vexatious"
@@ -116,6 +175,9 @@ class ConsultationComment(models.Model):
         help_text="The section’s position in the snapshot; 0 is the whole draft."
     )
     text = models.TextField()
+    respondent = models.CharField("answering as", max_length=20, choices=Respondent, blank=True)
+    # Set in a circulation. A comment on a public consultation is anonymous.
+    reviewer = models.ForeignKey(Reviewer, null=True, blank=True, on_delete=models.PROTECT, related_name="comments")
     received_on = models.DateField(default=timezone.localdate)
     status = models.CharField(max_length=10, choices=Status, default=Status.PENDING)
     public_text = models.TextField(blank=True)

@@ -433,8 +433,17 @@ _PARTICIPATION = (
         public=("public_text",),
         never_public={"text": "the public reads only the approved version"},
         containers=_edition_at("consultation__edition"),
+        depends_on=(("consultation", "consultation"), ("reviewer", "reviewer")),
+        read_by=_prefixed("consultation__edition", _EDITION_BODIES),
+    ),
+    Kind(
+        "Reviewer",
+        ModelPolicy(Mutability.FREE, by_digest=frozenset({"token"})),
+        never_public=dict.fromkeys(("name", "email"), "for the lead officer"),
+        containers=_edition_at("consultation__edition"),
         depends_on=(("consultation", "consultation"),),
         read_by=_prefixed("consultation__edition", _EDITION_BODIES),
+        slug="reviewer",
     ),
     Kind("StakeholderGroup", never_public={"name": "a category, which an officer can rename"}),
     _of_edition("Engagement", "summary"),
@@ -488,6 +497,8 @@ _WITHOUT_ENTRIES = (
     Kind("LedgerPayload", _APPEND_ONLY),
     # Bulk data: each import or edit is recorded against the indicator.
     Kind("Reading", _FREE),
+    # Anonymous answers with no text, which are only ever counted.
+    Kind("ConsultationResponse", _FREE),
     # A Wagtail workflow task, recreated whenever it is missing.
     Kind("BoardStageTask", _FREE),
 )

@@ -12,10 +12,11 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
 from governance.consultations import selectors
-from governance.consultations.actions import comments
-from governance.consultations.forms import CommentForm
+from governance.consultations.actions import comments, responses
+from governance.consultations.forms import AgreementForm, CommentForm
+from governance.consultations.results import count_agreement, count_comments_by_group
 from governance.consultations.screening import get_screening
-from governance.consultations.sections import section_headings, split_sections
+from governance.consultations.sections import Section, section_headings, split_sections
 from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
@@ -37,10 +38,7 @@ def index(request: HttpRequest) -> HttpResponse:
 @require_safe
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
     consultation = _get_consultation(pk)
-    markup = snapshot_html.with_images(
-        consultation.pin, lambda image: reverse("governance:consultation-file", args=[pk, image.sha256, image.name])
-    )
-    context = {"consultation": consultation, "sections": split_sections(markup)}
+    context = {"consultation": consultation, "sections": _get_sections(consultation)}
     return render(request, "governance/consultations/consultation.html", context)
 
 
@@ -61,6 +59,8 @@ def results(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "consultation": consultation,
         "counts": selectors.count_comments(consultation),
+        "by_group": count_comments_by_group(consultation),
+        "agreement": count_agreement(consultation),
         "responses": get_responses(consultation.edition, selectors.tagged_themes(consultation)),
         "comments": Paginator(approved, COMMENTS_PER_PAGE).get_page(request.GET.get("page")),
         "page_url": "?page={}#comments".format,
@@ -75,9 +75,9 @@ def results(request: HttpRequest, pk: int) -> HttpResponse:
 def comment(request: HttpRequest, pk: int) -> HttpResponse:
     screening = get_screening()
     if request.method == "POST":
-        _require_same_origin(request)
+        require_same_origin(request)
         if not (target := Consultation.objects.public().filter(pk=pk).first()) or not target.is_open:
-            return _return_late_comment(request, target)
+            return return_late_comment(request, request.POST.get("text", ""), target)
     consultation = _get_consultation(pk)
     if not consultation.is_open:
         return redirect(consultation)
@@ -86,13 +86,18 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_valid():
         section, text = form.cleaned_data["section"], form.cleaned_data["text"]
         token = screening.record_submission(request, f"{section}\n{text}")
-        saved = comments.submit_comment(consultation=consultation, section=section, text=text, token=token)
+        saved = comments.submit_comment(
+            consultation=consultation,
+            section=section,
+            text=text,
+            token=token,
+            respondent=form.cleaned_data["respondent"],
+        )
         return redirect(saved.get_private_url())
     text = request.POST.get("text", "")
     context = {
         "consultation": consultation,
         "form": form,
-        "headings": headings,
         "selected": request.POST.get("section", request.GET.get("section", "0")),
         "text": text,
         "seal": screening.new_spam_token(request),
@@ -104,11 +109,42 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
 @csrf_exempt
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+def agreement(request: HttpRequest, pk: int) -> HttpResponse:
+    """Ask whether the visitor agrees with each section, or with the whole draft if it has no headings."""
+    consultation, screening = _get_consultation(pk), get_screening()
+    if not consultation.asks_agreement:
+        raise Http404
+    if request.method == "POST":
+        require_same_origin(request)
+    whole, *sections = _get_sections(consultation)
+    sections = sections or [whole]
+    form = AgreementForm(request, sections)
+    if consultation.is_open and form.is_valid():
+        responses.submit_response(
+            consultation=consultation,
+            respondent=form.cleaned_data["respondent"],
+            answers=form.cleaned_data["answers"],
+            token=screening.record_submission(request, ""),
+        )
+        return redirect(f"{request.path}?sent=1")
+    context = {
+        "consultation": consultation,
+        "form": form,
+        "sections": sections,
+        "seal": screening.new_spam_token(request),
+        "is_sent": "sent" in request.GET,
+    }
+    return render(request, "governance/consultations/agreement.html", context)
+
+
+@csrf_exempt
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
 def own_comment(request: HttpRequest, token: str) -> HttpResponse:
     """Show the writer their comment. A POST withdraws it."""
     own = get_object_or_404(ConsultationComment, token=token)
     if request.method == "POST":
-        _require_same_origin(request)
+        require_same_origin(request)
         comments.withdraw_comment(comment=own)
         return redirect(own.get_private_url())
     context = {
@@ -119,16 +155,18 @@ def own_comment(request: HttpRequest, token: str) -> HttpResponse:
     return render(request, "governance/consultations/own_comment.html", context)
 
 
-def _return_late_comment(request: HttpRequest, consultation: Consultation | None) -> HttpResponse:
+def return_late_comment(
+    request: HttpRequest, text: str, consultation: Consultation | None, error: str = comments.NOT_OPEN
+) -> HttpResponse:
     """Give the text back. It cannot be sent again, so any safeguarding concern in it is raised now."""
     screening = get_screening()
-    text = request.POST.get("text", "").replace("\x00", "")
+    text = text.replace("\x00", "")
     urgent = screening.urgent_contacts(text) if text else None
     is_reported = urgent is not None and not screening.spam_errors(request)
     if is_reported:
         screening.record_submission(request, text)
         screening.raise_alert(text=text, source="Comment sent after a consultation closed")
-    errors = comments.validate_open(consultation=consultation) if consultation else [comments.NOT_OPEN]
+    errors = comments.validate_open(consultation=consultation) if consultation else [error]
     context = {
         "consultation": consultation,
         "errors": errors,
@@ -144,6 +182,14 @@ def _get_consultation(pk: int) -> Consultation:
     return get_object_or_404(Consultation.objects.public().select_related("pin", "edition"), pk=pk)
 
 
-def _require_same_origin(request: HttpRequest) -> None:
+def _get_sections(consultation: Consultation) -> list[Section]:
+    markup = snapshot_html.with_images(
+        consultation.pin,
+        lambda image: reverse("governance:consultation-file", args=[consultation.pk, image.sha256, image.name]),
+    )
+    return split_sections(markup)
+
+
+def require_same_origin(request: HttpRequest) -> None:
     if not get_screening().is_same_origin(request):
         raise PermissionDenied

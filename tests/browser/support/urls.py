@@ -55,6 +55,7 @@ PUBLIC = [
     "/have-your-say/",
     "/have-your-say/1/results/",
     "/have-your-say/2/",
+    "/have-your-say/2/agree-or-disagree/",
     "/have-your-say/2/comment/?section=1",
 ]
 

@@ -18,6 +18,7 @@ def module_data(module_db):
         introduction="Tell us what you think.",
         opens_on=today,
         closes_on=today + timedelta(days=7),
+        asks_agreement=True,
         by=cast.lead,
     )
     return {"cast": cast, "edition": edition, "consultation": consultation}

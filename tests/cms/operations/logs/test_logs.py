@@ -38,6 +38,7 @@ def test_each_request_gets_one_access_line(client, log):
         "/local-offer/confirm-listings/s3cret/).",
         "/local-offer/providers/sign-in/s3cret/extra/",
         "/have-your-say/your-comment/s3cret/",
+        "/have-your-say/review/s3cret/",
     ],
 )
 def test_tokens_are_not_logged(client, log, url):

@@ -1,0 +1,217 @@
+"""The lead officer's views: circulate a draft, manage its links and deal with its comments."""
+
+from collections import defaultdict
+from typing import Any
+
+from django.db.models import Count, Q, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import URLPattern, path, reverse
+from django.utils import timezone
+from django.views.decorators.http import require_POST
+from wagtail.admin import messages
+
+from governance.admin.base import (
+    Crumb,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    is_information_officer,
+    read_only_view,
+    render_admin,
+)
+from governance.admin.consultations import circulation_forms as forms
+from governance.admin.consultations.forms import get_drafts_led_by
+from governance.admin.consultations.viewsets import NO_DRAFTS, REFER_SCREEN
+from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.consultations import permissions, selectors
+from governance.consultations.actions import circulations, comments, consultations
+from governance.consultations.sections import WHOLE_DRAFT, Section, split_sections
+from governance.emails import absolute_url
+from governance.exceptions import ActionError
+from governance.files import snapshot_html
+from governance.models import Appointment, Consultation, ConsultationComment, Person, Post, Reviewer
+from governance.redaction.permissions import redactor_for
+
+Status = ConsultationComment.Status
+RECEIVED = Count("comments", filter=~Q(comments__status=Status.WITHDRAWN))
+
+
+class CirculationViewSet(LedgerViewSet):
+    model = Consultation
+    name = "circulations_admin"
+    url_prefix = "circulations"
+    menu_label = "Circulated drafts"
+    noun = "circulation"
+    intro = (
+        "A lead officer can send a draft privately to people who have no account. Other officers do not see it here."
+    )
+    add_title = "Circulate a draft"
+    edit_path = "<int:pk>/edit/"
+    list_display = ["title", "status", "opens_on", "closes_on", "received", "pending"]
+    export_headings = {"opens_on": "Sent", "received": "Comments", "pending": "To deal with"}
+    search_fields = ["title"]
+    screens = [
+        FormScreen(
+            "invite",
+            "<int:pk>/reviewers/",
+            forms.AddReviewersForm,
+            circulations.add_reviewers,
+            validate=circulations.validate_add_reviewers,
+            title="Add reviewers",
+            button="Send links",
+            success="The reviewers have been added.",
+        ),
+        FormScreen(
+            "end",
+            "<int:pk>/end/",
+            forms.EndForm,
+            consultations.cancel_consultation,
+            title="Revoke all links",
+            button="Revoke all links",
+            success="The links have been revoked.",
+        ),
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
+        return get_circulations(request)
+
+    def get_list_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
+        pending = Count("comments", filter=Q(comments__status=Status.PENDING))
+        return self.get_queryset(request).annotate(received=RECEIVED, pending=pending).order_by("-pk")
+
+    def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
+        return {"no_results_message": "There are no circulated drafts to show."}
+
+    def status_column(self, row: Consultation) -> str:
+        return "Closed" if permissions.validate_links(row) else "Open"
+
+    def get_form_class(self, for_update: bool = False) -> type[forms.CirculationForm]:
+        return forms.CirculationForm if for_update else forms.NewCirculationForm
+
+    def handle_form(self, request: HttpRequest, row: Any, *args: Any, **page: Any) -> HttpResponse:
+        if not row.pk:
+            page |= {"button": "Send links", "success": "The draft has been circulated."}
+        return super().handle_form(request, row, *args, **page)
+
+    def validate(self, row: Consultation, by: Person) -> list[str]:
+        if row.pk:
+            return consultations.validate_update(consultation=row, by=by)
+        return [] if get_drafts_led_by(by).exists() else [NO_DRAFTS]
+
+    def save(self, row: Consultation | None, **values: Any) -> Consultation:
+        if row:
+            return consultations.update_consultation(consultation=row, title=row.title, opens_on=row.opens_on, **values)
+        return circulations.circulate_draft(**values)
+
+    def get_crumbs(self, row: Consultation) -> list[Crumb]:
+        return _get_crumbs(row)
+
+    def get_row_url(self, row: Consultation, by: Person | None) -> str:
+        return self.get_url("detail", row.pk)
+
+    def get_success_url(self, row: Consultation, result: Any) -> str:
+        return self.get_url("detail", row.pk or result.pk)
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [*super().get_urlpatterns(), path("<int:pk>/", read_only_view(self.detail), name="detail")]
+
+    def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
+        consultation, by = self.get_row(request, pk), get_current_person(request)
+        reviewers = consultation.reviewers.annotate(received=RECEIVED).order_by("pk")
+        return render_admin(
+            request,
+            "consultations/circulation",
+            consultation.title,
+            *super().get_crumbs(consultation),
+            consultation=consultation,
+            is_lead=not get_blocking_errors(consultations.validate_lead, by=by, edition=consultation.edition),
+            link_errors=permissions.validate_links(consultation),
+            reviewers=[(each, absolute_url(each.get_private_url())) for each in reviewers],
+            number_reached=sum(1 for each in reviewers if each.received),
+            last_comment=consultation.comments.counted().last(),
+            counts=selectors.count_comments(consultation),
+            sections=_get_sections_with_comments(consultation),
+        )
+
+
+class ReviewerViewSet(LedgerViewSet):
+    model = Reviewer
+    name = "reviewers_admin"
+    url_prefix = "circulations/reviewers"
+    index_path = add_path = edit_path = None
+    screens = [
+        FormScreen(
+            "revoke",
+            "<int:pk>/revoke/",
+            forms.RevokeForm,
+            circulations.revoke_link,
+            title="Revoke the link for {row.name}",
+            button="Revoke link",
+            success="The link has been revoked.",
+        )
+    ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Reviewer]:
+        return Reviewer.objects.filter(consultation__in=get_circulations(request))
+
+    def validate(self, row: Reviewer, by: Person) -> list[str]:
+        return consultations.validate_lead(edition=row.consultation.edition, by=by)
+
+    def get_crumbs(self, row: Reviewer) -> list[Crumb]:
+        return _get_crumbs(row.consultation)
+
+
+class ReviewCommentViewSet(LedgerViewSet):
+    model = ConsultationComment
+    name = "review_comments_admin"
+    url_prefix = "circulations/comments"
+    row_argument = "comment"
+    index_path = add_path = edit_path = None
+    screens = [REFER_SCREEN]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[ConsultationComment]:
+        return ConsultationComment.objects.filter(consultation__in=get_circulations(request))
+
+    def validate(self, row: ConsultationComment, by: Person) -> list[str]:
+        return comments.validate_refer(comment=row, by=by)
+
+    def get_crumbs(self, row: ConsultationComment) -> list[Crumb]:
+        return _get_crumbs(row.consultation)
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [*super().get_urlpatterns(), path("<int:pk>/mark/", require_POST(form_view(self.mark)), name="mark")]
+
+    def mark(self, request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+        comment = self.get_row(request, pk)
+        try:
+            comments.mark_comment(comment=comment, is_dealt_with="reopen" not in request.POST, by=by)
+        except ActionError as error:
+            messages.error(request, str(error))
+        return redirect(f"{self.get_success_url(comment, None)}#comment-{pk}")
+
+
+def get_circulations(request: HttpRequest) -> QuerySet[Consultation]:
+    """Return the circulations that the user may open. Other officers and board members may be reviewers themselves."""
+    hidden_pages = redactor_for(request.user).rights.pages
+    rows = Consultation.objects.filter(is_private=True).exclude(edition__page__in=hidden_pages)
+    if is_information_officer(request):
+        return rows
+    posts = Appointment.objects.on(timezone.localdate()).filter(person__user=request.user.pk, post=Post.LEAD_OFFICER)
+    return rows.filter(edition__document__overseen_by__in=posts.values("body"))
+
+
+def _get_sections_with_comments(consultation: Consultation) -> list[tuple[Section, list[ConsultationComment]]]:
+    sections = split_sections(snapshot_html.with_embedded_images(consultation.pin), at_subheadings=True)
+    by_section = defaultdict(list)
+    for comment in consultation.comments.for_officers().select_related("reviewer"):
+        # An erased snapshot has no headings left.
+        by_section[comment.section if comment.section < len(sections) else WHOLE_DRAFT].append(comment)
+    return [(section, by_section[section.number]) for section in sections]
+
+
+def _get_crumbs(consultation: Consultation) -> list[Crumb]:
+    crumbs = [(CirculationViewSet.menu_label, reverse("circulations_admin:index"))]
+    if consultation.pk:
+        crumbs.append((consultation.title, reverse("circulations_admin:detail", args=[consultation.pk])))
+    return crumbs

@@ -1,0 +1,91 @@
+"""Circulate a draft, and give and revoke reviewers' links. Each action raises ActionError if it is not valid."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+
+from django.utils import timezone
+
+from governance.consultations import emails, permissions
+from governance.consultations.actions import consultations
+from governance.documents.actions import snapshots
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain
+from governance.models import Consultation, Edition, Person, Reviewer
+from signpost.errors import ErrorDetail
+
+MAX_REVIEWERS = 100
+
+
+class Invitee(NamedTuple):
+    name: str
+    email: str = ""
+
+
+def circulate_draft(
+    *, edition: Edition, introduction: str, closes_on: date, reviewers: Sequence[Invitee], by: Person
+) -> Consultation:
+    """Take a snapshot of the draft and give each reviewer a link to it. The draft itself is not locked."""
+    with chain.write_transaction():
+        edition = Edition.objects.get(pk=edition.pk)
+        raise_if_errors([*validate_circulate(edition=edition, by=by), *validate_closing_date(closes_on=closes_on)])
+        pin = snapshots.pin_edition(edition=edition, by=by)
+        consultation = Consultation(
+            edition=edition,
+            pin=pin,
+            is_private=True,
+            title=pin.title[: Consultation._meta.get_field("title").max_length],
+            introduction=introduction,
+            opens_on=timezone.localdate(),
+            closes_on=closes_on,
+        )
+        chain.save_with_entry(consultation, action="consultation.circulated", by=by)
+        add_reviewers(consultation=consultation, reviewers=reviewers, by=by)
+        return consultation
+
+
+def add_reviewers(*, consultation: Consultation, reviewers: Sequence[Invitee], by: Person) -> None:
+    """Create a link for each reviewer who has none, and email everyone listed who has an address."""
+    with chain.write_transaction():
+        current = Consultation.objects.get(pk=consultation.pk)
+        raise_if_errors(validate_add_reviewers(consultation=current, by=by))
+        existing = {_identify(each): each for each in current.reviewers.all() if not each.is_revoked}
+        invitees = {_identify(each): each for each in reviewers}
+        if len(existing.keys() | invitees.keys()) > MAX_REVIEWERS:
+            message = f"A circulation can have up to {MAX_REVIEWERS} reviewers."
+            raise_if_errors([ErrorDetail(message, code="too_many_reviewers")])
+        for key, invitee in invitees.items():
+            if (reviewer := existing.get(key)) is None:
+                reviewer = current.reviewers.create(name=invitee.name, email=invitee.email)
+                chain.save_with_entry(current, action="consultation.link_created", by=by, why=str(reviewer))
+            if reviewer.email:
+                emails.send_invitation(reviewer, by)
+
+
+def revoke_link(*, reviewer: Reviewer, by: Person) -> None:
+    """Stop one link from working. The comments already sent with it stay."""
+    with chain.write_transaction():
+        consultation = Consultation.objects.get(pk=reviewer.consultation_id)
+        raise_if_errors(consultations.validate_lead(edition=consultation.edition, by=by))
+        if Reviewer.objects.filter(pk=reviewer.pk, revoked_on=None).update(revoked_on=timezone.localdate()):
+            chain.save_with_entry(consultation, action="consultation.link_revoked", by=by, why=str(reviewer))
+
+
+def validate_circulate(*, edition: Edition, by: Person) -> list[str]:
+    return (
+        consultations.validate_lead(edition=edition, by=by)
+        or permissions.validate_shareable(edition)
+        or consultations.validate_create(edition=edition, by=by)
+    )
+
+
+def validate_add_reviewers(*, consultation: Consultation, by: Person) -> list[str]:
+    return consultations.validate_lead(edition=consultation.edition, by=by) or permissions.validate_links(consultation)
+
+
+def validate_closing_date(*, closes_on: date) -> list[str]:
+    return [consultations.CLOSES_IN_PAST] if closes_on < timezone.localdate() else []
+
+
+def _identify(reviewer: Invitee | Reviewer) -> str:
+    return (reviewer.email or reviewer.name).casefold()

@@ -1,0 +1,42 @@
+"""Decide whether a draft can be circulated, and whether a link to it still works."""
+
+from django.db.models import Q
+
+from governance.documents.actions import snapshots
+from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
+from governance.models.redaction.reader import as_the_public
+from governance.redaction.permissions import restricted_pages
+from signpost.dates import format_date
+from signpost.errors import ErrorDetail
+
+EXEMPT = ErrorDetail("This draft is exempt or confidential, so it cannot be shared by link.", code="edition_exempt")
+REDACTED = ErrorDetail("Part of this draft is redacted, so it cannot be shared by link.", code="edition_redacted")
+
+
+def validate_shareable(edition: Edition) -> list[str]:
+    is_exempt = (
+        Q(submissions__access__in=CLOSED)
+        | Q(submissions__agenda_items__access__in=CLOSED)
+        | Q(submissions__pin__papers__access__in=CLOSED)
+    )
+    if edition.passages.filter(is_exempt).exists():
+        return [EXEMPT]
+    return [REDACTED] if edition.page_id in restricted_pages() else []
+
+
+def validate_links(consultation: Consultation) -> list[str]:
+    """Return the reason that none of a circulation's links work, if there is one. It is for officers only."""
+    if not consultation.is_private:
+        return [ErrorDetail("A public consultation has no reviewers.", code="not_circulation")]
+    if not consultation.is_open:
+        ended_on = format_date(consultation.cancelled_on or consultation.closes_on)
+        return [ErrorDetail(f"This circulation ended on {ended_on}.", code="circulation_ended")]
+    if errors := validate_shareable(consultation.edition):
+        return errors
+    with as_the_public():
+        pin = Pin.objects.select_related("consultation").get(pk=consultation.pin_id)
+        return [] if snapshots.is_fully_readable(pin) and not pin.consultation.is_withheld else [REDACTED]
+
+
+def can_review(reviewer: Reviewer) -> bool:
+    return not reviewer.is_revoked and not validate_links(reviewer.consultation)

@@ -1,0 +1,100 @@
+"""The page on which a reviewer reads a circulated draft and comments on it."""
+
+from datetime import timedelta
+from http import HTTPStatus
+
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_list_or_404, get_object_or_404, redirect, render
+from django.urls import reverse
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods, require_safe
+
+from governance.consultations.actions import comments
+from governance.consultations.forms import ReviewForm
+from governance.consultations.permissions import can_review
+from governance.consultations.screening import get_screening
+from governance.consultations.sections import split_sections
+from governance.exceptions import ActionError
+from governance.files import snapshot_html
+from governance.models import ConsultationComment, Reviewer
+from governance.public.views.consultations import require_same_origin, return_late_comment
+from governance.public.views.documents import serve_file
+
+# A forum passes one link round its members, so the link alone shows no comments. This lists the browser's own.
+COOKIE = "review_comments"
+COOKIE_AGE = timedelta(days=90)
+LINK_ENDED = "This link no longer works. Copy your comments and email them to the person who sent it."
+
+
+@csrf_exempt
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def review(request: HttpRequest, token: str) -> HttpResponse:
+    reviewer, screening = get_object_or_404(Reviewer, token=token), get_screening()
+    if is_post := request.method == "POST":
+        require_same_origin(request)
+    boxes = (str(text).strip() for name, text in request.POST.items() if name.startswith(ReviewForm.PREFIX))
+    unsent = "\n\n".join(filter(None, boxes))
+    own = reviewer.comments.counted().filter(pk__in=_get_own_ids(request, reviewer))
+    if not can_review(reviewer):
+        if unsent:
+            return return_late_comment(request, unsent, None, LINK_ENDED)
+        return render(request, "governance/consultations/link_ended.html", {"own": own}, status=HTTPStatus.GONE)
+    markup = snapshot_html.with_images(
+        reviewer.consultation.pin, lambda image: reverse("governance:review-file", args=[token, image.sha256])
+    )
+    sections = split_sections(markup, at_subheadings=True)
+    form = ReviewForm(request.POST if is_post else None, sections)
+    if form.is_valid():
+        data = form.cleaned_data
+        try:
+            saved = comments.submit_review(reviewer=reviewer, texts=data["texts"], form_id=data["form_id"])
+        except ActionError as error:
+            form.add_error(None, str(error))
+        else:
+            return _redirect_to_saved(request, reviewer, saved)
+    context = {
+        "reviewer": reviewer,
+        "consultation": reviewer.consultation,
+        "sections": sections,
+        "form": form,
+        "own": own,
+        "received": reviewer.comments.counted().count(),
+        "seal": screening.new_spam_token(request),
+        "urgent": screening.urgent_contacts(unsent) if unsent else None,
+    }
+    return render(request, "governance/consultations/review.html", context)
+
+
+@never_cache
+@require_safe
+def file(request: HttpRequest, token: str, sha256: str) -> FileResponse:
+    reviewer = get_object_or_404(Reviewer, token=token)
+    if not can_review(reviewer):
+        raise Http404
+    return serve_file(get_list_or_404(reviewer.consultation.pin.files, sha256=sha256)[0])
+
+
+def _get_own_ids(request: HttpRequest, reviewer: Reviewer) -> set[int]:
+    listed = request.get_signed_cookie(COOKIE, default="", salt=reviewer.token)
+    return set(map(int, listed.split("."))) if listed else set()
+
+
+def _redirect_to_saved(request: HttpRequest, reviewer: Reviewer, saved: list[ConsultationComment]) -> HttpResponse:
+    """Return to the reviewer's place in the draft, unless a comment needs the urgent contacts on its own page."""
+    url = reviewer.get_private_url()
+    held = next((each for each in saved if each.status == each.Status.HELD), None)
+    pressed = next((each for each in saved if str(each.section) == request.POST.get("send")), saved[-1])
+    response = redirect(held.get_private_url() if held else f"{url}#sent-{pressed.pk}")
+    response.set_signed_cookie(
+        COOKIE,
+        ".".join(map(str, _get_own_ids(request, reviewer) | {each.pk for each in saved})),
+        salt=reviewer.token,
+        max_age=COOKIE_AGE,
+        path=url,
+        secure=request.is_secure(),
+        httponly=True,
+        samesite="Lax",
+    )
+    return response
