@@ -30,6 +30,7 @@ from governance.admin.views.meetings import home_panel
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
 from governance.admin.workshops import viewsets as workshops
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
+from governance.data_protection.actions.erase_comments import ERASE_LOG_ACTION
 from governance.documents import attachments, permissions
 from governance.redaction import permissions as redaction_permissions
 from signpost.blocks import choosers
@@ -65,6 +66,7 @@ def register_documents_endpoint(router: Any) -> None:
 
 @hooks.register("register_log_actions")
 def register_log_actions(actions: LogActionRegistry) -> None:
+    actions.register_action(ERASE_LOG_ACTION, "Erase comments", "Erased comments")
     actions.register_action(RELEASE_LOG_ACTION, "Release consultation comment", "Released for moderation")
 
 

@@ -1,4 +1,4 @@
-"""Wagtail's site history report, without the entries that name a file that the user may not read."""
+"""Wagtail's site history report, without the entries that name a file or quote a comment that the user may not read."""
 
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import QuerySet
@@ -7,8 +7,10 @@ from wagtail.admin.auth import require_admin_access
 from wagtail.admin.views.reports.audit_logging import LogEntriesView
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
-from wagtail.models import ModelLogEntry
+from wagtail.models import ModelLogEntry, PageLogEntry
 from wagtail.permissions import policy_registry
+
+from governance.redaction.permissions import redactor_for
 
 
 class SiteHistoryView(LogEntriesView):
@@ -19,6 +21,9 @@ class SiteHistoryView(LogEntriesView):
                 queryset = queryset.exclude(
                     content_type=ContentType.objects.get_for_model(model), object_id__in=[str(pk) for pk in hidden]
                 )
+        elif queryset.model is PageLogEntry:
+            hidden = redactor_for(self.request.user).rights.pages
+            queryset = queryset.exclude(page_id__in=hidden, action__startswith="wagtail.comments.")
         return super().filter_queryset(queryset)
 
 

@@ -54,6 +54,7 @@ urlpatterns = [
     path("minutes/<int:pk>/signed/", meeting_views.signed, name="minutes-signed"),
     path("withheld/new/", record_detail.withhold, name="withhold"),
     path("subject-access/", data_protection.subject_access_search, name="disclosure"),
+    path("subject-access/comments/<int:pk>/", data_protection.erase_page_comments, name="page-comments"),
     path("disposal/", data_protection.disposal, name="disposal"),
     path("disposal/request/", data_protection.request_disposal, name="disposal-request"),
     path("disposal/approve/", data_protection.approve_disposal, name="disposal-approve"),

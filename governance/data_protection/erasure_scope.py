@@ -13,6 +13,7 @@ from django.apps import apps
 from django.db.models import ForeignKey, Model, Q
 from django.utils import timezone
 
+from governance.data_protection import page_comments
 from governance.decisions import selectors as decision_selectors
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
@@ -170,6 +171,19 @@ def files_repeating(taken: ErasureTarget) -> list[Model]:
     matchers = [replace(matcher, within=within or frozenset()) for matcher in build_matchers(taken)]
     charts = indicators.chart_hashes(taken.words if isinstance(taken.row, Indicator) else ())
     return [*report_files.find_reports_containing(matchers), *PinnedFile.objects.filter(sha256__in=set(charts))]
+
+
+def find_pages_with_comments_repeating(taken: ErasureTarget) -> set[int]:
+    """Return the IDs of pages whose editors' comments repeat the text. A shared name is left for an officer to review."""
+    if namesakes(taken):
+        return set()
+    matchers, within = build_matchers(taken), _get_scope(taken)
+    comments = page_comments.find_comments()
+    pages = {comment.page_id for comment in comments if any(matcher.is_in(comment.text) for matcher in matchers)}
+    if within is None:
+        return pages
+    editions = Edition.objects.filter(page__in=pages).values_list("pk", "page")
+    return {page for pk, page in editions if _is_in_scope(f"edition:{pk}", taken, within)}
 
 
 def rows_using_files(files: Sequence[Model]) -> list[Model]:

@@ -12,16 +12,18 @@ from datetime import date
 from typing import Any, TypeAlias
 
 from django.db.models import ForeignKey, Model, Q, QuerySet
+from django.utils import timezone
 
 from governance.audit.field_changes import RelatedNames, display_value
 from governance.audit.timeline import entries
-from governance.data_protection import erasure_scope
+from governance.data_protection import erasure_scope, page_comments
 from governance.ledger import registry as ledger_registry
-from governance.ledger.serializers import serialize_unredacted, subject_of
+from governance.ledger.serializers import format_timestamp, serialize_unredacted, subject_of
 from governance.models import (
     Appointment,
     Body,
     ConsultationComment,
+    Edition,
     KeptFile,
     Membership,
     Person,
@@ -94,14 +96,17 @@ def search_by_name(
         Person: persons,
         Membership: set(Membership.objects.filter(person__in=persons).values_list("pk", flat=True)),
     }
-    matching_texts = _texts({name}.union(*(names_by_person[pk] for pk in persons)) - {normalize_text(ERASED)})
+    names = {name}.union(*(names_by_person[pk] for pk in persons)) - {normalize_text(ERASED)}
+    matching_texts = _texts(names)
     numbers = by_kind(matching_texts)
     matches = []
     for model in ledger_registry.recorded_models():
         for row in _rows(model, numbers.get(str(model._meta.model_name), []), references, body):
             if line := _build_match(row, matching_texts.get(subject_of(row), {}), references, since, until):
                 matches.append(line)
-    matches += _consultation_matches(numbers, body, (since or date.min, until or date.max))
+    period = (since or date.min, until or date.max)
+    matches += _consultation_matches(numbers, body, period)
+    matches += _page_comment_matches(names, persons, body, period)
     return matches
 
 
@@ -148,6 +153,22 @@ def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:
             for text, where in _payload_texts(subject, json.loads(payload)):
                 add_match(subject, text, where)
     return matches
+
+
+def _page_comment_matches(
+    names: Collection[str], persons: Collection[int], body: Body | None, period: tuple[date, date]
+) -> Iterator[SearchMatch]:
+    """Yield the page editor's comments that contain one of the names, or that someone of that name wrote."""
+    accounts = set(Person.history.filter(id__in=persons).values_list("user_id", flat=True)) - {None}
+    other_pages = set(Edition.objects.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
+    for comment in page_comments.find_comments():
+        if comment.page_id in other_pages or not period[0] <= timezone.localdate(comment.at) <= period[1]:
+            continue
+        says = f"{comment.author}: {comment.text}"
+        if comment.author_id in accounts or any(name in searchable_text(says) for name in names):
+            yield SearchMatch(
+                f"page:{comment.page_id}", "page comment", format_timestamp(comment.at), f"comment by {says}"
+            )
 
 
 def _payload_texts(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, str]]:

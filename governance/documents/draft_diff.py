@@ -55,8 +55,19 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
 def preview_snapshot(edition: Edition) -> Pin | None:
     """Return the latest draft as an unsaved snapshot, for comparison only, or None if there is no draft."""
     revision = Revision.objects.filter(pk__in=Page.objects.filter(pk=edition.page_id).values("latest_revision")).first()
-    if revision is None:
-        return None
+    return _preview_revision(edition, revision) if revision else None
+
+
+def changes_text(edition: Edition, revision: Revision) -> bool:
+    """Return whether a revision's text differs from the one before. True if there is none to compare it with."""
+    try:
+        previous = revision.get_previous()
+    except Revision.DoesNotExist:
+        return True
+    return not is_same_text(_preview_revision(edition, previous), _preview_revision(edition, revision))
+
+
+def _preview_revision(edition: Edition, revision: Revision) -> Pin:
     page = revision.as_object()
     content = canonical(page.pinned_content()).decode()
     return Pin(edition=edition, title=page.title, content=content, html=str(page.readable_html()))

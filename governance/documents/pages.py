@@ -16,11 +16,11 @@ from django.shortcuts import redirect
 from django.utils.html import format_html, linebreaks, strip_tags
 from django.utils.safestring import SafeString, mark_safe
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
-from wagtail.admin.panels import Panel
+from wagtail.admin.panels import CommentPanel, Panel
 from wagtail.blocks import StreamValue
 from wagtail.fields import StreamField
 from wagtail.locks import BaseLock
-from wagtail.models import Page, Revision
+from wagtail.models import COMMENTS_RELATION_NAME, Page, Revision
 
 from governance.documents import amendments, approval_status, serializers
 from governance.documents.permissions import GovernedPagePermissions
@@ -128,7 +128,7 @@ class GovernedPage(Page):
     document_kind = ""
     may_use_reserved_urls = True
 
-    content_panels = [EditionPanel(), *Page.content_panels]
+    content_panels = [EditionPanel(), *Page.content_panels, CommentPanel()]
     # No "Show in menus": the public reads the approved version, not this page.
     promote_panels = ["slug", "seo_title", "search_description"]
     # No scheduling or privacy settings: decisions determine when the text is public, and to whom.
@@ -140,6 +140,15 @@ class GovernedPage(Page):
     @classmethod
     def check(cls, **kwargs: Any) -> list[checks.CheckMessage]:
         return [*super().check(**kwargs), *_pinned_field_errors(cls)]
+
+    def serializable_data(self) -> dict[str, Any]:
+        """Store only the comments' positions, which is all that Wagtail reads back from a revision.
+
+        A snapshot's revision cannot be changed, so comment text in it could not be erased.
+        """
+        data: dict[str, Any] = super().serializable_data()
+        positions = [{"pk": each["pk"], "position": each["position"]} for each in data[COMMENTS_RELATION_NAME]]
+        return data | {COMMENTS_RELATION_NAME: positions}
 
     # Snapshots
 

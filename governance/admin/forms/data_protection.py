@@ -5,17 +5,20 @@ from typing import Any
 from django import forms
 from django.db.models import Model
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.admin.forms.base import BaseActionForm, ReasonForm
 from governance.admin.forms.fields import DayInput, set_choices, textarea
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import erase
+from governance.data_protection.page_comments import PageComment
 from governance.data_protection.retention import DueForDisposal
 from governance.ledger.serializers import subject_of
 from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
 from governance.models.redaction.columns import text_columns
 from governance.redaction.references import column_label
+from signpost.dates import format_date
 
 
 class SubjectAccessForm(forms.Form):
@@ -51,6 +54,23 @@ class EraseForm(BaseActionForm):
             set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
         else:
             del self.fields["also_in"]
+
+
+class EraseCommentsForm(BaseActionForm):
+    intro = "These are the comments and replies on one page, including earlier versions and deleted ones."
+
+    keys = forms.MultipleChoiceField(
+        widget=forms.CheckboxSelectMultiple,
+        label="Comments to erase",
+        help_text="Erasure cannot be undone.",
+        error_messages={"required": "Select the comments to erase."},
+    )
+
+    def configure(self, about: list[PageComment]) -> None:
+        choices = [
+            (each.key, f"“{each.text}” by {each.author}, {format_date(timezone.localdate(each.at))}") for each in about
+        ]
+        set_choices(self, "keys", choices)
 
 
 class ApproveErasureForm(BaseActionForm):

@@ -1,6 +1,7 @@
 """Admin views for subject access searches, retention rules, disposal batches and erasure receipts."""
 
 from dataclasses import asdict, astuple, fields
+from functools import partial
 from http import HTTPStatus
 from typing import Any
 
@@ -18,10 +19,10 @@ from governance.admin.base import (
     render_admin,
     run_action,
 )
-from governance.admin.forms.data_protection import DisposalBatchForm, SubjectAccessForm
+from governance.admin.forms.data_protection import DisposalBatchForm, EraseCommentsForm, SubjectAccessForm
 from governance.admin.views.actions import registry as action_registry
-from governance.data_protection import retention, subject_access
-from governance.data_protection.actions import dispose, erase
+from governance.data_protection import page_comments, retention, subject_access
+from governance.data_protection.actions import dispose, erase, erase_comments
 from governance.ledger.serializers import subject_of
 from governance.lib import csv_export
 from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
@@ -60,6 +61,31 @@ def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> Ht
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
     text = csv_export.to_csv(COLUMNS, [astuple(each) for each in matches])
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
+
+
+@form_view
+def erase_page_comments(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    """List the editors' comments on a page, and erase the selected ones."""
+    errors = get_blocking_errors(erase_comments.validate_comment_erasure, page_id=pk, by=by)
+    is_post = request.method == "POST"
+    form = EraseCommentsForm(
+        request.POST if is_post else None, about=[] if errors else page_comments.find_comments([pk])
+    )
+    search_url = reverse("governance_admin:disclosure")
+    if by and form.is_valid():
+        action = partial(erase_comments.erase_comments, page_id=pk, by=by, **form.cleaned_data)
+        if run_action(request, "Comments erased.", action):
+            return redirect(search_url)
+    return render_admin(
+        request,
+        "form",
+        "Erase comments",
+        ("Subject access search", search_url),
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK,
+        form=form,
+        blocking_errors=errors,
+        button="Erase selected comments",
+    )
 
 
 Basis, State = ErasureRequest.Basis, ErasureRequest.State

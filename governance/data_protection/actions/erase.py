@@ -17,9 +17,9 @@ from django.db import connection, transaction
 from django.db.models import Model, Q, QuerySet
 from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
-from wagtail.models import ModelLogEntry, Page, PageLogEntry, Revision
+from wagtail.models import Comment, ModelLogEntry, Page, PageLogEntry, Revision
 
-from governance.data_protection import erasure_scope, retention
+from governance.data_protection import erasure_scope, page_comments, retention
 from governance.data_protection.erasure_scope import ENDED_STATES, ErasureTarget
 from governance.documents import attachments
 from governance.exceptions import raise_if_errors
@@ -285,6 +285,8 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     files = _files(request, row)
     repeated = _repeats_to_erase(request, row, own)
     raise_if_errors(_related_hold_errors(_other_affected_rows(row, repeated, files)))
+    if not _is_disposal(request):
+        _erase_from_comments(own)
     others = erasure_scope.namesakes(own)
     pages = _pages(row, is_over=_is_disposal(request))
     # Find the uploads now, while the drafts still refer to them and their bytes can be compared.
@@ -306,7 +308,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
             _rename_page(edition, item.words)
     if isinstance(row, _LOGGED):
         _clear_logs(own.words, but_of=others)
-    transaction.on_commit(lambda: _clean_up_after_commit(hashes))
+    transaction.on_commit(lambda: clean_up_after_commit(hashes))
     for pk in _decisions_to_reindex(targets):
         record_changed.send(sender=Decision, pk=pk)
     return receipts
@@ -456,6 +458,15 @@ def _run(statement: str, *parameters: Any) -> None:
 # Copies outside the governance tables
 
 
+def _erase_from_comments(target: ErasureTarget) -> None:
+    """Erase the text from the page editor's comments. Call it while the row still holds the text."""
+    page_ids = erasure_scope.find_pages_with_comments_repeating(target)
+    raise_if_errors(_related_hold_errors(list(Edition.objects.filter(page__in=page_ids))))
+    matchers = erasure_scope.build_matchers(target)
+    for page_id in page_ids:
+        page_comments.rewrite_comments(page_id, lambda text: redact_json(text, matchers))
+
+
 def _pages(row: Model, *, is_over: bool) -> list[Model]:
     """Return the draft page to clear, if the row is a snapshot or a disposed edition and the edition has ended."""
     edition = row.edition if isinstance(row, Pin) else row if isinstance(row, Edition) and is_over else None
@@ -463,10 +474,11 @@ def _pages(row: Model, *, is_over: bool) -> list[Model]:
 
 
 def _clear(page: Model) -> None:
-    """Clear a draft page and delete its revisions. Snapshot revisions are erased with their snapshot instead."""
+    """Clear a draft page and delete its revisions and comments. A snapshot's revision is erased with the snapshot."""
     pinned = set(Pin.objects.filter(edition__page=page.pk).values_list("revision", flat=True))
     drafts = Revision.objects.for_instance(page).exclude(pk__in=pinned)
     drafts.delete()
+    Comment.objects.filter(page=page.pk).delete()
     for name in page.pinned_fields:  # type: ignore[attr-defined]
         field = page._meta.get_field(name)
         setattr(page, name, ERASED if name == "title" else field.to_python("") if hasattr(field, "to_python") else "")
@@ -521,6 +533,7 @@ def _rename_page(edition: Edition, phrases: Iterable[str]) -> None:
     pinned = set(Pin.objects.filter(edition=edition).values_list("revision", flat=True))
     for draft in Revision.objects.for_instance(edition.page).exclude(pk__in=pinned):
         if redact_json(draft.content, copies) != draft.content:
+            draft.created_comments.update(revision_created=None)  # or they could be deleted with it
             draft.delete()
     page = Page.objects.get(pk=edition.page_id).specific
     page.title, page.draft_title = redact_json(page.title, copies), redact_json(page.draft_title, copies)
@@ -553,7 +566,7 @@ def _decisions_to_reindex(targets: list[ErasureTarget]) -> list[int]:
     return sorted(own | set(Decision.objects.filter(pin__in=pins).values_list("pk", flat=True)))
 
 
-def _clean_up_after_commit(hashes: set[str]) -> None:
+def clean_up_after_commit(hashes: set[str]) -> None:
     """After the commit, delete the files and truncate SQLite's write-ahead log, which still holds the old pages."""
     for sha256 in hashes:
         storage.path(sha256).unlink(missing_ok=True)

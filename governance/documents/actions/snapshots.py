@@ -8,10 +8,11 @@ import json
 from typing import Any
 
 from django.contrib.auth import get_user_model
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
-from wagtail.models import Page, Revision
+from wagtail.models import Page, PageLogEntry, Revision
 
-from governance.documents import snapshot_format
+from governance.documents import draft_diff, snapshot_format
 from governance.documents.pages import GovernedPage
 from governance.documents.serializers import Attachment
 from governance.exceptions import raise_if_errors
@@ -195,9 +196,19 @@ def _copy_revision(page: Any, source: Revision) -> Revision:
 
 
 def _get_editor_ids(edition: Edition) -> set[int]:
-    """Return the IDs of the users who saved any revision of the edition's page."""
-    page = Page.objects.get(pk=edition.page_id)
-    return set(page.revisions.filter(user__isnull=False).values_list("user", flat=True))
+    """Return the IDs of the users who saved a revision of the edition's page, other than only to comment.
+
+    An author cannot record or confirm the decision, and a comment must not disqualify the clerk or the chair.
+    """
+    revisions = Page.objects.get(pk=edition.page_id).revisions.filter(user__isnull=False)
+    comments = PageLogEntry.objects.filter(
+        page=edition.page_id, user=OuterRef("user"), action__startswith="wagtail.comments."
+    )
+    editors: set[int] = set()
+    for pk, user, has_commented in revisions.order_by("pk").values_list("pk", "user", Exists(comments)):
+        if user not in editors and (not has_commented or draft_diff.changes_text(edition, revisions.get(pk=pk))):
+            editors.add(user)
+    return editors
 
 
 def _get_authors(edition: Edition) -> set[Person]:
