@@ -203,12 +203,15 @@ def _build_item_lines(
     meeting: Meeting, by: Person | None, unsaved: UnsavedInput, *, requested_id: str
 ) -> list[ItemLine]:
     """Return the agenda rows. The expanded one is the item with unsaved input, the requested item, or the first
-    undecided.
+    undecided business.
     """
     agenda, decided = list(_agenda(meeting)), agenda_item_panel.get_current_decisions(meeting)
     item_id = str(unsaved.item.item.pk) if unsaved.item else requested_id
-    chosen = [each for each in agenda if str(each.pk) == item_id] or [each for each in agenda if each.pk not in decided]
-    opened = (chosen or agenda)[:1]
+    business = [each for each in agenda if each.purpose != AgendaItem.Purpose.STANDING or each.recommendation]
+    chosen = [each for each in agenda if str(each.pk) == item_id] or [
+        each for each in business if each.pk not in decided
+    ]
+    opened = (chosen or business or agenda)[:1]
     return [
         ItemLine(
             item, decided.get(item.pk), _panel(item, by, unsaved, decided.get(item.pk)) if item in opened else None
