@@ -5,7 +5,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.templatetags.static import static
 from django.urls import URLPattern, URLResolver, include, path, reverse
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from wagtail import hooks
 from wagtail.images import get_image_model
@@ -88,7 +88,8 @@ def admin_css() -> SafeString:
 
 @hooks.register("insert_global_admin_js")
 def admin_js() -> SafeString:
-    return format_html('<script src="{}"></script>', static("cms/admin.js"))
+    names = "admin", "paste/clipboard", "paste/notice", "paste/editor"
+    return format_html_join("", '<script src="{}"></script>', ((static(f"cms/{name}.js"),) for name in names))
 
 
 @hooks.register("register_account_menu_item")

@@ -14,6 +14,7 @@ from django.utils.text import slugify
 from wagtail import blocks
 
 from signpost.blocks import media, tables, text
+from signpost.blocks.rich_text import split_at_headings
 
 MIN_HEADINGS_FOR_CONTENTS = 3
 _SUBHEADING = re.compile(r'<h3(?: data-block-key="[^"]*")?>(.*?)</h3>', re.DOTALL)
@@ -77,6 +78,10 @@ class ContentStreamBlock(blocks.StreamBlock):
         for name, block in live.items():
             block.set_name(name)
         return {**self._declared_blocks, **live}
+
+    def value_from_datadict(self, data: Any, files: Any, prefix: str) -> blocks.StreamValue:
+        stream = super().value_from_datadict(data, files, prefix)
+        return blocks.StreamValue(self, [part for child in stream for part in split_at_headings(child)])
 
     def render_basic(self, value: blocks.StreamValue, context: Any = None) -> SafeString:
         """Render the blocks in order, with an anchor on each heading and subheading."""

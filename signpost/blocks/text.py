@@ -11,7 +11,8 @@ from signpost.blocks.choosers import validate_file_id
 
 # Images and documents have their own blocks, so that a governed document can snapshot them.
 NESTED_FEATURES = ["bold", "italic", "superscript", "subscript", "strikethrough", "code", "ol", "ul", "link"]
-PARAGRAPH_FEATURES = ["h3", "h4", *NESTED_FEATURES, "hr"]
+# An h2 becomes a heading block when the form is saved.
+PARAGRAPH_FEATURES = ["h2", "h3", "h4", *NESTED_FEATURES, "hr"]
 
 
 class HeadingBlock(blocks.CharBlock):
