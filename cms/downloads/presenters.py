@@ -19,8 +19,6 @@ from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
 from signpost.exports.page_text import prepare_text
 
-EASY_READ_PIXELS = 160
-
 
 def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
@@ -82,7 +80,7 @@ def _mark(child: StreamValue.StreamChild, html: str) -> str:
 
 def _render_easy_read_row(row: Any) -> str:
     picture = SnapshotImageBlock().render({"image": row["image"], "alt": "", "caption": ""})
-    small = picture.replace("<img ", f'<img class="easy-read" width="{EASY_READ_PIXELS}" ')
+    small = picture.replace("<img ", '<img class="easy-read" ')
     return small + format_html("<p>{}</p>", row["text"] or "")
 
 

@@ -1,7 +1,10 @@
 """Send an outline as a download."""
 
+from functools import partial
+from hashlib import sha256
 from http import HTTPStatus
 
+from django.core.cache import cache
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.http import content_disposition_header
 
@@ -10,12 +13,18 @@ from signpost.exports.letterhead import InvalidTemplateError, get_letterhead
 from signpost.exports.outline import Outline
 
 
-def file_response(request: HttpRequest, outline: Outline, extension: str) -> HttpResponse:
-    """Raises Http404 if this server cannot produce the format."""
+def file_response(request: HttpRequest, outline: Outline, extension: str, *, cached: bool = False) -> HttpResponse:
+    """Raises Http404 if this server cannot produce the format.
+
+    `cached` reuses a recent file made from the same content, so a redaction still takes effect at once.
+    """
     if extension not in FORMATS or not FORMATS[extension].is_available():
         raise Http404
+    letterhead = get_letterhead(request)
+    render = partial(FORMATS[extension].render, outline, letterhead)
+    key = f"download.{extension}.{sha256(repr((outline, letterhead)).encode()).hexdigest()}"
     try:
-        data = FORMATS[extension].render(outline, get_letterhead(request))
+        data = cache.get_or_set(key, render) if cached else render()
     except InvalidTemplateError as error:
         return HttpResponse(str(error), content_type="text/plain; charset=utf-8", status=HTTPStatus.SERVICE_UNAVAILABLE)
     disposition = content_disposition_header(True, f"{outline.file_name or 'document'}.{extension}")

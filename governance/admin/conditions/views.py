@@ -16,8 +16,7 @@ from governance.documents import amendments, draft_diff
 from governance.exports import text_changes as text_changes_export
 from governance.models import Decision, Edition, Person, Pin
 from governance.redaction import permissions as redaction_permissions
-from signpost.exports import letterhead
-from signpost.exports.formats import FORMATS
+from signpost.exports.responses import file_response
 
 
 @form_view
@@ -66,10 +65,7 @@ def download_changes(request: HttpRequest, pk: int) -> HttpResponse:
     sent = _get_sent_version(decision)
     if sent is None:
         raise Http404
-    outline, word = text_changes_export.build_outline(decision, sent), FORMATS["docx"]
-    response = HttpResponse(word.render(outline, letterhead.get_letterhead(request)), content_type=word.media_type)
-    response["Content-Disposition"] = f'attachment; filename="{outline.file_name}.docx"'
-    return response
+    return file_response(request, text_changes_export.build_outline(decision, sent), "docx")
 
 
 def _get_decision(pk: int) -> Decision:

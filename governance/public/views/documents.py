@@ -83,7 +83,7 @@ def download(request: HttpRequest, document: str, edition: str, form: str) -> Ht
     outline = edition_export.for_public(public) if public else None
     if outline is None:
         raise Http404
-    return file_response(request, outline, form)
+    return file_response(request, outline, form, cached=True)
 
 
 @require_safe

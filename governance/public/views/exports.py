@@ -6,8 +6,8 @@ from django.views.decorators.http import require_safe
 
 from governance.exports import registry as export_registry
 from governance.models import Meeting
-from signpost.exports import letterhead
 from signpost.exports.formats import FORMATS
+from signpost.exports.responses import file_response
 
 
 @require_safe
@@ -24,14 +24,7 @@ def file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
 
 def as_file(request: HttpRequest, meeting: Meeting, kind: str, form: str) -> HttpResponse:
     """Return the document as a download. Raise Http404 if this server cannot produce the format."""
-    if form not in FORMATS or not FORMATS[form].is_available():
-        raise Http404
-    outline, file_format = export_registry.KINDS[kind].outline(meeting), FORMATS[form]
-    response = HttpResponse(
-        file_format.render(outline, letterhead.get_letterhead(request)), content_type=file_format.media_type
-    )
-    response["Content-Disposition"] = f'attachment; filename="{outline.file_name}.{form}"'
-    return response
+    return file_response(request, export_registry.KINDS[kind].outline(meeting), form)
 
 
 def _get_meeting_or_404(pk: int, kind: str) -> Meeting:

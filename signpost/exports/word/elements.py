@@ -25,4 +25,6 @@ def make_content_control(tag: str, children: list[Element], *, is_locked: bool =
     properties = [make("tag", val=tag)]
     if is_locked:
         properties = [make("alias", val="Edit this on the website"), *properties, make("lock", val="contentLocked")]
-    return make("sdt", make("sdtPr", *properties), make("sdtContent", *(children or [make("p")])))
+    # LibreOffice shows a control's first paragraph as plain text, with the field code of any link.
+    spacer = make("p", make("pPr", make("keepNext"), make("spacing", after=0, line=20, lineRule="exact")))
+    return make("sdt", make("sdtPr", *properties), make("sdtContent", spacer, *children))

@@ -19,6 +19,9 @@ from signpost.exports.word.elements import Element, make
 from signpost.exports.word.styles import Styles
 
 MAX_PICTURE_HEIGHT = Cm(15)
+_TWIPS_PER_PIXEL = 15
+# The width of pictures that are shown smaller than they are stored, by class.
+_PIXELS = {"indicator-chart": 320, "easy-read": 160}
 _EMBEDDED = re.compile(r"data:image/(?:png|jpeg|gif);base64,")
 _LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
 # In the order that Word's schema requires.
@@ -103,8 +106,9 @@ class RunWriter:
         """Return a picture at its size on a screen, reduced if necessary to fit."""
         file = BytesIO(b64decode(str(tag["src"]).partition(",")[2]))
         _, image = self.part.get_or_add_image(file)
-        pixels = int(str(tag["width"])) if str(tag.get("width")).isdecimal() else image.px_width
-        fitted = min(pixels * 15, width, MAX_PICTURE_HEIGHT.twips * image.px_width // image.px_height)
+        pixels = next((_PIXELS[name] for name in tag.get_attribute_list("class") if name in _PIXELS), image.px_width)
+        fitted = min(pixels * _TWIPS_PER_PIXEL, width, MAX_PICTURE_HEIGHT.twips * image.px_width // image.px_height)
         picture = self.part.new_pic_inline(file, Twips(fitted), None)
         picture.docPr.set("descr", str(tag.get("alt", "")))
+        picture.attrib.update({"distL": "0", "distR": "0"})
         return picture
