@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts, area, pages, translations, word
+from cms.demo import accounts, area, pages, translations, word, word_template
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     consultations,
@@ -80,6 +80,7 @@ def load(report: Callable[[str], None]) -> bool:
         site.demonstration = True
         site.demonstration_notice = NOTICE
         site.site_name = "Coventry SEND"
+        word_template.add_to(site)
         site.council_name = "Coventry (demonstration)"
         site.contact_phone = "01632 960999"
         site.contact_hours = "Monday to Friday, 9am to 5pm"

@@ -1,4 +1,4 @@
-"""The download view, and its entries in the page editor's menu."""
+"""The download views, and their entries in the page editor's menu."""
 
 from typing import Any
 
@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 from django.views.decorators.http import require_safe
+from wagtail.admin.auth import permission_required
 from wagtail.admin.widgets import Button
 from wagtail.models import Page
 
@@ -15,6 +16,7 @@ from cms.models import StandardPage
 from cms.models.governed_pages import EditionPage
 from localoffer.models import GuidePage
 from signpost.exports.formats import available_formats
+from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Table
 from signpost.exports.responses import file_response
 
 PAGE_TYPES = (EditionPage, GuidePage, StandardPage)
@@ -28,8 +30,25 @@ def download(request: HttpRequest, page_id: int, extension: str) -> HttpResponse
     return file_response(request, build_outline(page), extension)
 
 
+@permission_required("cms.change_sitesettings")
+@require_safe
+def sample(request: HttpRequest) -> HttpResponse:
+    """Send a Word file that shows the council's template. It is long enough to have a second page."""
+    parts = (
+        Heading("1. Heading"),
+        Paragraph("Check the header and footer on this page and the next.", number="1.1"),
+        Bullets(("A list item", "Another list item")),
+        Heading("Subheading", 3),
+        Table("Table caption", ("Row", "Text"), tuple((str(row), "Sample text") for row in range(1, 36))),
+    )
+    return file_response(request, Outline("Sample document", "", parts), "docx")
+
+
 def admin_urls() -> list[URLPattern]:
-    return [path("downloads/<int:page_id>.<slug:extension>", download, name="page-download")]
+    return [
+        path("downloads/<int:page_id>.<slug:extension>", download, name="page-download"),
+        path("downloads/sample.docx", sample, name="word-template-sample"),
+    ]
 
 
 def header_buttons(page: Page, user: Any, **kwargs: Any) -> list[Button]:

@@ -1,4 +1,4 @@
-"""Supply the letterhead for governance documents: the site's name, and the demo notice on a demo site."""
+"""Supply the letterhead for documents: the site's name and Word template, and the demo notice on a demo site."""
 
 from django.http import HttpRequest
 from wagtail.models import Site
@@ -16,4 +16,4 @@ def _get_letterhead(request: HttpRequest | None) -> Letterhead:
         SiteSettings.for_request(request) if request else SiteSettings.for_site(Site.objects.get(is_default_site=True))
     )
     mark = site.demo_banner_text if site.demonstration else ""
-    return Letterhead(site.site_name, mark)
+    return Letterhead(site.site_name, mark, site.word_template.path if site.word_template else "")

@@ -16,6 +16,7 @@ from wagtail.images import get_image_model_string
 from wagtail.images.shortcuts import get_rendition_or_not_found
 from wagtail.models import Site
 
+from cms.models.settings_form import SiteSettingsForm, WordTemplateInput
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.sites import find_site
 from signpost.colours import WHITE, contrast_ratio
@@ -68,6 +69,13 @@ class SiteSettings(BaseSiteSetting):
         validators=[validate_brand_colour],
         help_text="For example, #1d70b8. It must be dark enough for white text. Leave blank for teal.",
     )
+    word_template = models.FileField(
+        "Word template",
+        upload_to="word_templates",
+        blank=True,
+        help_text="A .docx or .dotx file. Every Word download, including public ones, gets its header, footer, margins "
+        "and styles. The rest is left out, so put your logo in the header.",
+    )
     contact_phone = models.CharField("phone", max_length=40, blank=True)
     contact_hours = models.CharField(
         "opening hours", max_length=120, blank=True, help_text="For example: Monday to Friday, 9am to 5pm"
@@ -86,6 +94,7 @@ class SiteSettings(BaseSiteSetting):
         "banner text", max_length=240, blank=True, help_text="Leave blank for the standard wording."
     )
 
+    base_form_class = SiteSettingsForm
     select_related = ["logo"]
 
     panels = [
@@ -98,7 +107,15 @@ class SiteSettings(BaseSiteSetting):
             ],
             "Council",
         ),
-        MultiFieldPanel([FieldPanel("logo"), FieldPanel("brand_colour"), FieldPanel("mark_text")], "Branding"),
+        MultiFieldPanel(
+            [
+                FieldPanel("logo"),
+                FieldPanel("brand_colour"),
+                FieldPanel("mark_text"),
+                FieldPanel("word_template", widget=WordTemplateInput),
+            ],
+            "Branding",
+        ),
         MultiFieldPanel(
             [
                 FieldPanel("contact_phone"),

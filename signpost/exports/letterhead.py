@@ -16,6 +16,8 @@ class Letterhead:
 
     name: str
     mark: str = ""
+    # The path of the uploaded Word template, if there is one.
+    word_template: str = ""
 
 
 _sources: list[Callable[[HttpRequest | None], Letterhead]] = []

@@ -15,14 +15,13 @@ from signpost.exports.word.styles import Styles
 
 __all__ = ["InvalidTemplateError", "render"]
 
-CHART_PIXELS = 400
 MAX_PROPERTY_LENGTH = 255
 
 
 def render(outline: Outline, letterhead: Letterhead) -> bytes:
     """Return the bytes of a .docx file. Raise InvalidTemplateError if the council's template is unusable."""
     outline, letterhead = map_text((outline, letterhead), strip_control_characters)
-    document = template.new_document()
+    document = template.new_document(letterhead.word_template)
     properties = document.core_properties
     properties.title = outline.full_title[:MAX_PROPERTY_LENGTH]
     properties.author, properties.language = letterhead.name, outline.language
@@ -57,7 +56,7 @@ def _to_html(part: Part) -> str:
         case Bullets(lines, is_numbered):
             return format_html("<{0}>{1}</{0}>", "ol" if is_numbered else "ul", _join("<li>{}</li>", lines))
         case Image(_, alt, caption):
-            picture = format_html('<img src="{}" alt="{}" width="{}">', part.data_url, alt, CHART_PIXELS)
+            picture = format_html('<img src="{}" alt="{}" class="indicator-chart">', part.data_url, alt)
             return format_html("<figure>{}<figcaption>{}</figcaption></figure>", picture, caption)
         case Table(caption, columns, rows):
             cells = (_join('<th scope="col">{}</th>', columns), *(_join("<td>{}</td>", row) for row in rows))

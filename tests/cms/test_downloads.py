@@ -1,17 +1,20 @@
-"""Download a page's draft from the editor."""
+"""Download a page's draft from the editor, and upload the Word template."""
 
 from io import BytesIO
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from docx import Document
 from wagtail.images.models import Image
 from wagtail.images.tests.utils import get_test_image_file
 
-from cms.models import StandardPage
+from cms.downloads.presenters import build_outline
+from cms.models import ActionPlanPage, StandardPage
+from governance.exports import edition as edition_export
+from signpost.exports import to_docx
+from signpost.exports.letterhead import Letterhead
 from tests.governance.support import officers
-
-pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
@@ -42,3 +45,35 @@ def test_the_editor_offers_the_latest_draft(page):
 
 def test_a_draft_needs_permission_to_edit_it(page):
     assert officers.of_role("Responder").get(reverse("page-download", args=[page.pk, "docx"])).status_code == 302
+
+
+def test_an_administrator_uploads_and_removes_the_word_template(site_settings):
+    client = officers.of_role("Administrator")
+    url = reverse("wagtailsettings:edit", args=["cms", "sitesettings", site_settings.site_id])
+    names = {"site_name": "Anytown SEND", "council_name": "Anytown"}
+    template = Document()
+    template.sections[0].header.paragraphs[0].text = "Civic Centre"
+    template.save(file := BytesIO())
+
+    def get_header():
+        sample = client.get(reverse("word-template-sample"))
+        return Document(BytesIO(sample.content)).sections[0].header.paragraphs[0].text
+
+    client.post(url, names | {"word_template": SimpleUploadedFile("ours.docx", file.getvalue())})
+    rejected = client.post(url, names | {"word_template": SimpleUploadedFile("ours.pdf", b"%PDF-1.7")})
+    assert rejected.context["form"].has_error("word_template", "pdf")
+    assert get_header() == "Civic Centre"
+
+    client.post(url, names | {"word_template-clear": "on"})
+    assert get_header() == "Anytown SEND"
+
+
+@pytest.mark.slow
+def test_an_action_plan_sets_its_priorities_apart_from_its_text(demonstration):
+    page = ActionPlanPage.objects.live().get()
+
+    for outline in (build_outline(page), edition_export.for_officer(page.edition)):
+        file = Document(BytesIO(to_docx.render(outline, Letterhead(""))))
+        generated = file.element.xpath("string(//w:sdt[.//w:tag/@w:val='signpost:generated'])")
+        assert "Priority 1:" in generated
+        assert page.body[0].value not in generated

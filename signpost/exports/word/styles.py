@@ -65,6 +65,8 @@ class Styles:
             else:
                 # Headings and paragraphs are cited by the numbers in their text, so a template must not add others.
                 remove_all(own, "w:pPr[w:numPr]/w:ind | w:pPr/w:numPr")
+                # White text was meant for a coloured shape on a cover page.
+                remove_all(own, "self::*[not(.//w:shd)]/w:rPr/w:color[@w:val='FFFFFF']")
         for each in references:
             each.set(qn("w:val"), self.get_id(names[each.get(qn("w:val"))]))
         used = {self.get_id(name) for name in names.values()}

@@ -1,8 +1,6 @@
 """Open the document that a Word file starts from: the council's template, or a blank one."""
 
 import zlib
-from collections.abc import Iterator
-from contextlib import contextmanager
 from io import BytesIO
 from pathlib import Path
 from zipfile import BadZipFile
@@ -21,12 +19,12 @@ from signpost.photos.location import remove_location
 # In DATA_DIR. It is used when no template has been uploaded, and its text starts every file.
 TEMPLATE = "template.docx"
 # What the ZIP, XML and Word libraries raise for a damaged file.
-_PARSE_ERRORS = BadZipFile, zlib.error, EOFError, SyntaxError, LookupError, ValueError, AttributeError, RuntimeError
+PARSE_ERRORS = BadZipFile, zlib.error, EOFError, SyntaxError, LookupError, ValueError, AttributeError, RuntimeError
 
 
-def new_document() -> WordFile:
-    path = Path(settings.DATA_DIR) / TEMPLATE
-    document = _open_template(path) if path.exists() else _open_blank()
+def new_document(uploaded: str) -> WordFile:
+    path = Path(uploaded) if uploaded else Path(settings.DATA_DIR) / TEMPLATE
+    document = _open_template(path) if uploaded or path.exists() else open_blank()
     # The template's author, dates and preview picture do not describe the new file.
     remove_all(document.core_properties._element, "*")
     relationships = document.part.package.rels
@@ -35,17 +33,13 @@ def new_document() -> WordFile:
     return document
 
 
-@contextmanager
-def _report_damage(message: str) -> Iterator[None]:
-    try:
-        yield
-    except _PARSE_ERRORS as error:
-        raise InvalidTemplateError(message) from error
-
-
 def _open_template(path: Path) -> WordFile:
-    with _report_damage(f"{path.name} is not a Word file. Ask an administrator to replace the Word template."):
+    try:
         document = Document(BytesIO(remove_location(path.read_bytes())))
+    except (OSError, *PARSE_ERRORS) as error:
+        raise InvalidTemplateError(
+            "The Word template is missing or is not a Word file. Ask an administrator to upload it in Site settings."
+        ) from error
     body = document.element.body
     body.get_or_add_sectPr()
     if body.xpath(f"{CONTENT} | w:p//w:sectPr"):
@@ -55,7 +49,7 @@ def _open_template(path: Path) -> WordFile:
     return document
 
 
-def _open_blank() -> WordFile:
+def open_blank() -> WordFile:
     document = Document()
     remove_all(document.styles.element, "w:docDefaults | w:style")
     remove_all(document.part.numbering_part.element, "*")
