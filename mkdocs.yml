@@ -28,6 +28,7 @@ nav:
       - guides/lead-officers.md
       - guides/delivery.md
       - guides/clerks-and-chairs.md
+      - guides/agenda-packs.md
       - guides/information-governance.md
   - Operations:
       - operations/deploy.md

@@ -204,7 +204,7 @@ if _tasks not in _task_backends:
 TASKS = {
     # Wagtail's tasks never wait: the guards on governed documents read its reference index, and a deleted file must go.
     "default": {"BACKEND": _task_backends["immediate"]},
-    "background": {"BACKEND": _task_backends[_tasks], "QUEUES": ["email", "webhooks", "imports"]},
+    "background": {"BACKEND": _task_backends[_tasks], "QUEUES": ["email", "webhooks", "imports", "packs"]},
 }
 
 # Ledger checkpoints: the origin name, the signing key and the co-signers' keys

@@ -4,7 +4,7 @@ from django.apps import AppConfig
 from django.conf import settings
 from django.core import checks
 from django.db.backends.signals import connection_created
-from django.db.models.signals import post_migrate, pre_delete
+from django.db.models.signals import post_migrate, post_save, pre_delete
 
 
 class GovernanceConfig(AppConfig):
@@ -16,6 +16,7 @@ class GovernanceConfig(AppConfig):
         from governance.evidence.signal_handlers import copy_citations
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import register_sqlite_functions
+        from governance.packs.signal_handlers import update_packs
         from governance.signals import priority_copied
         from signpost import reserved_urls
 
@@ -24,6 +25,7 @@ class GovernanceConfig(AppConfig):
         connection_created.connect(register_sqlite_functions)
         connection_created.connect(erasure_triggers.register_sqlite_functions)
         priority_copied.connect(copy_citations)
+        post_save.connect(update_packs, sender="governance.LedgerEntry")
         post_migrate.connect(_install_triggers, sender=self)
         pre_delete.connect(_unlink_deleted_user, sender=settings.AUTH_USER_MODEL)
 

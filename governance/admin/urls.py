@@ -15,6 +15,7 @@ from governance.admin.views import (
     registers,
 )
 from governance.admin.views.actions import registry as action_registry
+from governance.admin.views.meetings import packs
 from governance.admin.views.meetings import papers as paper_views
 from governance.admin.views.meetings import views as meeting_views
 
@@ -35,6 +36,10 @@ urlpatterns = [
     path("meetings/<int:pk>/attendance/", meeting_views.take_attendance, name="meeting-attendance"),
     path("meetings/<int:pk>/quorum/", meeting_views.preview_quorum, name="meeting-quorum"),
     path("meetings/<int:pk>/items/", meeting_views.list_item, name="meeting-items"),
+    path("meetings/<int:pk>/print/pack/", packs.index, name="meeting-packs"),
+    path("meetings/<int:pk>/print/pack/pdf/", packs.file, name="meeting-pack-pdf"),
+    path("meetings/<int:pk>/packs/<slug:slug>/", packs.file, name="pack-file"),
+    path("meetings/<int:pk>/files/<slug:sha256>/", packs.original, name="pack-original"),
     path("meetings/<int:pk>/print/<slug:kind>/", meeting_views.printed, name="printed"),
     path("meetings/<int:pk>/print/<slug:kind>/<slug:form>/", meeting_views.printed_file, name="printed-file"),
     path("items/<int:pk>/", meeting_views.write_up, name="item"),

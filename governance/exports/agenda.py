@@ -1,13 +1,16 @@
-"""The agenda, and the agenda pack, which adds every public paper in full."""
+"""The agenda, and the agenda pack as a web page or Word file. `governance.packs` builds the pack's PDF."""
 
 from collections.abc import Iterator
+from datetime import datetime
+
+from django.urls import reverse
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.exports import formatting
 from governance.files import snapshot_html
 from governance.meetings import papers, work_programme
-from governance.models import AgendaItem, Meeting, MeetingAction, Paper
+from governance.models import AgendaItem, Meeting, MeetingAction, Paper, Pin
 from governance.rules import exempt_information
 from governance.states import CALLED_OFF
 from signpost.dates import format_date
@@ -16,20 +19,25 @@ from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part,
 
 def agenda(meeting: Meeting) -> Outline:
     """Return the outline of the agenda. Private items show only their public details."""
-    return Outline("Agenda", formatting.format_meeting(meeting), tuple(_agenda(meeting)), _describe_status(meeting))
-
-
-def pack(meeting: Meeting) -> Outline:
-    """Return the outline of the agenda followed by the text of each public paper."""
     return Outline(
-        "Agenda pack",
+        "Agenda",
         formatting.format_meeting(meeting),
-        (*_agenda(meeting), *_papers(meeting)),
-        _describe_status(meeting),
+        (*details(meeting), *business(meeting)),
+        describe_status(meeting, meeting.papers_published_at),
     )
 
 
-def _describe_status(meeting: Meeting) -> str:
+def pack(meeting: Meeting) -> Outline:
+    """Return the outline of the agenda followed by each public paper: a submitted text, or a link to a file."""
+    return Outline(
+        "Agenda pack",
+        formatting.format_meeting(meeting),
+        (*details(meeting), *business(meeting), *_papers(meeting)),
+        describe_status(meeting, meeting.papers_published_at),
+    )
+
+
+def describe_status(meeting: Meeting, published_at: datetime | None) -> str:
     if meeting.state in CALLED_OFF:
         continuation = meeting.continued_as
         instead = (
@@ -38,12 +46,12 @@ def _describe_status(meeting: Meeting) -> str:
             else ""
         )
         return f"{meeting.get_state_display()}: no business will be conducted at this meeting.{instead}"
-    if meeting.papers_published_at:
-        return f"Published on {formatting.format_datetime(meeting.papers_published_at)}"
+    if published_at:
+        return f"Published on {formatting.format_datetime(published_at)}"
     return "Draft, not yet published"
 
 
-def _agenda(meeting: Meeting) -> Iterator[Part]:
+def details(meeting: Meeting) -> Iterator[Part]:
     yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
     if meeting.place:
         yield Paragraph(meeting.place, "Venue")
@@ -51,6 +59,9 @@ def _agenda(meeting: Meeting) -> Iterator[Part]:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
     if meeting.short_notice_reason:
         yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
+
+
+def business(meeting: Meeting) -> Iterator[Part]:
     if outstanding := work_programme.brought_forward(meeting):
         yield Heading("Matters arising")
         yield Table(
@@ -76,15 +87,20 @@ def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
         yield Paragraph(urgent, "Reason for urgency")
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.describe_ground(item))
-        return
+    else:
+        yield from item_details(item, [each for each in item_papers if not exempt_information.is_private_paper(each)])
+
+
+def item_details(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
+    """Yield the parts of an item that are not public if it is private."""
     if item.presented_by:
         yield Paragraph(item.presented_by, "Presented by")
     if item.is_withdrawn:
         yield Paragraph("This item has been withdrawn.")
     else:
         yield from paragraphs(item.recommendation, label="Recommendation")
-    if public_papers := [each for each in item_papers if not exempt_information.is_private_paper(each)]:
-        yield Bullets(tuple(map(formatting.format_paper, public_papers)))
+    if item_papers:
+        yield Bullets(tuple(map(formatting.format_paper, item_papers)))
     if item.submission and any(each.pin_id for each in item_papers):
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
@@ -93,19 +109,26 @@ def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
+    hashes = []
     for paper in papers.printed_papers(meeting):
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.format_paper(paper))
         if paper.pin:
-            yield from _changes(paper, meeting.body_name)
-            yield PinnedText(snapshot_html.with_embedded_images(paper.pin))
-            yield Paragraph(paper.pin.fingerprint, "Document hash (SHA-256)")
+            yield from submitted_text(paper, paper.pin)
+            hashes.append(f"paper {paper.number}: {paper.pin.fingerprint}")
         elif file := papers.public_file(paper):
-            yield Paragraph(f"{file.name}, {file.size:,} bytes", "File")
-            yield Paragraph(file.sha256, "File hash (SHA-256)")
+            yield formatting.link(file.name, reverse("governance:paper", args=[meeting.pk, paper.number]), label="File")
+            hashes.append(f"paper {paper.number}: {file.sha256}")
         else:
             yield Paragraph("This paper is to follow." if papers.is_to_follow(paper) else "This paper is withheld.")
+    if hashes:
+        yield Paragraph("; ".join(hashes), "SHA-256 hashes")
+
+
+def submitted_text(paper: Paper, pin: Pin) -> Iterator[Part]:
+    yield from _changes(paper, paper.meeting.body_name)
+    yield PinnedText(snapshot_html.with_embedded_images(pin))
 
 
 def _changes(paper: Paper, body: str) -> Iterator[Part]:

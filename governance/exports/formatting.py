@@ -2,11 +2,14 @@
 
 from datetime import datetime
 
+from django.conf import settings
 from django.utils import timezone
+from django.utils.html import format_html
 
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Meeting, Paper
 from signpost.dates import format_date, format_time, format_weekday_date
+from signpost.exports.outline import PinnedText
 
 
 def format_datetime(at: datetime) -> str:
@@ -44,3 +47,9 @@ def format_paper(each: Paper) -> str:
         if applies
     ]
     return f"Paper {each.number}: {each.title}" + (f" ({', '.join(notes)})" if notes else "")
+
+
+def link(text: str, path: str, *, label: str) -> PinnedText:
+    """Return a paragraph with a link to this site that also works from a downloaded file."""
+    url = settings.WAGTAILADMIN_BASE_URL + path
+    return PinnedText(format_html('<p><strong>{}:</strong> <a href="{}">{}</a></p>', label, url, text))

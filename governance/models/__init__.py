@@ -47,6 +47,7 @@ from governance.models.documents import Document, Edition, Passage, Route, Route
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
 from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
+from governance.models.packs import PackLayout
 from governance.models.redaction.reader import redacted
 from governance.models.snapshots import Pin, PinAuthor, PinnedFile
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Basis, Submission
@@ -108,6 +109,7 @@ __all__ = [
     "Opening",
     "Override",
     "OverrideProposal",
+    "PackLayout",
     "Paper",
     "Passage",
     "Person",

@@ -7,7 +7,7 @@ from django_tasks.base import Task
 from django_tasks_db.models import DBTaskResult
 
 BACKEND = "background"
-EMAIL_QUEUE, WEBHOOK_QUEUE, IMPORT_QUEUE = "email", "webhooks", "imports"
+EMAIL_QUEUE, WEBHOOK_QUEUE, IMPORT_QUEUE, PACK_QUEUE = "email", "webhooks", "imports", "packs"
 
 
 class PermanentTaskError(Exception):

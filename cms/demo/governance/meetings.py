@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 from cms.demo.dates import weekday
+from cms.demo.governance import appendices
 from cms.demo.governance.boards import moment
 from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
@@ -218,4 +219,8 @@ def _publish_papers(meeting: Meeting, clerk: Person) -> None:
         closed_reason="Naming the fees would harm the council’s negotiating position.",
         by=clerk,
     )
+    strategy = meeting.agenda.get(submission__isnull=False, access=Access.OPEN)
+    appendices.attach(appendices.TIMETABLE, "docx", strategy, clerk)
+    appendices.attach(appendices.FUNDING, "pdf", strategy, clerk)
+    appendices.attach(appendices.FEES, "docx", meeting.agenda.get(pk=private.pk), clerk)
     papers.publish_papers(meeting=meeting, by=clerk)

@@ -499,6 +499,8 @@ _WITHOUT_ENTRIES = (
     Kind("Reading", _FREE),
     # Anonymous answers with no text, which are only ever counted.
     Kind("ConsultationResponse", _FREE),
+    # Page counts only.
+    Kind("PackLayout", _FREE),
     # A Wagtail workflow task, recreated whenever it is missing.
     Kind("BoardStageTask", _FREE),
 )

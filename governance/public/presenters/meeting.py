@@ -10,6 +10,7 @@ from governance.data_protection import retention
 from governance.exports import registry as export_registry
 from governance.meetings import papers
 from governance.models import CLOSED, AgendaItem, Attendance, Body, CallIn, Decision, Meeting, Paper, Rectification
+from governance.packs.volumes import Volume, list_volumes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
 from governance.scrutiny import selectors as scrutiny_selectors
@@ -50,6 +51,7 @@ class MeetingPage:
     items: tuple[PublicItem, ...]
     attendance: tuple[tuple[str, str], ...]
     printed: tuple[tuple[str, str], ...]
+    packs: tuple[Volume, ...]
     notes: tuple[Rectification, ...]
     removed_attendance: str
     call_ins: tuple[CallIn, ...] = ()
@@ -82,6 +84,7 @@ def build_page(meeting: Meeting) -> MeetingPage:
         items=tuple(_items(meeting)) if shows_agenda else (),
         attendance=_attendance(meeting),
         printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.get_public_kinds(meeting)),
+        packs=tuple(each for each in list_volumes(meeting) if each.published_at),
         notes=tuple(meeting.rectifications.for_the_public()),
         removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
         call_ins=_call_ins_heard(meeting) if meeting.state in HAS_MET else (),

@@ -1,0 +1,78 @@
+"""Check a meeting's packs before publishing, and open the draft and exempt ones."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.views.decorators.http import require_safe
+from wagtail.admin import messages
+from wagtail.admin.auth import any_permission_required
+
+from governance.admin.base import can_view_governance, render_admin
+from governance.models import Meeting
+from governance.packs import storage, tasks
+from governance.packs.content import list_files
+from governance.packs.file_warnings import get_warning
+from governance.packs.permissions import readable_volumes
+from governance.packs.volumes import MAIN, Volume
+from governance.permissions import PERMISSION
+from governance.public.views.documents import serve_file
+from governance.public.views.packs import serve_volume
+
+officers_and_members = any_permission_required(PERMISSION, "governance.view_paper")
+
+
+@officers_and_members
+@require_safe
+def index(request: HttpRequest, pk: int) -> HttpResponse:
+    meeting, is_officer = get_object_or_404(Meeting, pk=pk), can_view_governance(request.user)
+    crumbs = [(str(meeting), reverse("governance_admin:meeting", args=[pk]))] if is_officer else []
+    volumes = [_describe(each) for each in readable_volumes(meeting, request.user)]
+    return render_admin(
+        request, "meetings/packs", "Agenda pack", *crumbs, meeting=meeting, volumes=volumes, is_officer=is_officer
+    )
+
+
+@officers_and_members
+@require_safe
+def file(request: HttpRequest, pk: int, slug: str = MAIN) -> HttpResponseBase:
+    volumes = {each.slug: each for each in readable_volumes(get_object_or_404(Meeting, pk=pk), request.user)}
+    if slug not in volumes:
+        messages.error(request, "That pack does not exist, or is only for this board’s members and officers.")
+    elif pdf := serve_volume(volumes[slug]):
+        return pdf
+    else:
+        messages.warning(request, "The PDF is not ready yet. Try again in a minute.")
+    return redirect("governance_admin:meeting-packs", pk)
+
+
+@officers_and_members
+@require_safe
+def original(request: HttpRequest, pk: int, sha256: str) -> HttpResponseBase:
+    """Serve one of a volume's files as it was uploaded."""
+    volumes = readable_volumes(get_object_or_404(Meeting, pk=pk), request.user)
+    for each in (found for volume in volumes for paper in volume.papers for found in list_files(paper)):
+        if each.sha256 == sha256:
+            return serve_file(each)
+    raise Http404
+
+
+def _describe(volume: Volume) -> dict[str, Any]:
+    """Return the volume with each section's warning and notices. Only a build finds the notices, so ask for one."""
+    pack = storage.find(volume.meeting.pk, volume.slug)
+    if pack is None:
+        raise Http404
+    notices: dict[str, list[str]] | None = {}
+    if any(each.url for each in pack.content.sections):
+        tasks.request_build(pack, wait=False)
+        notices = pack.read_notices()
+    sections = [
+        (
+            each,
+            get_warning(each.extension, each.sha256, is_public=not volume.is_exempt) if each.url else "",
+            (notices or {}).get(each.key, []),
+        )
+        for each in pack.content.sections
+    ]
+    return {"volume": volume, "sections": sections, "is_waiting": notices is None}

@@ -1,0 +1,142 @@
+"""Everything that a volume prints, as plain values.
+
+The PDF is built from these values and stored under their digest, so a PDF that is out of date is never found.
+"""
+
+import hashlib
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from pathlib import PurePath
+
+from django.conf import settings
+from django.urls import reverse
+
+from governance.exports import agenda, formatting
+from governance.files import snapshot_html
+from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
+from governance.models.redaction.reader import as_the_public, stored_value, unredacted
+from governance.packs.volumes import MAIN, Volume, list_volumes
+from governance.redaction import report_files
+from governance.rules import exempt_information
+from signpost.exports.letterhead import Letterhead, get_letterhead
+from signpost.exports.outline import Heading, Outline, Paragraph, Part
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """A paper, or a file attached to a submitted draft. It has either `parts` or a file's `extension` and `url`."""
+
+    key: str
+    # Such as "Item 3, paper 2".
+    reference: str
+    title: str
+    # Such as "withdrawn". It is printed on every page.
+    status: str = ""
+    sha256: str = ""
+    parts: tuple[Part, ...] = ()
+    extension: str = ""
+    url: str = ""
+    is_attachment: bool = False
+
+    @property
+    def label(self) -> str:
+        return f"{self.reference} ({self.status})" if self.status else self.reference
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    # The contents list is printed between the cover and the agenda.
+    cover: Outline
+    agenda: tuple[Part, ...]
+    sections: tuple[Section, ...]
+    letterhead: Letterhead
+    # Printed at the top of every page.
+    marking: str
+    is_published: bool
+
+    @property
+    def digest(self) -> str:
+        return hashlib.sha256(repr(self).encode()).hexdigest()
+
+
+def load_content(meeting_id: int, slug: str) -> Content | None:
+    """Return a volume's content, or None if there is no such volume. Redactions apply to exempt volumes too."""
+    with unredacted(), as_the_public():
+        meeting = Meeting.objects.select_related("body").get(pk=meeting_id)
+        volumes = list_volumes(meeting)
+        volume = next((each for each in volumes if each.slug == slug), None)
+        if volume is None:
+            return None
+        published = [each for each in volumes if each.published_at and each.is_exempt == volume.is_exempt]
+        markings = ("EXEMPT: NOT FOR PUBLICATION", volume.is_exempt), ("DRAFT", volume.published_at is None)
+        return Content(
+            cover=_cover(volume, published),
+            agenda=tuple(agenda.business(meeting) if slug == MAIN else _exempt_items(volume)),
+            sections=tuple(each for paper in volume.papers for each in _sections(paper, _status(paper, published))),
+            letterhead=get_letterhead(None),
+            marking=". ".join(text for text, applies in markings if applies),
+            is_published=volume.published_at is not None,
+        )
+
+
+def list_files(paper: Paper) -> list[KeptFile | PinnedFile]:
+    """Return the paper's uploaded file, or the attachments of its submitted draft."""
+    return [*snapshot_html.list_attachments(paper.pin)] if paper.pin else [paper.file] if paper.file else []
+
+
+def get_extension(file: KeptFile | PinnedFile) -> str:
+    return PurePath(stored_value(file, "name")).suffix.lower()
+
+
+def _cover(volume: Volume, published: list[Volume]) -> Outline:
+    meeting = volume.meeting
+    later = [each for each in published if each.supplement > volume.supplement]
+    links = (formatting.link(each.title, each.url, label="Published later") for each in later)
+    status = agenda.describe_status(meeting, volume.published_at)
+    return Outline(volume.title, formatting.format_meeting(meeting), (*agenda.details(meeting), *links), status)
+
+
+def _exempt_items(volume: Volume) -> Iterator[Part]:
+    """Yield what the public agenda leaves out about each private item."""
+    if volume.supplement:
+        return
+    for item in volume.meeting.agenda.filter(access__in=CLOSED).order_by("number"):
+        yield Heading(f"{item.display_number}. {item.display_title}")
+        yield Paragraph(exempt_information.describe_ground(item))
+        yield from agenda.item_details(item, [each for each in volume.papers if each.agenda_item_id == item.pk])
+
+
+def _status(paper: Paper, published: list[Volume]) -> str:
+    if paper.agenda_item.is_withdrawn:
+        return "withdrawn"
+    newer = getattr(paper, "replaced_by", None)
+    while newer:
+        if volume := next((each for each in published if newer in each.papers), None):
+            return f"replaced by paper {newer.number} in {volume.title.lower()}"
+        newer = getattr(newer, "replaced_by", None)
+    return "background paper" if paper.is_background else "corrected" if paper.replaces_id else ""
+
+
+def _sections(paper: Paper, status: str) -> Iterator[Section]:
+    reference = f"Item {paper.agenda_item.display_number}, paper {paper.number}"
+    section = Section(f"paper-{paper.number}", reference, paper.title, status)
+    if paper.file:
+        yield _with_file(section, paper, paper.file)
+    elif paper.pin:
+        yield replace(section, sha256=paper.pin.fingerprint, parts=tuple(agenda.submitted_text(paper, paper.pin)))
+        for number, file in enumerate(list_files(paper), start=1):
+            title = "Withheld" if report_files.is_withheld(file) else file.name
+            attachment = Section(
+                f"{section.key}-{file.pk}", f"{reference}, attachment {number}", title, status, is_attachment=True
+            )
+            yield _with_file(attachment, paper, file)
+
+
+def _with_file(section: Section, paper: Paper, file: KeptFile | PinnedFile) -> Section:
+    if report_files.is_withheld(file):
+        return replace(section, parts=(Paragraph("This paper is withheld."),))
+    if exempt_information.is_private_paper(paper) or paper.published_at is None:
+        url = reverse("governance_admin:pack-original", args=[paper.meeting_id, file.sha256])
+    else:
+        url = reverse("governance:paper", args=[paper.meeting_id, paper.number])
+    return replace(section, sha256=file.sha256, extension=get_extension(file), url=settings.WAGTAILADMIN_BASE_URL + url)

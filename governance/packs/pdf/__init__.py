@@ -1,0 +1,1 @@
+"""Build a pack's PDF. Import these modules lazily: their libraries are large and need Pango."""

@@ -1,0 +1,102 @@
+"""Make a PDF of one section of a pack."""
+
+import gc
+from dataclasses import dataclass, field
+from io import BytesIO
+from typing import BinaryIO
+
+from django.conf import settings
+from django.template.loader import render_to_string
+from django.utils.html import format_html
+from pypdf import PdfReader
+from weasyprint import CSS, HTML
+from weasyprint.urls import URLFetcher
+
+from governance.files import storage, validators
+from governance.packs.content import Section
+from signpost.exports import to_pdf
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline, Paragraph, Part, PinnedText
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.photos.location import open_without_location, remove_location
+from signpost.resources import package_path
+from signpost.word.reader import read_word
+
+STYLES = (to_pdf.STYLE, package_path("governance.packs.pdf", "pack.css"))
+NO_LETTERHEAD = Letterhead("")
+
+
+@dataclass(slots=True)
+class Rendered:
+    file: BinaryIO
+    pages: int
+    # For the clerk: what was left out or changed.
+    notices: list[str] = field(default_factory=list)
+    # An uploaded PDF may have no margin for the pack's page numbers.
+    is_uploaded: bool = False
+
+
+def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
+    gc.collect()  # the last section's layout is large, and full of reference cycles
+    html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    fetcher = URLFetcher(allowed_protocols={"data"})
+    styles = [CSS(string=each.read_text(), url_fetcher=fetcher) for each in STYLES]
+    document = HTML(string=html, url_fetcher=fetcher, base_url=settings.WAGTAILADMIN_BASE_URL).render(
+        stylesheets=styles
+    )
+    return Rendered(BytesIO(document.write_pdf(pdf_tags=True)), len(document.pages))
+
+
+def render_section(section: Section) -> Rendered:
+    if not section.url:
+        return _render_parts(section, *section.parts)
+    if section.extension not in (".pdf", ".docx"):
+        return render_link(section)
+    if not storage.is_intact(section.sha256):
+        return render_link(section, "The stored file is missing or has been altered.")
+    return _open_pdf(section) if section.extension == ".pdf" else _convert_word(section)
+
+
+def render_link(section: Section, problem: str = "") -> Rendered:
+    """Return a page that links to a file which the pack cannot hold."""
+    rendered = _render_parts(
+        section,
+        Paragraph(f"This paper is a {section.extension} file that could not be included in the pack."),
+        PinnedText(format_html('<p>Open it at <a href="{0}">{0}</a></p>', section.url)),
+    )
+    if problem:
+        rendered.notices.append(f"{problem} The pack has a page with a link instead.")
+    return rendered
+
+
+def _render_parts(section: Section, *parts: Part) -> Rendered:
+    return render_outline(Outline(section.title, section.reference, parts))
+
+
+def _convert_word(section: Section) -> Rendered:
+    try:
+        document = read_word(remove_location(storage.path(section.sha256).read_bytes()))
+    except UnreadableInputError as error:
+        return render_link(section, str(error))
+    note = (
+        '<p><small>Converted from Word. For its layout and any charts, <a href="{}">see the original</a>.</small></p>'
+    )
+    title = format_html("<h2>{}</h2>", document.title) if document.title not in ("", section.title) else ""
+    rendered = _render_parts(section, PinnedText(format_html(note, section.url) + title), PinnedText(document.html))
+    rendered.notices += document.notices
+    return rendered
+
+
+def _open_pdf(section: Section) -> Rendered:
+    path = storage.path(section.sha256)
+    # A draft's attachments, unlike papers, were not checked when they were uploaded.
+    if section.is_attachment and (errors := validators.validate_pdf(section.title, path.read_bytes())):
+        return render_link(section, " ".join(errors))
+    file = open_without_location(path)
+    reader = PdfReader(file)
+    rendered = Rendered(file, len(reader.pages), is_uploaded=True)
+    if "/StructTreeRoot" not in reader.root_object:
+        rendered.notices.append(
+            "This PDF has no accessibility tags, so screen readers may not read it. It may be a scan."
+        )
+    return rendered

@@ -1,0 +1,70 @@
+"""Divide a meeting's papers into volumes: the pack and its supplements, each with a public and an exempt PDF."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.urls import reverse
+
+from governance.meetings.papers import is_to_follow
+from governance.models import CLOSED, Meeting, Paper
+from governance.rules.exempt_information import is_private_paper
+
+MAIN = "pack"
+
+
+@dataclass(frozen=True, slots=True)
+class Volume:
+    """The public or exempt papers that were published together, or that will be published next."""
+
+    meeting: Meeting
+    # 0 for the pack itself.
+    supplement: int
+    is_exempt: bool
+    published_at: datetime | None
+    papers: tuple[Paper, ...]
+
+    @property
+    def slug(self) -> str:
+        return ("exempt-" if self.is_exempt else "") + (f"supplement-{self.supplement}" if self.supplement else MAIN)
+
+    @property
+    def title(self) -> str:
+        return "Agenda pack" if self.slug == MAIN else self.slug.replace("-", " ").capitalize()
+
+    @property
+    def is_public(self) -> bool:
+        return self.published_at is not None and not self.is_exempt
+
+    @property
+    def url(self) -> str:
+        if self.is_public:
+            return reverse("governance:pack-file", args=[self.meeting.pk, self.slug])
+        return reverse("governance_admin:pack-file", args=[self.meeting.pk, self.slug])
+
+
+def list_volumes(meeting: Meeting) -> list[Volume]:
+    """Return the volumes in order. A published paper stays in its volume when it is replaced."""
+    related = meeting.papers.select_related("agenda_item", "file", "replaced_by")
+    papers = [each for each in related.order_by("agenda_item__number", "number") if not is_to_follow(each)]
+    late = sorted({each.published_at for each in papers if each.is_supplementary and each.published_at})
+    dates = [meeting.papers_published_at, *late, None]
+    groups: dict[tuple[int, bool], list[Paper]] = defaultdict(list, {(0, False): []})
+    if meeting.agenda.filter(access__in=CLOSED).exists():
+        groups[0, True] = []
+    for paper in papers:
+        if paper.agenda_item.is_taken_off or (paper.published_at is None and hasattr(paper, "replaced_by")):
+            continue
+        if paper.published_at is None:
+            number = dates.index(None)
+        else:
+            number = late.index(paper.published_at) + 1 if paper.is_supplementary else 0
+        groups[number, is_private_paper(paper)].append(paper)
+    return [
+        Volume(meeting, number, is_exempt, dates[number], tuple(group))
+        for (number, is_exempt), group in sorted(groups.items())
+    ]
+
+
+def get_volume(meeting: Meeting, slug: str) -> Volume | None:
+    return next((each for each in list_volumes(meeting) if each.slug == slug), None)

@@ -1,0 +1,36 @@
+"""The agenda pack and its supplements as PDF files."""
+
+from http import HTTPStatus
+
+from django.http import FileResponse, Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, render
+from django.views.decorators.http import require_safe
+
+from governance.models import Meeting
+from governance.packs import storage, tasks
+from governance.packs.volumes import Volume, get_volume
+
+
+@require_safe
+def file(request: HttpRequest, pk: str, slug: str) -> HttpResponseBase:
+    """Serve the PDF or, until it has been built, a page that links to the agenda and each paper."""
+    volume = get_volume(get_object_or_404(Meeting.objects.select_related("body"), pk=pk), slug)
+    if volume is None or not volume.is_public:
+        raise Http404
+    if pdf := serve_volume(volume):
+        return pdf
+    response = render(
+        request, "governance/meetings/pack_not_ready.html", {"volume": volume}, status=HTTPStatus.ACCEPTED
+    )
+    response["Retry-After"] = "30"
+    return response
+
+
+def serve_volume(volume: Volume) -> FileResponse | None:
+    """Return the up-to-date PDF, or None if it is not ready."""
+    pack = storage.find(volume.meeting.pk, volume.slug)
+    if pack is None:
+        raise Http404
+    tasks.request_build(pack, wait=True)
+    pdf = pack.open()
+    return FileResponse(pdf, filename=f"{pack.content.cover.file_name}.pdf") if pdf else None

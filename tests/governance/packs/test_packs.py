@@ -1,0 +1,259 @@
+"""The agenda pack as a PDF, from publication to redaction."""
+
+from datetime import timedelta
+from io import BytesIO
+from unittest.mock import Mock
+
+import docx
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from pypdf import PdfReader, PdfWriter
+from pypdf.generic import RectangleObject
+
+from governance.data_protection.actions import erase
+from governance.files.actions import store_file
+from governance.meetings.actions import agenda, papers, private_session, schedule
+from governance.models import Access, ErasureRequest, PackLayout, Post, Withholding
+from governance.packs import storage
+from governance.redaction.actions import withhold
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline, PinnedText
+from tests.background import run_tasks
+from tests.factories import files
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+
+@pytest.fixture(scope="module")
+def module_data(submitted_edition_data):
+    return submitted_edition_data
+
+
+@pytest.fixture(autouse=True)
+def folder(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    return tmp_path / "packs"
+
+
+@pytest.fixture
+def by(send_board):
+    return send_board.clerk
+
+
+@pytest.fixture
+def meeting(send_board, by):
+    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=by)
+
+
+@pytest.fixture
+def attach(meeting, by):
+    def attach(name, data):
+        item = agenda.list_item(meeting=meeting, title=f"Business {meeting.items.count() + 1}", by=by)
+        return papers.attach_paper(agenda_item=item, file=store_file(name=name, data=data, by=by), by=by)
+
+    return attach
+
+
+def pdf(*pages):
+    html = "".join(f'<p style="break-after: page">{text}</p>' for text in pages)
+    return FORMATS["pdf"].render(Outline("Report", "", (PinnedText(html),)), Letterhead(""))
+
+
+def word():
+    document, output = docx.Document(), BytesIO()
+    paragraph = document.add_paragraph("Waiting times fell.")
+    paragraph.add_run("Secret aside").font.hidden = True
+    document.add_comment(paragraph.runs[0], "Secret comment")
+    document.add_picture(BytesIO(files.located_photo()))
+    document.save(output)
+    return output.getvalue()
+
+
+def download(client, meeting, slug="pack"):
+    return client.get(f"/meetings/{meeting.pk}/{slug}.pdf")
+
+
+def admin_url(meeting, slug):
+    return reverse("governance_admin:pack-file", args=[meeting.pk, slug])
+
+
+def read(response):
+    """Map each page number to the page's text."""
+    reader = PdfReader(BytesIO(response.getvalue()))
+    return dict(zip(reader.page_labels, (" ".join(page.extract_text().split()) for page in reader.pages), strict=True))
+
+
+def make_exempt(paper, by):
+    private_session.make_item_private(
+        agenda_item=paper.agenda_item,
+        access=Access.NOT_FOR_PUBLICATION,
+        public_title="A case",
+        closed_reason="Personal.",
+        by=by,
+    )
+
+
+def redact(paper, by):
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    withhold(subject=paper, ground=Withholding.Ground.PERSONAL, by=officer)
+
+
+def erase_paper(paper, by):
+    asks, agrees = map(making.council_officer, (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER))
+    request = erase.request_erasure(
+        subject=paper.file, basis=ErasureRequest.Basis.PERSON, reason="They asked.", by=asks
+    )
+    erase.approve_erasure(request=request, by=agrees)
+
+
+def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client, meeting, by, attach, submission):
+    agenda.list_item(meeting=meeting, submission=submission, by=by)
+    sha256 = attach("<b>costs.pdf", pdf("Income", "Spending")).file.sha256
+    attach("waits.docx", word())
+    attach("data.csv", b"a,b")
+    papers.publish_papers(meeting=meeting, by=by)
+
+    pages, data = read(download(client, meeting)), download(client, meeting).getvalue()
+
+    expected = ["Every child is heard.", "Income", "Spending", "Waiting times fell.", "/papers/4/", sha256]
+    assert all(text in page for text, page in zip(expected, list(pages.values())[-6:], strict=True))
+    assert all(f"Page {number}" in page for number, page in enumerate(pages.values(), 1))
+    assert "Secret" not in str(pages)
+    assert not files.has_location(data)
+    reader, title, number = PdfReader(BytesIO(data)), "Item 2, paper 2: <b>costs.pdf", len(pages) - 4
+    assert f"{title} {number}" in pages["1"]
+    bookmark = next(each for each in reader.outline if getattr(each, "title", "") == title)
+    assert bookmark.page == reader.pages[0]["/Annots"][1]["/Dest"][0] == reader.pages[number - 1].indirect_reference
+
+
+def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting, by, attach):
+    attach("waits.docx", word())
+    attach("data.csv", b"a,b")
+    clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
+
+    check = clerk.get(reverse("governance_admin:printed", args=[meeting.pk, "pack"]))
+    publish = clerk.get(reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"]))
+
+    for page in map(officers.words, (check, publish)):
+        assert "contains comments and hidden text" in page
+        assert "A .csv file cannot be printed" in page
+    notices = storage.find(meeting.pk, "pack").read_notices()["paper-1"]
+    assert next(each for each in notices if "comment" in each) in officers.words(check)
+    assert all("DRAFT" in page for page in read(clerk.get(admin_url(meeting, "pack"))).values())
+    assert download(client, meeting).status_code == 404
+    assert not PackLayout.objects.exists()
+
+
+def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):
+    paper = attach("costs.pdf", pdf("Wrong sum"))
+    papers.publish_papers(meeting=meeting, by=by)
+    before = read(download(client, meeting))
+    file = store_file(name="new.pdf", data=pdf("Right sum", "Workings"), by=by)
+    papers.correct_paper(paper=paper, file=file, why="A slip.", by=by)
+
+    assert read(download(client, meeting)) == before
+    assert download(client, meeting, "supplement-1").status_code == 404
+
+    papers.publish_papers(meeting=meeting, by=by)
+    after = read(download(client, meeting))
+
+    assert list(after) == list(before)
+    assert "replaced by paper 2 in supplement 1" in after["2"]
+    assert "Right sum" in read(download(client, meeting, "supplement-1"))["2"]
+    assert b"supplement-1.pdf" in client.get(f"/meetings/{meeting.pk}/").content
+
+
+def test_longer_agenda_gets_lettered_pages(client, meeting, by, attach, folder):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+    read(download(client, meeting))
+    agenda.list_item(meeting=meeting, title="Flood", recommendation="Act.\n" * 25, urgent_reason="Rain.", by=by)
+
+    assert list(read(download(client, meeting))) == ["1", "1a", "2", "3"]
+    assert len(list(folder.glob("*.pdf"))) == 1
+
+
+@pytest.mark.parametrize("remove", [redact, erase_paper, make_exempt])
+def test_removal_deletes_and_rebuilds_the_pack_without_renumbering(
+    client, meeting, by, attach, folder, queued, django_capture_on_commit_callbacks, remove
+):
+    paper = attach("case.pdf", pdf("Sam Jones", "More"))
+    attach("costs.pdf", pdf("Income"))
+    papers.publish_papers(meeting=meeting, by=by)
+    run_tasks()
+    assert "Sam Jones" in read(download(client, meeting))["2"]
+
+    with django_capture_on_commit_callbacks(execute=True):
+        remove(paper, by)
+
+    assert list(folder.iterdir()) == []
+    run_tasks()
+    pages = read(download(client, meeting))
+    assert "Sam Jones" not in str(pages)
+    assert "The next page is 4" in pages["2"]
+    assert "Income" in pages["4"]
+
+
+def test_exempt_paper_is_only_in_a_marked_pack_for_the_board(client, send_board, meeting, by, attach):
+    paper = attach("case.pdf", pdf("Sam Jones"))
+    make_exempt(paper, by)
+    member = officers.signed_in(send_board.chair, role="Board member")
+    urls = (
+        admin_url(meeting, "exempt-pack"),
+        reverse("governance_admin:pack-original", args=[meeting.pk, paper.file.sha256]),
+    )
+    assert not any(member.get(url).streaming for url in urls)
+    papers.publish_papers(meeting=meeting, by=by)
+
+    pages = read(member.get(urls[0]))
+
+    assert "Sam Jones" in pages["2"]
+    assert all("NOT FOR PUBLICATION" in page for page in pages.values())
+    assert member.get(urls[1]).getvalue().startswith(b"%PDF")
+    assert list(read(download(client, meeting))) == ["1"]
+    assert download(client, meeting, "exempt-pack").status_code == 404
+    for outsider in (client, officers.of_role("Board member"), officers.of_role(officers.GROUPS["clerk"])):
+        assert not any(outsider.get(url).streaming for url in urls)
+
+
+def test_link_leads_to_the_papers_until_the_pack_is_built(client, meeting, by, attach, queued):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+
+    response = download(client, meeting)
+
+    assert response.status_code == 202
+    assert f"/meetings/{meeting.pk}/papers/1/" in response.text
+
+
+def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, folder):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+    monkeypatch.setattr("governance.packs.pdf.builder.write", Mock(side_effect=OSError("The disk is full.")))
+
+    assert f"/meetings/{meeting.pk}/papers/1/" in download(client, meeting).text
+    assert list(folder.iterdir()) == []
+
+
+def test_redaction_during_a_build_discards_it(meeting, monkeypatch, folder):
+    def write(*arguments):
+        storage.delete_all()
+        return {}, {}
+
+    monkeypatch.setattr("governance.packs.pdf.builder.write", write)
+    storage.build(meeting.pk, "pack")
+
+    assert list(folder.iterdir()) == []
+
+
+def test_pdf_that_cannot_be_merged_becomes_a_link(client, meeting, by, attach):
+    writer, output = PdfWriter(), BytesIO()
+    writer.add_blank_page(595, 842).mediabox = RectangleObject((0, 0, 0, 0))
+    writer.write(output)
+    attach("odd.pdf", output.getvalue())
+    papers.publish_papers(meeting=meeting, by=by)
+
+    assert "/papers/1/" in read(download(client, meeting))["2"]
+    assert "could not be added" in storage.find(meeting.pk, "pack").read_notices()["paper-1"][0]
