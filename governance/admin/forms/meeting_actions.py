@@ -35,6 +35,7 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Person, Route, Terms
+from governance.packs.file_warnings import list_publication_warnings
 from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
@@ -51,6 +52,10 @@ class PublishForm(BaseActionForm):
         label="Reason for late publication",
         help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
+    intro_template = "governance/admin/meetings/_pack_warnings.html"
+
+    def pack_warnings(self) -> list[str]:
+        return list_publication_warnings(self.about)
 
     def configure(self, about: Meeting) -> None:
         if about.starts_at <= timezone.now():

@@ -1,7 +1,7 @@
 """The page for members and action owners who have no other access to governance.
 
 It lists their bodies' published papers, their actions and the recommendations that they respond to. Private papers
-are not listed: the clerk sends those separately.
+are not listed: they are in the exempt pack.
 """
 
 from collections.abc import Iterator
