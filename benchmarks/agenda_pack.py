@@ -44,7 +44,7 @@ def prepare() -> int:
     page.save_revision(user=board.lead.user)
     agenda.list_item(meeting=meeting, submission=making.submit(edition, making.route(board), board), by=by)
     files = {f"report-{number}.docx": samples.word_report(sections) for number, sections in enumerate((40, 25, 15, 10))}
-    files |= {f"appendix-{number}.pdf": samples.pdf_report(30 + number) for number in range(5)}
+    files |= {f"appendix-{number}.pdf": samples.pdf_report(37 + number) for number in range(5)}
     files |= {"letters.pdf": samples.scan(50), "budget.csv": b"Service,Cost\n"}
     for name, data in files.items():
         item = agenda.list_item(meeting=meeting, title=name, by=by)

@@ -1,6 +1,7 @@
 """Make a PDF of one section of a pack."""
 
 import gc
+import re
 from dataclasses import dataclass, field
 from io import BytesIO
 from typing import BinaryIO
@@ -39,6 +40,8 @@ class Rendered:
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
     gc.collect()  # the last section's layout is large, and full of reference cycles
     html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt paper.
+    html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
     fetcher = URLFetcher(allowed_protocols={"data"})
     styles = [CSS(string=each.read_text(), url_fetcher=fetcher) for each in STYLES]
     document = HTML(string=html, url_fetcher=fetcher, base_url=settings.WAGTAILADMIN_BASE_URL).render(

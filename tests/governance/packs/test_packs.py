@@ -102,6 +102,7 @@ def redact(paper, by):
 
 def erase_paper(paper, by):
     asks, agrees = map(making.council_officer, (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER))
+    withhold(subject=paper.file, ground=Withholding.Ground.PERSONAL, by=agrees)
     request = erase.request_erasure(
         subject=paper.file, basis=ErasureRequest.Basis.PERSON, reason="They asked.", by=asks
     )
@@ -128,7 +129,7 @@ def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client,
     assert bookmark.page == reader.pages[0]["/Annots"][1]["/Dest"][0] == reader.pages[number - 1].indirect_reference
 
 
-def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting, by, attach):
+def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting, by, attach, caplog):
     attach("waits.docx", word())
     attach("data.csv", b"a,b")
     clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
@@ -139,8 +140,8 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
     for page in map(officers.words, (check, publish)):
         assert "contains comments and hidden text" in page
         assert "A .csv file cannot be printed" in page
-    notices = storage.find(meeting.pk, "pack").read_notices()["paper-1"]
-    assert next(each for each in notices if "comment" in each) in officers.words(check)
+    assert "base64" not in caplog.text
+    assert "Comments were left out" in officers.words(check)
     assert all("DRAFT" in page for page in read(clerk.get(admin_url(meeting, "pack"))).values())
     assert download(client, meeting).status_code == 404
     assert not PackLayout.objects.exists()
