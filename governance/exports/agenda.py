@@ -37,7 +37,7 @@ def pack(meeting: Meeting) -> Outline:
     )
 
 
-def describe_status(meeting: Meeting, published_at: datetime | None) -> str:
+def describe_status(meeting: Meeting, published_at: datetime | None, verb: str = "Published") -> str:
     if meeting.state in CALLED_OFF:
         continuation = meeting.continued_as
         instead = (
@@ -47,7 +47,7 @@ def describe_status(meeting: Meeting, published_at: datetime | None) -> str:
         )
         return f"{meeting.get_state_display()}: no business will be conducted at this meeting.{instead}"
     if published_at:
-        return f"Published on {formatting.format_datetime(published_at)}"
+        return f"{verb} on {formatting.format_datetime(published_at)}"
     return "Draft, not yet published"
 
 

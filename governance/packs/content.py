@@ -92,7 +92,7 @@ def _cover(volume: Volume, published: list[Volume]) -> Outline:
     meeting = volume.meeting
     later = [each for each in published if each.supplement > volume.supplement]
     links = (formatting.link(each.title, each.url, label="Published later") for each in later)
-    status = agenda.describe_status(meeting, volume.published_at)
+    status = agenda.describe_status(meeting, volume.published_at, "Issued" if volume.is_exempt else "Published")
     return Outline(volume.title, formatting.format_meeting(meeting), (*agenda.details(meeting), *links), status)
 
 

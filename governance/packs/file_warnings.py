@@ -3,12 +3,17 @@
 import re
 from zipfile import BadZipFile, ZipFile
 
+from django.utils.text import get_text_list
+
 from governance.files import storage
 from governance.meetings.papers import current_papers
 from governance.models import Meeting
 from governance.packs.content import get_extension, list_files
 from governance.rules.exempt_information import is_private_paper
+from signpost.errors import ErrorDetail
 from signpost.inputs import limits
+
+HIDDEN_CONTENT = "hidden_content"
 
 _UNPRINTED = {
     "comments": re.compile(rb"<w:commentReference\b"),
@@ -17,24 +22,25 @@ _UNPRINTED = {
 }
 
 
-def get_warning(extension: str, sha256: str, *, is_public: bool) -> str:
-    """Return the warning for a file, or "" if there is none."""
+def get_warning(extension: str, sha256: str, *, is_public: bool) -> ErrorDetail | None:
     if extension not in (".pdf", ".docx"):
-        return f"A {extension} file cannot be printed in the pack, so the pack has a page with a link to it."
-    if extension == ".pdf" or not is_public:
-        return ""
-    if found := _find_unprinted(sha256):
-        return (
-            f"The Word file contains {' and '.join(found)}. The pack shows only the final text, but the public "
-            "can also download the original file. Replace it with a clean copy before publishing."
+        return ErrorDetail(
+            f"A {extension} file cannot be printed in the pack, so the pack has a page with a link to it.",
+            code="not_printable",
         )
-    return "The public can also download the original Word file, with anything that the pack leaves out."
+    if extension == ".docx" and is_public and (found := _find_unprinted(sha256)):
+        return ErrorDetail(
+            f"The Word file contains {get_text_list([*found], 'and')}. The pack shows only the final text, but anyone "
+            "can download the original once it is published. Replace it with a clean copy before publishing.",
+            code=HIDDEN_CONTENT,
+        )
+    return None
 
 
-def list_publication_warnings(meeting: Meeting) -> list[str]:
-    """Return the warnings for the papers that are about to be published."""
+def list_publication_warnings(meeting: Meeting) -> list[tuple[int, ErrorDetail]]:
+    """Return the number and warning of each paper that is about to be published and needs one."""
     return [
-        f"Paper {paper.number}: {warning}"
+        (paper.number, warning)
         for paper in current_papers(meeting).unpublished()
         for file in list_files(paper)
         if (warning := get_warning(get_extension(file), file.sha256, is_public=not is_private_paper(paper)))

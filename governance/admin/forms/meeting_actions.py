@@ -35,7 +35,7 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Person, Route, Terms
-from governance.packs.file_warnings import list_publication_warnings
+from governance.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
@@ -54,10 +54,17 @@ class PublishForm(BaseActionForm):
     )
     intro_template = "governance/admin/meetings/_pack_warnings.html"
 
-    def pack_warnings(self) -> list[str]:
-        return list_publication_warnings(self.about)
+    def clean(self) -> dict[str, Any]:
+        self.cleaned_data.pop("publish_originals", None)
+        return self.cleaned_data
 
     def configure(self, about: Meeting) -> None:
+        self.pack_warnings = list_publication_warnings(about)
+        if any(warning.code == HIDDEN_CONTENT for _, warning in self.pack_warnings):
+            self.fields["publish_originals"] = forms.BooleanField(
+                label="Publish the original Word files with their comments, tracked changes or hidden text",
+                error_messages={"required": "Replace the Word files with clean copies, or tick this box."},
+            )
         if about.starts_at <= timezone.now():
             return
         if not settings.CAN_SEND_EMAIL:

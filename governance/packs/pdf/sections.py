@@ -24,6 +24,7 @@ from signpost.resources import package_path
 from signpost.word.reader import read_word
 
 STYLES = (to_pdf.STYLE, package_path("governance.packs.pdf", "pack.css"))
+LONG_PAPER_PAGES = 10
 NO_LETTERHEAD = Letterhead("")
 
 
@@ -38,7 +39,6 @@ class Rendered:
 
 
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
-    gc.collect()  # the last section's layout is large, and full of reference cycles
     html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
     # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt paper.
     html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
@@ -47,7 +47,11 @@ def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> 
     document = HTML(string=html, url_fetcher=fetcher, base_url=settings.WAGTAILADMIN_BASE_URL).render(
         stylesheets=styles
     )
-    return Rendered(BytesIO(document.write_pdf(pdf_tags=True)), len(document.pages))
+    rendered = Rendered(BytesIO(document.write_pdf(pdf_tags=True)), len(document.pages))
+    if rendered.pages > LONG_PAPER_PAGES:  # free its layout, which is large and full of reference cycles
+        del document
+        gc.collect()
+    return rendered
 
 
 def render_section(section: Section) -> Rendered:
@@ -84,8 +88,7 @@ def _convert_word(section: Section) -> Rendered:
     note = (
         '<p><small>Converted from Word. For its layout and any charts, <a href="{}">see the original</a>.</small></p>'
     )
-    title = format_html("<h2>{}</h2>", document.title) if document.title not in ("", section.title) else ""
-    rendered = _render_parts(section, PinnedText(format_html(note, section.url) + title), PinnedText(document.html))
+    rendered = _render_parts(section, PinnedText(format_html(note, section.url)), PinnedText(document.html))
     rendered.notices += document.notices
     return rendered
 

@@ -135,7 +135,8 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
     clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
 
     check = clerk.get(reverse("governance_admin:printed", args=[meeting.pk, "pack"]))
-    publish = clerk.get(reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"]))
+    publish_url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
+    publish = clerk.post(publish_url, {"short_notice_reason": ""})
 
     for page in map(officers.words, (check, publish)):
         assert "contains comments and hidden text" in page
@@ -145,6 +146,8 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
     assert all("DRAFT" in page for page in read(clerk.get(admin_url(meeting, "pack"))).values())
     assert download(client, meeting).status_code == 404
     assert not PackLayout.objects.exists()
+    clerk.post(publish_url, {"publish_originals": "on"})
+    assert client.get(f"/meetings/{meeting.pk}/pack/").status_code == 200
 
 
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):

@@ -47,3 +47,13 @@ def test_each_merged_paper_keeps_its_own_tags_and_links_without_claiming_pdf_ua(
         assert owners[link["/StructParent"]]["/S"] == "/Link"
         assert (heading["/S"], heading.raw_get("/Pg")) == ("/H2", second.indirect_reference)
     assert pdf.xmp_metadata is None
+
+
+def test_wide_table_gets_a_landscape_page():
+    from governance.packs.pdf.sections import render_outline
+
+    table = PinnedText(f"<table><tr>{'<td>Commissioning</td>' * 9}</tr></table>")
+
+    page = PdfReader(render_outline(Outline("Plan", "", (table,))).file).pages[-1]
+
+    assert page.mediabox.width > page.mediabox.height
