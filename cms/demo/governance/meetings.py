@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from cms.demo.dates import weekday
-from cms.demo.governance import appendices
+from cms.demo.governance import texts
 from cms.demo.governance.boards import moment
 from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
@@ -11,6 +11,7 @@ from governance.bodies.actions import registers
 from governance.decisions.actions import conditions, confirm
 from governance.documents.actions import editions, implications, reviews
 from governance.exports.minutes import generate_draft
+from governance.files.actions import store_file
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger.actors import Command
 from governance.meetings.actions import (
@@ -26,6 +27,9 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
 from governance.rules.types import Privacy
 from governance.states import EditionState, MeetingState, Outcome
+from signpost.exports.formats import FORMATS
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Outline
 
 INVENTED = "Invented for the demonstration"
 
@@ -220,7 +224,14 @@ def _publish_papers(meeting: Meeting, clerk: Person) -> None:
         by=clerk,
     )
     strategy = meeting.agenda.get(submission__isnull=False, access=Access.OPEN)
-    appendices.attach(appendices.TIMETABLE, "docx", strategy, clerk)
-    appendices.attach(appendices.FUNDING, "pdf", strategy, clerk)
-    appendices.attach(appendices.FEES, "docx", meeting.agenda.get(pk=private.pk), clerk)
+    _attach(texts.TIMETABLE, "docx", strategy, clerk)
+    _attach(texts.FUNDING, "pdf", strategy, clerk)
+    _attach(texts.FEES, "docx", meeting.agenda.get(pk=private.pk), clerk)
     papers.publish_papers(meeting=meeting, by=clerk)
+
+
+def _attach(outline: Outline, extension: str, item: AgendaItem, clerk: Person) -> None:
+    if FORMATS[extension].is_available():
+        data = FORMATS[extension].render(outline, Letterhead(""))
+        file = store_file(name=f"{outline.title}.{extension}", data=data, by=clerk)
+        papers.attach_paper(agenda_item=item, title=outline.title, file=file, by=clerk)

@@ -1,9 +1,11 @@
 """Text for the demo's governed documents: quotations from the public paper of 13 March 2025, and two invented
-drafts.
+drafts with their appendices.
 """
 
 from dataclasses import dataclass
 from typing import Any
+
+from signpost.exports.outline import Outline, Paragraph, Table
 
 JSNA_EXCERPT = (
     "Coventry SEND & AP Joint Strategic Needs Assessment 2024 (JSNA) was co-led by public health. The JSNA underpins the "
@@ -108,4 +110,27 @@ DRAFT_STRATEGY = Text(
             "additional needs.</p>"
         ),
     ],
+)
+
+
+# Papers that are attached as Word and PDF files, so that the agenda pack shows both.
+TIMETABLE = Outline(
+    "Delivery timetable",
+    "Invented for the demonstration",
+    (
+        Paragraph("The partnership will report progress to the board each term.", number="1.1"),
+        Table(
+            "First year",
+            ("Term", "Milestone"),
+            (("Autumn", "Agree the action plan"), ("Spring", "Survey families"), ("Summer", "Review the priorities")),
+        ),
+    ),
+)
+FUNDING = Outline(
+    "Funding summary",
+    "Invented for the demonstration",
+    (Table("Planned spending", ("Area", "Each year"), (("Training", "£120,000"), ("Short breaks", "£340,000"))),),
+)
+FEES = Outline(
+    "Proposed fees", "Invented for the demonstration", (Paragraph("The provider proposes £410 for an overnight stay."),)
 )

@@ -39,7 +39,7 @@ class Rendered:
 
 
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
-    html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    html: str = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
     # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt paper.
     html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
     fetcher = URLFetcher(allowed_protocols={"data"})

@@ -12,7 +12,8 @@ from governance.data_protection.actions import erase
 from governance.decisions.actions import send_changes
 from governance.files import actions as file_actions
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import COUNCIL_WIDE, Body, Decision, ErasureRequest, Meeting, Minutes, Person, Withholding
+from governance.meetings.actions import papers
+from governance.models import COUNCIL_WIDE, Body, Decision, ErasureRequest, Meeting, Minutes, Paper, Person, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.states import Outcome
 from tests.factories import governance as making
@@ -53,6 +54,7 @@ def _build_urls() -> dict[str, str]:
         "erasure": _create_erasure().pk,
         "minutes": _signed_minutes(meeting, cast.clerk).pk,
         "changes": _send_changes(cast).pk,
+        "upload": _upload_paper(cast).pk,
     }
     urls = {}
     for pattern in admin_urls.urlpatterns:
@@ -73,6 +75,12 @@ def _send_changes(cast: approval_rounds.Boards) -> Decision:
     decision = making.decide(board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[asked])
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     return decision
+
+
+def _upload_paper(cast: approval_rounds.Boards) -> Paper:
+    item = making.item(making.Board(cast.board, cast.lead, cast.clerk, cast.chair), held=False)
+    file = file_actions.store_file(name="costs.csv", data=b"a,b", by=cast.clerk)
+    return papers.attach_paper(agenda_item=item, file=file, by=cast.clerk)
 
 
 def _signed_minutes(meeting: Meeting, clerk: Person) -> Minutes:
@@ -98,6 +106,11 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
         return {"pk": numbers["changes"]}
     if pattern.name == "edition-download":
         return {"pk": numbers["edition"], "form": "docx"}
+    if pattern.name == "pack-file":
+        return {"pk": numbers["meeting"], "slug": "pack"}
+    if pattern.name == "pack-original":
+        paper = Paper.objects.get(pk=numbers["upload"])
+        return {"pk": paper.meeting_id, "sha256": paper.file.sha256}
     if pattern.name == "end":
         return {"kind": "terms", "pk": terms}
     if pattern.name == "record-file":

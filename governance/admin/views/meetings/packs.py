@@ -1,7 +1,9 @@
 """Check a meeting's packs before publishing, and open the draft and exempt ones."""
 
+from functools import wraps
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -9,7 +11,7 @@ from django.views.decorators.http import require_safe
 from wagtail.admin import messages
 from wagtail.admin.auth import any_permission_required
 
-from governance.admin.base import can_view_governance, render_admin
+from governance.admin.base import View, can_view_governance, render_admin
 from governance.models import Meeting
 from governance.packs import storage, tasks
 from governance.packs.content import list_files
@@ -19,15 +21,28 @@ from governance.packs.volumes import MAIN, Volume
 from governance.permissions import PERMISSION
 from governance.public.views.documents import serve_file
 from governance.public.views.packs import serve_volume
+from governance.redaction.permissions import can_open_files
 
-officers_and_members = any_permission_required(PERMISSION, "governance.view_paper")
+
+def officers_and_members(view: View) -> View:
+    """Allow governance users and the board's own members, and call `view(request, meeting, ...)`."""
+
+    @any_permission_required(PERMISSION, "governance.view_paper")
+    @wraps(view)
+    def wrapper(request: HttpRequest, pk: int, **kwargs: str) -> HttpResponseBase:
+        meeting = get_object_or_404(Meeting, pk=pk)
+        if not (can_view_governance(request.user) or can_open_files(meeting, request.user)):
+            raise PermissionDenied
+        return view(request, meeting, **kwargs)
+
+    return wrapper
 
 
 @officers_and_members
 @require_safe
-def index(request: HttpRequest, pk: int) -> HttpResponse:
-    meeting, is_officer = get_object_or_404(Meeting, pk=pk), can_view_governance(request.user)
-    crumbs = [(str(meeting), reverse("governance_admin:meeting", args=[pk]))] if is_officer else []
+def index(request: HttpRequest, meeting: Meeting) -> HttpResponse:
+    is_officer = can_view_governance(request.user)
+    crumbs = [(str(meeting), reverse("governance_admin:meeting", args=[meeting.pk]))] if is_officer else []
     volumes = [_describe(each) for each in readable_volumes(meeting, request.user)]
     return render_admin(
         request, "meetings/packs", "Agenda pack", *crumbs, meeting=meeting, volumes=volumes, is_officer=is_officer
@@ -36,22 +51,22 @@ def index(request: HttpRequest, pk: int) -> HttpResponse:
 
 @officers_and_members
 @require_safe
-def file(request: HttpRequest, pk: int, slug: str = MAIN) -> HttpResponseBase:
-    volumes = {each.slug: each for each in readable_volumes(get_object_or_404(Meeting, pk=pk), request.user)}
+def file(request: HttpRequest, meeting: Meeting, slug: str = MAIN) -> HttpResponseBase:
+    volumes = {each.slug: each for each in readable_volumes(meeting, request.user)}
     if slug not in volumes:
         messages.error(request, "That pack does not exist, or is only for this board’s members and officers.")
     elif pdf := serve_volume(volumes[slug]):
         return pdf
     else:
         messages.warning(request, "The PDF is not ready yet. Try again in a minute.")
-    return redirect("governance_admin:meeting-packs", pk)
+    return redirect("governance_admin:meeting-packs", meeting.pk)
 
 
 @officers_and_members
 @require_safe
-def original(request: HttpRequest, pk: int, sha256: str) -> HttpResponseBase:
+def original(request: HttpRequest, meeting: Meeting, sha256: str) -> HttpResponseBase:
     """Serve one of a volume's files as it was uploaded."""
-    volumes = readable_volumes(get_object_or_404(Meeting, pk=pk), request.user)
+    volumes = readable_volumes(meeting, request.user)
     for each in (found for volume in volumes for paper in volume.papers for found in list_files(paper)):
         if each.sha256 == sha256:
             return serve_file(each)
