@@ -54,7 +54,7 @@ def _build_urls() -> dict[str, str]:
         "erasure": _create_erasure().pk,
         "minutes": _signed_minutes(meeting, cast.clerk).pk,
         "changes": _send_changes(cast).pk,
-        "upload": _upload_paper(cast).pk,
+        "paper": _upload_paper(cast).pk,
     }
     urls = {}
     for pattern in admin_urls.urlpatterns:
@@ -109,7 +109,7 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
     if pattern.name == "pack-file":
         return {"pk": numbers["meeting"], "slug": "pack"}
     if pattern.name == "pack-original":
-        paper = Paper.objects.get(pk=numbers["upload"])
+        paper = Paper.objects.get(pk=numbers["paper"])
         return {"pk": paper.meeting_id, "sha256": paper.file.sha256}
     if pattern.name == "end":
         return {"kind": "terms", "pk": terms}
