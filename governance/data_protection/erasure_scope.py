@@ -138,7 +138,7 @@ def disposed_with(row: Model) -> list[Model]:
     if not isinstance(row, Edition):
         return []
     submissions = Submission.objects.filter(passage__edition=row)
-    coproduction = [*row.engagements.all(), *row.feedback_themes.all(), *row.engagement_gaps.all()]
+    coproduction: list[Model] = [*row.engagements.all(), *row.feedback_themes.all(), *row.engagement_gaps.all()]
     coproduction += row.consultations.all()
     coproduction += Reviewer.objects.filter(consultation__edition=row)
     coproduction += ConsultationComment.objects.for_officers().filter(reviewer__consultation__edition=row)

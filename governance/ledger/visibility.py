@@ -57,7 +57,7 @@ def grounds(*subjects: str) -> dict[str, str]:
 
 @cache_until_changed
 def _grounds() -> dict[str, str]:
-    by_subject = dict.fromkeys(_circulated_subjects(), "Not published") | dict(_private_subjects())
+    by_subject = dict.fromkeys(_circulated_subjects(), "Private draft") | dict(_private_subjects())
     with unredacted():
         hidden = list(Withholding.objects.filter(lifted_at__isnull=True))
     by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}

@@ -81,7 +81,11 @@ class CirculationViewSet(LedgerViewSet):
         return self.get_queryset(request).annotate(received=RECEIVED, pending=pending).order_by("-pk")
 
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
-        return {"no_results_message": "There are no circulated drafts to show."}
+        return {
+            "no_results_message": "There are no circulated drafts to show.",
+            "verbose_name": "circulation",
+            "verbose_name_plural": "circulations",
+        }
 
     def status_column(self, row: Consultation) -> str:
         return "Closed" if permissions.validate_links(row) else "Open"

@@ -6,7 +6,7 @@ from http import HTTPStatus
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_list_or_404, get_object_or_404, redirect, render
 from django.urls import reverse
-from django.views.decorators.cache import never_cache
+from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -40,7 +40,8 @@ def review(request: HttpRequest, token: str) -> HttpResponse:
     if not can_review(reviewer):
         if unsent:
             return return_late_comment(request, unsent, None, LINK_ENDED)
-        return render(request, "governance/consultations/link_ended.html", {"own": own}, status=HTTPStatus.GONE)
+        ended = {"reviewer": reviewer, "own": own}
+        return render(request, "governance/consultations/link_ended.html", ended, status=HTTPStatus.GONE)
     markup = snapshot_html.with_images(
         reviewer.consultation.pin, lambda image: reverse("governance:review-file", args=[token, image.sha256])
     )
@@ -67,7 +68,7 @@ def review(request: HttpRequest, token: str) -> HttpResponse:
     return render(request, "governance/consultations/review.html", context)
 
 
-@never_cache
+@cache_control(private=True, max_age=3600)  # or each comment sent would download every picture again
 @require_safe
 def file(request: HttpRequest, token: str, sha256: str) -> FileResponse:
     reviewer = get_object_or_404(Reviewer, token=token)

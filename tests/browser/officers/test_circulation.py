@@ -34,3 +34,9 @@ def test_reviewer_keeps_an_unsent_comment_and_the_lead_reads_it(live_demonstrati
     lead.reload()
     expect(lead.get_by_text("Please include college routes.")).to_be_visible()
     checks.assert_accessible(lead)
+
+    phone.get_by_label("Your comment on the whole draft").fill("One more thing.")
+    follow(lead.get_by_role("link", name="Revoke link"))
+    follow(lead.get_by_role("button", name="Revoke link"))
+    phone.reload()
+    expect(phone.get_by_label("Comments that you did not send")).to_have_value("One more thing.")
