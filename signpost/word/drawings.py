@@ -80,5 +80,7 @@ def _get_alt_text(drawing: Element) -> str:
 
 
 def _get_nearby_text(element: Element) -> str:
-    paragraphs = find_all(element, "ancestor::w:p[1][.//w:t]") or find_all(element, "preceding::w:p[.//w:t][1]")
+    paragraphs = find_all(element, "ancestor::w:p[1][.//w:t]") or find_all(
+        element, "preceding::w:t[1]/ancestor::w:p[1]"
+    )
     return get_text(paragraphs[0]) if paragraphs else ""

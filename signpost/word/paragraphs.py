@@ -72,7 +72,8 @@ class ParagraphWriter:
     def write_all(self) -> None:
         for paragraph in self.paragraphs:
             label, has_text = self.labels.get(paragraph), bool(get_text(paragraph))
-            if not find_all(paragraph, "preceding-sibling::*[self::w:p or self::w:tbl][1][self::w:p]"):
+            previous = next(paragraph.itersiblings(w("p"), w("tbl"), preceding=True), None)
+            if previous is None or previous.tag == w("tbl"):
                 self.open_lists.clear()
             role = self._get_role(paragraph, label) if has_text else "text"
             # Headings and quotes have their own look on the web.

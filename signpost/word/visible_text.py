@@ -64,7 +64,7 @@ def _accept_changes(root: Element, notices: Notices) -> None:
 
 def _remove_hidden_text(root: Element, styles: Styles, notices: Notices) -> None:
     """Empty the hidden runs. Their paragraphs stay, because Word uses hidden ones to skip numbers."""
-    for run in find_all(root, ".//w:p//w:r"):
+    for run in find_all(root, ".//w:r"):
         style = styles.get_id(next(run.iterancestors(w("p")), run))
         if is_on(styles.get_run_values(run, style, "vanish")["vanish"]):
             if get_text(run) or find_all(run, "w:drawing | w:pict"):
