@@ -10,7 +10,7 @@ from governance.documents.pages import GovernedPage
 from governance.models import Document
 from governance.plan import snapshot
 from signpost.blocks import ContentField
-from signpost.word.panels import WordImportPanel
+from signpost.blocks.panels import WordImportPanel
 
 
 class EditionPage(GovernedPage):

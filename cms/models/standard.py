@@ -15,10 +15,10 @@ from localoffer.privacy.masking import get_text_masker
 from search.crisis import detection as crisis_detection
 from search.crisis.help_page import build_help_page
 from signpost.blocks import ContentField, ContentStreamBlock
+from signpost.blocks.panels import WordImportPanel
 from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
 from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q
 from signpost.reserved_urls import OrdinaryPageMixin
-from signpost.word.panels import WordImportPanel
 
 MAX_PATH_LENGTH = 500
 HELP_PAGE_SLUG = "help-now"

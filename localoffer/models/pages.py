@@ -18,9 +18,9 @@ from localoffer.models.fields import GuideBodyField, Lines
 from localoffer.models.services.listing import AGE
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
+from signpost.blocks.panels import WordImportPanel
 from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q
 from signpost.reserved_urls import OrdinaryPageMixin
-from signpost.word.panels import WordImportPanel
 
 _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
 _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
