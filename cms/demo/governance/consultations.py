@@ -109,7 +109,7 @@ def _load_open(strategy: Document, lead: Person, today: date) -> None:
         page = ActionPlanPage(title=title, slug="travel-plan", summary=summary, body=body, live=False, owner=lead.user)
         StrategiesPage.objects.get().add_child(instance=page)
         page.wagtail_admin_comments.create(
-            user=lead.user, contentpath="summary", text="Should this mention post-16 travel?"
+            page=page, user=lead.user, contentpath="summary", text="Should this mention post-16 travel?"
         )
         page.save_revision(user=lead.user)
         edition = editions.create_edition(
