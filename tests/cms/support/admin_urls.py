@@ -17,6 +17,8 @@ FIXED_ARGUMENTS = {
     "app_name": "cms",
     "model_name": "page",
     "filter_spec": "max-100x100",
+    "extension": "docx",
+    "form": "docx",
     "uidb64": "x",
     "token": "x",
     "object_id": "1",

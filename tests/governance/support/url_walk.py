@@ -78,6 +78,8 @@ def _register_urls(words: str) -> Iterator[str]:
 
 def _draft_urls(item: AgendaItem, words: str) -> Iterator[str]:
     page = item.submission.passage.edition.page
+    yield reverse("page-download", args=[page.pk, "docx"])
+    yield reverse("governance_admin:edition-download", args=[item.submission.passage.edition_id, "docx"])
     for name in ("edit", "view_draft", "history", "copy"):
         yield reverse(f"wagtailadmin_pages:{name}", args=[page.pk])
     for name in ("revisions_revert", "revisions_view"):
