@@ -45,6 +45,7 @@ def _build_urls() -> dict[str, str]:
     item = meeting.agenda.get()
     ids = {
         "edition": item.submission.passage.edition_id,
+        "page": item.submission.passage.edition.page_id,
         "meeting": meeting.pk,
         "item": item.pk,
         "decision": item.decisions.get().pk,
