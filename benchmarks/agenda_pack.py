@@ -2,7 +2,7 @@
 
     python -m benchmarks.agenda_pack [--output FILE.pdf]
 
-About 40% of the pages are typeset (a submitted strategy and four Word papers), 50% are tagged PDFs and 10% are scans.
+About 35% of the pages are typeset (a submitted strategy and four Word papers), 55% are tagged PDFs and 10% are scans.
 The pack is built in a new process, so the time includes loading the PDF libraries and the memory includes Django.
 """
 
@@ -25,6 +25,7 @@ import django
 
 def prepare() -> int:
     """Publish a meeting's papers and return its ID."""
+    from django.conf import settings
     from django.core.management import call_command
     from django.utils import timezone
 
@@ -34,6 +35,7 @@ def prepare() -> int:
     from governance.meetings.actions import agenda, papers, schedule
     from tests.factories import governance as making
 
+    settings.EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"
     call_command("migrate", verbosity=0)
     board = making.board()
     by = board.clerk

@@ -18,6 +18,7 @@ from governance.packs.content import Section
 from signpost.exports import to_pdf
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, Paragraph, Part, PinnedText
+from signpost.exports.page_text import prepare_text
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.photos.location import open_without_location, remove_location
 from signpost.resources import package_path
@@ -77,6 +78,7 @@ def render_link(section: Section, problem: str = "") -> Rendered:
 
 
 def _render_parts(section: Section, *parts: Part) -> Rendered:
+    parts = tuple(prepare_text(each.html) if isinstance(each, PinnedText) else each for each in parts)
     return render_outline(Outline(section.title, section.reference, parts))
 
 
