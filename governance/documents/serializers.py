@@ -6,14 +6,12 @@ Primary keys and block IDs are left out, because they can change while the text 
 import hashlib
 import json
 import mimetypes
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
 from django.core.serializers.json import DjangoJSONEncoder
-from django.utils.html import strip_tags
 from wagtail.blocks import Block, ListBlock, StreamValue
 from wagtail.blocks.stream_block import BaseStreamBlock, StreamBlockValidationError
 from wagtail.blocks.struct_block import BaseStructBlock
@@ -90,9 +88,7 @@ def _describe_location(stream: StreamValue, index: int) -> str:
 
 
 def _get_heading_text(child: StreamValue.StreamChild) -> str:
-    """Return the block's text if it renders as a heading, or else ""."""
-    html = str(child.render()).strip()
-    return strip_tags(html).strip() if re.match(r"<h[1-6]\b", html) else ""
+    return (child.value or "").strip() if child.block_type == "heading" else ""
 
 
 def _flatten_errors(block: Block, error: Any) -> Iterator[tuple[tuple[str, ...], str]]:

@@ -9,6 +9,7 @@ from wagtail.images.models import Image
 from cms.models import StandardPage, StrategyPage
 from cms.word.content import WordContent
 from cms.word.revision import CurrentDraft
+from governance.documents.serializers import validate_stream
 from localoffer.models import GuideIndexPage, GuidePage
 from signpost.errors import error_codes
 from signpost.word.reader import read_word
@@ -75,6 +76,14 @@ def test_merged_cells_reach_the_snapshots_html(db):
     assert [each.text.strip() for each in cells] == ["Year", "Total", "None", "1", "2", "a", "b", "c"]
     assert (cells[0]["colspan"], cells[2].attrs) == ("2", {"colspan": "2", "rowspan": "2"})
     assert "merge" not in str(page.body.stream_block.get_searchable_content(page.body))
+
+
+def test_missing_alt_text_is_located_by_its_main_heading(home, upload, confirm):
+    file = word_file(p("Health", style="H1"), p("Aims", style="H2"), p("Long text"), p(picture()))
+    confirm(upload(reverse("word:new", args=[home.pk]), file))
+
+    (error,) = validate_stream(StandardPage.objects.get(title="Travel policy").body)
+    assert error.startswith("Under “Health”, image, alt text")
 
 
 def test_strategys_table_scrolls_on_a_phone(db):
