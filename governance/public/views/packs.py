@@ -1,14 +1,16 @@
 """The agenda pack and its supplements as PDF files."""
 
+from contextlib import suppress
 from http import HTTPStatus
 
-from django.http import FileResponse, Http404, HttpRequest, HttpResponseBase
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from governance.models import Meeting
 from governance.packs import storage, tasks
 from governance.packs.volumes import Volume, get_volume
+from signpost.exports.formats import FORMATS
 
 
 @require_safe
@@ -17,6 +19,9 @@ def file(request: HttpRequest, pk: str, slug: str) -> HttpResponseBase:
     volume = get_volume(get_object_or_404(Meeting.objects.select_related("body"), pk=pk), slug)
     if volume is None or not volume.is_public:
         raise Http404
+    # A program would save the page as if it were the PDF, so it waits for the build.
+    if "text/html" not in request.headers.get("Accept", "") and FORMATS["pdf"].is_available():
+        return _build_and_serve(volume)
     if pdf := serve_volume(volume):
         return pdf
     response = render(
@@ -24,6 +29,14 @@ def file(request: HttpRequest, pk: str, slug: str) -> HttpResponseBase:
     )
     response["Retry-After"] = "30"
     return response
+
+
+def _build_and_serve(volume: Volume) -> HttpResponseBase:
+    pack = storage.find(volume.meeting.pk, volume.slug)
+    if pack and not pack.path.exists():
+        with suppress(TimeoutError):
+            storage.build(pack.meeting_id, pack.slug)
+    return serve_volume(volume) or HttpResponse(status=HTTPStatus.SERVICE_UNAVAILABLE, headers={"Retry-After": "30"})
 
 
 def serve_volume(volume: Volume) -> FileResponse | None:

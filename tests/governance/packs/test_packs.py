@@ -72,7 +72,7 @@ def word():
 
 
 def download(client, meeting, slug="pack"):
-    return client.get(f"/meetings/{meeting.pk}/{slug}.pdf")
+    return client.get(f"/meetings/{meeting.pk}/{slug}.pdf", headers={"Accept": "text/html"})
 
 
 def admin_url(meeting, slug):
@@ -230,6 +230,13 @@ def test_link_leads_to_the_papers_until_the_pack_is_built(client, meeting, by, a
 
     assert response.status_code == 202
     assert f"/meetings/{meeting.pk}/papers/1/" in response.text
+
+
+def test_program_gets_the_pdf_before_the_worker_has_built_it(client, meeting, by, attach, queued):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+
+    assert client.get(f"/meetings/{meeting.pk}/pack.pdf").getvalue().startswith(b"%PDF")
 
 
 def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, folder):
