@@ -1,8 +1,5 @@
 """Warnings for the clerk about a paper's files. They need no conversion, so they can be shown at once."""
 
-import re
-from zipfile import BadZipFile, ZipFile
-
 from django.utils.text import get_text_list
 
 from governance.files import storage
@@ -11,15 +8,8 @@ from governance.models import Meeting
 from governance.packs.content import get_extension, list_files
 from governance.rules.exempt_information import is_private_paper
 from signpost.errors import ErrorDetail
-from signpost.inputs import limits
 
 HIDDEN_CONTENT = "hidden_content"
-
-_UNPRINTED = {
-    "comments": re.compile(rb"<w:commentReference\b"),
-    "tracked changes": re.compile(rb"<w:(del|ins|moveFrom)\b"),
-    "hidden text": re.compile(rb'<w:vanish\b(?! w:val="(0|false|off)")'),
-}
 
 
 def get_warning(extension: str, sha256: str, *, is_public: bool) -> ErrorDetail | None:
@@ -48,9 +38,9 @@ def list_publication_warnings(meeting: Meeting) -> list[tuple[int, ErrorDetail]]
 
 
 def _find_unprinted(sha256: str) -> list[str]:
+    from signpost.word.reader import find_unprinted  # noqa: PLC0415 (slow to import)
+
     try:
-        with ZipFile(storage.path(sha256)) as archive, archive.open("word/document.xml") as part:
-            xml = part.read(limits.MAX_WORD_XML_BYTES)
-    except (OSError, BadZipFile, KeyError):
+        return find_unprinted(storage.path(sha256).read_bytes())
+    except OSError:
         return []
-    return [name for name, pattern in _UNPRINTED.items() if pattern.search(xml)]

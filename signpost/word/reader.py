@@ -1,6 +1,7 @@
 """Convert a Word file to HTML. Mammoth does the conversion, after the XML is rewritten to keep what it would lose."""
 
 import zlib
+from contextlib import suppress
 from dataclasses import dataclass
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
@@ -9,6 +10,7 @@ import mammoth
 from django.utils.html import format_html
 from lxml import etree
 
+from signpost.errors import error_codes
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
@@ -69,6 +71,20 @@ def read_word(data: bytes) -> WordDocument:
         raise UnreadableInputError(
             "This file is damaged or incomplete. Open it in Word and save a new copy.", code="damaged"
         ) from error
+
+
+def find_unprinted(data: bytes) -> list[str]:
+    """Return which of "tracked changes", "comments" and "hidden text" the file holds, without converting it."""
+    notices = Notices()
+    with suppress(LimitError, *_PARSE_ERRORS):
+        package = Package(data)
+        styles = Styles(package.read_first("styles"))
+        reduce_to_visible(package.body, styles, notices)
+        for part_type in ("footnotes", "endnotes", "header", "footer"):
+            for part in package.read_all(part_type):
+                reduce_to_visible(part, styles, notices)
+    found = error_codes(notices.as_list())
+    return [code.replace("_", " ") for code in ("comments", "tracked_changes", "hidden_text") if code in found]
 
 
 def _read(package: Package) -> WordDocument:

@@ -10,7 +10,7 @@ from PIL import Image
 from signpost.errors import error_codes
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
-from signpost.word.reader import read_word
+from signpost.word.reader import find_unprinted, read_word
 from tests.factories.word import (
     bold,
     cell,
@@ -70,6 +70,12 @@ def test_deletions_hidden_text_and_comments_are_left_out_and_named():
         "<p>Wait 12 weeks</p>",
         ["tracked_changes", "comments", "hidden_text", "headers"],
     )
+
+
+def test_unprinted_content_includes_hidden_styles_but_not_empty_paragraphs():
+    hidden = "<w:rPr><w:vanish/></w:rPr>"
+    assert find_unprinted(word_file(p("Note", style="Guide"), styles=style("Guide", hidden))) == ["hidden text"]
+    assert find_unprinted(word_file(p(properties=hidden))) == []
 
 
 def test_contents_table_goes_with_its_title():
