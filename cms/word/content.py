@@ -26,6 +26,8 @@ class WordContent:
     def __init__(self, html: str, block_ids: Collection[str] = ()) -> None:
         soup, notices = BeautifulSoup(html, "html.parser"), Notices()
         self.is_download = soup.find("p", class_="status") is not None
+        for cover in soup.select("[data-block]:has(~ p.title)"):  # from the council's template
+            cover.decompose()
         self.title = _extract_title(soup)
         self.summary = "\n\n".join(get_plain_text(each.extract()) for each in soup.find_all("p", class_="summary"))
         for paragraph in soup.find_all("p", class_=True):

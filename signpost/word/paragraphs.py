@@ -34,6 +34,7 @@ _ROLES_BY_STYLE = {
 }
 # These have a meaning only in a file that Signpost wrote.
 _DOWNLOAD_ROLES = {"summary": "summary", "document status": "status"}
+_BOXES = {"quote": "blockquote > ", "callout": "div.callout > "}
 _FORMATTING = ("b", "i", "strike", "dstrike", "vertAlign")
 
 STYLE_MAP = "\n".join(
@@ -41,13 +42,13 @@ STYLE_MAP = "\n".join(
         *(f"p.{tag} => {tag}:fresh" for tag in ("h2", "h3", "h4")),
         *(f"p.{role} => p.{role}:fresh" for role in ("title", "caption", "summary", "status")),
         *(
-            f"p.{tag}{depth} => {'ul|ol > li > ' * depth}{tag} > li:fresh"
+            f"p.{tag}{depth}{box} => {outer}{'ul|ol > li > ' * depth}{tag} > li:fresh"
+            for box, outer in {"": "", **_BOXES}.items()
             for tag in ("ul", "ol")
             for depth in range(_MAX_DEPTH + 1)
         ),
         "p.captionAbove => p.caption.above:fresh",
-        "p.quote => blockquote > p:fresh",
-        "p.callout => div.callout > p:fresh",
+        *(f"p.{box} => {outer}p:fresh" for box, outer in _BOXES.items()),
         "b => b",
         "i => i",
     ]
@@ -77,14 +78,14 @@ class ParagraphWriter:
                 self.open_lists.clear()
             role = self._get_role(paragraph, label) if has_text else "text"
             # Headings and quotes have their own look on the web.
-            inherits = role == "text" or role.startswith(("ul", "ol"))
+            inherits = re.fullmatch(r"text|[uo]l\d", role)
             self._write_runs(paragraph, self.styles.get_id(paragraph) if inherits else None)
             if label and label.text and not role.startswith("ol") and (has_text or _shows_lone_number(paragraph)):
                 is_bold = has_text and not find_all(paragraph, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]")
                 paragraph.insert(0, make("r", make("rPr", *([make("b")] if is_bold else [])), make_text(label.text)))
             if not role.startswith(("ul", "ol")) and (has_text or find_all(paragraph, ".//w:bookmarkStart")):
                 self.open_lists.clear()
-            if not self.open_lists and not find_all(paragraph, "*[not(self::w:pPr)]"):
+            if (self.is_download or not self.open_lists) and not find_all(paragraph, "*[not(self::w:pPr)]"):
                 # Mammoth would join the callouts or quotations on either side of an empty paragraph.
                 paragraph.append(make("r", make_text(" ")))
             remove_all(paragraph, "w:pPr")
@@ -129,7 +130,10 @@ class ParagraphWriter:
         name = self.styles.get_name(paragraph)
         if name == "caption" and is_on(get_value(paragraph, "w:pPr/w:keepNext")):
             return "captionAbove"
-        return (self._get_list_role(name, label) if label else None) or self.roles.get(name, "text")
+        role = self.roles.get(name, "text")
+        if label and (item := self._get_list_role(name, label)):
+            return item + (role if role in _BOXES else "")
+        return role
 
     def _get_list_role(self, style_name: str, label: Label) -> str | None:
         """Numbers stay as text, except in a list that Signpost wrote and that a browser would number the same."""

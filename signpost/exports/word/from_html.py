@@ -109,7 +109,11 @@ class BodyWriter:
             return self._convert_table(tag, context)
         if tag.name == "hr":
             return [self._make_paragraph([], replace(context, style="Horizontal Line"))]
-        elements = list(self._convert_all(tag.contents, replace(context, style=_get_style(tag, context))))
+        style = _get_style(tag, context)
+        # Word would draw two neighbouring callouts or quotes as one.
+        is_next_box = style in ("Callout", "Quote") and context.style != style == self._last_style
+        gap = [make("p")] if is_next_box else []
+        elements = [*gap, *self._convert_all(tag.contents, replace(context, style=style))]
         if tag.name == "figure":
             _keep_with_next(elements[:-1])
         if tag.name in _HEADINGS and tag.get("id") and elements:

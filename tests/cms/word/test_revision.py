@@ -61,6 +61,16 @@ def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
     assert "20 weeks" in client.get(page.url).text
 
 
+def test_edited_callout_keeps_its_list_and_its_neighbour(page, client, upload, confirm):
+    texts = ["<p>Bring:</p><ul><li>20 weeks of notes</li></ul>", "<p>Ask us.</p>"]
+    page.body = [{"type": "callout", "value": {"style": "information", "text": text}} for text in texts]
+    page.save_revision()
+
+    confirm(upload(url(page), download_and_edit(client, page)))
+
+    assert [block["value"]["text"] for block in latest(page)] == [texts[0].replace("20", "12"), texts[1]]
+
+
 def test_preview_names_the_blocks_that_would_be_lost(page, upload):
     preview = upload(url(page), word_file(p("New text")))
 
