@@ -15,6 +15,8 @@ from governance.models.redaction.reader import stored_value
 BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "caption", "tr", "figcaption", "summary"})
 # The rich text editor's random ID for a paragraph, as it appears in JSON.
 _BLOCK_KEY = re.compile(r' data-block-key=\\"\w*\\"')
+# The editor saves "<b>Note: </b>text", which is common in Word, as "<b>Note:</b> text".
+_SPACE_INSIDE_MARKUP = re.compile(r" ((?:</(?:a|b|i|s|sub|sup)>)+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +91,8 @@ def _without_block_keys(pin: Pin) -> Pin:
 
 
 def _get_wording(pin: Pin) -> tuple[str, str]:
-    return stored_value(pin, "title"), " ".join(stored_value(pin, "html").split()).replace(" </", "</")
+    html = _SPACE_INSIDE_MARKUP.sub(r"\1 ", stored_value(pin, "html"))
+    return stored_value(pin, "title"), " ".join(html.split()).replace(" </", "</")
 
 
 class _TextExtractor(HTMLParser):
