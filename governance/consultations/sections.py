@@ -38,5 +38,10 @@ def section_headings(pin: Pin, *, at_subheadings: bool = False) -> dict[int, str
     return {section.number: section.heading for section in split_sections(pin.html, at_subheadings=at_subheadings)}
 
 
+def select_for_agreement(sections: list[Section]) -> list[Section]:
+    """Leave out the notes that a Word import adds. Return the whole draft if it has no other heading."""
+    return [each for each in sections[1:] if each.heading not in ("Footnotes", "Endnotes")] or sections[:1]
+
+
 def _ends_inside_block(markup: str) -> bool:
     return sum(-1 if is_closing else 1 for is_closing in _CONTAINER.findall(markup)) > 0

@@ -16,7 +16,7 @@ from governance.consultations.actions import comments, responses
 from governance.consultations.forms import AgreementForm, CommentForm
 from governance.consultations.results import count_agreement, count_comments_by_group
 from governance.consultations.screening import get_screening
-from governance.consultations.sections import Section, section_headings, split_sections
+from governance.consultations.sections import Section, section_headings, select_for_agreement, split_sections
 from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
@@ -116,8 +116,7 @@ def agreement(request: HttpRequest, pk: int) -> HttpResponse:
         raise Http404
     if request.method == "POST":
         require_same_origin(request)
-    whole, *sections = _get_sections(consultation)
-    sections = sections or [whole]
+    sections = select_for_agreement(_get_sections(consultation))
     form = AgreementForm(request, sections)
     if consultation.is_open and form.is_valid():
         responses.submit_response(

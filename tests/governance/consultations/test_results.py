@@ -5,7 +5,7 @@ from itertools import product
 
 import pytest
 
-from governance.consultations import results
+from governance.consultations import results, sections
 from governance.consultations.actions import consultations
 from tests.governance.consultations.test_comments import ORIGIN, post, select, spam_token
 
@@ -19,6 +19,13 @@ def test_comment_records_who_is_answering(client, consultation):
     post(client, consultation, respondent="young_person")
 
     assert consultation.comments.get().respondent == "young_person"
+
+
+@pytest.mark.parametrize(("text", "asked"), [("<h2>Aims</h2>", "Aims"), ("<p>Aims</p>", "The whole draft")])
+def test_nobody_is_asked_to_agree_with_the_footnotes(text, asked):
+    draft = sections.split_sections(f"{text}<h2>Footnotes</h2><p>[1] Census</p>")
+
+    assert [each.heading for each in sections.select_for_agreement(draft)] == [asked]
 
 
 def test_answers_count_once_and_only_while_open(client, consultation, days_later):
