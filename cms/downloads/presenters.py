@@ -24,15 +24,13 @@ def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
     summary = draft.introduction if isinstance(draft, StandardPage) else draft.summary
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
-    if isinstance(draft, ActionPlanPage) and (plan := plan_snapshot.plan_html(page.pk)):
-        parts.append(_wrap(GENERATED, plan))
     saved = page.latest_revision_created_at
     status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")
     language = page.locale.language_code
     return Outline(
         draft.title,
         "",
-        (prepare_text("\n".join(parts)),),
+        (prepare_text("\n".join(parts) + _render_plan(draft)),),
         status,
         marking=get_marking(page.pk),
         language="en-GB" if language == settings.LANGUAGE_CODE else language,
@@ -42,7 +40,12 @@ def build_outline(page: Page) -> Outline:
 def build_marked_outline(draft: Page) -> Outline:
     """Return the body with every block marked, to find what each one becomes in Word."""
     parts = (_render_block(child) if _is_marked(child) else _mark(child, _render_block(child)) for child in draft.body)
-    return Outline(draft.title, "", (prepare_text("\n".join(parts)),), "Draft")
+    return Outline(draft.title, "", (prepare_text("\n".join(parts) + _render_plan(draft)),), "Draft")
+
+
+def _render_plan(draft: Page) -> str:
+    plan = plan_snapshot.plan_html(draft.pk) if isinstance(draft, ActionPlanPage) else ""
+    return plan and _wrap(GENERATED, plan)
 
 
 def _describe_status(page: Page) -> str:

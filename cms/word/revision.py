@@ -35,7 +35,7 @@ class CurrentDraft:
         self.blocks: dict[str, RawBlock] = {block["id"]: block for block in page.body.get_prep_value()}
         # A plan's download ends with its actions, which are not in the page's body.
         self.marked_ids = {*self.blocks, *(["generated"] if isinstance(page, ActionPlanPage) else [])}
-        self._parts = _read_back(page) if self.blocks else {}
+        self._parts = _read_back(page) if self.marked_ids else {}
         self._pictures = self._index_pictures()
         self._parts = {key: [self._reuse_picture(part) for part in parts] for key, parts in self._parts.items()}
 
@@ -63,7 +63,8 @@ class CurrentDraft:
         while position < len(parts):
             matches = (key for key, each in unused.items() if each and parts[position : position + len(each)] == each)
             if key := next(matches, None):
-                blocks.append(self.blocks[key])
+                if key in self.blocks:
+                    blocks.append(self.blocks[key])
                 position += len(unused.pop(key))
             else:
                 self._append(blocks, parts[position])

@@ -154,7 +154,12 @@ class BodyWriter:
     def _convert_table(self, tag: Tag, context: _Context) -> list[Element]:
         def write_cell(cell: Tag, style: str, width: int) -> list[Element]:
             inside = _Context(width, context.heading_offset, style)
-            return list(self._convert_all(cell.contents, inside)) or [self._make_paragraph([], inside)]
+            elements = list(self._convert_all(cell.contents, inside)) or [self._make_paragraph([], inside)]
+            # LibreOffice copies a table style's bold to the text, which an import would otherwise take for an edit.
+            if cell.get("scope") == "row":
+                for run in (run for each in elements for run in each.iter(qn("w:r"))):
+                    run.get_or_add_rPr().get_or_add_b()
+            return elements
 
         caption = list(self._convert_all(tag.find_all("caption", recursive=False), replace(context, style="Caption")))
         _keep_with_next(caption)

@@ -8,7 +8,15 @@ from django.urls import reverse
 from wagtail.models import Comment
 
 from cms.demo.images import image_block
-from cms.models import StandardPage
+from cms.downloads.presenters import build_marked_outline
+from cms.models import ActionPlanPage, StandardPage
+from cms.word.content import WordContent
+from cms.word.revision import CurrentDraft
+from governance.models import Indicator
+from signpost.exports import to_docx
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.word.elements import remove_all
+from signpost.word.reader import read_word
 from tests.factories import governance as making
 from tests.factories.word import bold, p, picture, word_file
 
@@ -59,6 +67,22 @@ def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
     assert after.pop(1)["value"] == before.pop(1)["value"].replace("20 weeks", "12 weeks")
     assert after == before
     assert "20 weeks" in client.get(page.url).text
+
+
+def test_live_data_is_recognised_after_libreoffice_removes_its_boxes(demonstration):
+    plan = ActionPlanPage.objects.live().get()
+    plan.body.append(("indicator_chart", {"indicator": str(Indicator.objects.get(slug="ehc-plans").pk)}))
+    word = docx.Document(BytesIO(to_docx.render(build_marked_outline(plan), Letterhead(""))))
+    assert "Priority 1:" in word.element.xpath("string()")
+    remove_all(word.element, "//w:sdtPr/w:tag")
+    for row_heading in word.element.xpath("//w:tbl[.//@w:firstColumn='1']/w:tr/w:tc[1]//w:r"):
+        row_heading.get_or_add_rPr().get_or_add_b()
+    file = BytesIO()
+    word.save(file)
+
+    blocks = CurrentDraft(plan).merge(WordContent(read_word(file.getvalue()).html).parts)
+
+    assert blocks == plan.body.get_prep_value()
 
 
 def test_edited_callout_keeps_its_list_and_its_neighbour(page, client, upload, confirm):
