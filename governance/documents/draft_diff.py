@@ -15,8 +15,6 @@ from governance.models.redaction.reader import stored_value
 BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "caption", "tr", "figcaption", "summary"})
 # The rich text editor's random ID for a paragraph, as it appears in JSON.
 _BLOCK_KEY = re.compile(r' data-block-key=\\"\w*\\"')
-# The editor saves "<b>Note: </b>text", which is common in Word, as "<b>Note:</b> text".
-_SPACE_INSIDE_MARKUP = re.compile(r" ((?:</(?:a|b|i|s|sub|sup)>)+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,9 +88,10 @@ def _without_block_keys(pin: Pin) -> Pin:
     return Pin(schema=pin.schema, content=_BLOCK_KEY.sub("", pin.content))
 
 
-def _get_wording(pin: Pin) -> tuple[str, str]:
-    html = _SPACE_INSIDE_MARKUP.sub(r"\1 ", stored_value(pin, "html"))
-    return stored_value(pin, "title"), " ".join(html.split()).replace(" </", "</")
+def _get_wording(pin: Pin) -> tuple[str, list[str], str]:
+    """Return the title, text and markup. The editor moves spaces across tags, so they count only in the text."""
+    html = stored_value(pin, "html")
+    return stored_value(pin, "title"), _lines(html), "".join(html.split())
 
 
 class _TextExtractor(HTMLParser):

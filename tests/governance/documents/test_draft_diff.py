@@ -11,6 +11,8 @@ def snapshot(html):
     return Pin(html=html, content=canonical({"body": html}).decode())
 
 
-@pytest.mark.parametrize(("saved", "is_same"), [("<p><b>Note:</b> wait</p>", True), ("<p><b>Note:</b>wait</p>", False)])
-def test_space_may_move_out_of_bold_text(saved, is_same):
-    assert is_same_text(snapshot("<p><b>Note: </b>wait </p>"), snapshot(saved)) is is_same
+@pytest.mark.parametrize(("space", "is_same"), [(" ", True), ("", False)])
+def test_space_may_move_across_a_tag(space, is_same):
+    imported, saved = "<p><b>Note: </b>wait <br>here </p>", f"<p><b>Note:</b>{space}wait<br> here</p>"
+
+    assert is_same_text(snapshot(imported), snapshot(saved)) is is_same
