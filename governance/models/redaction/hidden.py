@@ -104,16 +104,17 @@ def _collect_parts(withholdings: Iterable[tuple[str, str, str]]) -> dict[str, di
     parts = {f"decision:{pk}": dict(notices) for pk, notices in _model("Decision").objects.made_private().items()}
     for subject, part, notice in withholdings:
         parts.setdefault(subject, {})[part] = notice
-    _add_edition_snapshots(parts)
+    _add_snapshots(parts, "edition", path="edition", part="")
+    _add_snapshots(parts, "paper", path="papers", part="html")
     return parts
 
 
-def _add_edition_snapshots(parts: dict[str, dict[str, str]]) -> None:
-    """Add the snapshots, and so their files, of each edition that is withheld in full."""
-    whole = {pk: parts[f"edition:{pk}"].get("") for pk in by_kind(parts).get("edition", ())}
+def _add_snapshots(parts: dict[str, dict[str, str]], kind: str, *, path: str, part: str) -> None:
+    """Add `part` of the snapshots, and so their files, of each row of this kind that is withheld in full."""
+    whole = {pk: parts[f"{kind}:{pk}"].get("") for pk in by_kind(parts).get(kind, ())}
     if pks := [pk for pk, notice in whole.items() if notice]:
-        for pin, edition in _model("Pin")._base_manager.filter(edition__in=pks).values_list("pk", "edition"):
-            parts.setdefault(f"pin:{pin}", {}).setdefault("", str(whole[edition]))
+        for pin, owner in _model("Pin")._base_manager.filter(**{f"{path}__in": pks}).values_list("pk", path):
+            parts.setdefault(f"pin:{pin}", {}).setdefault(part, str(whole[owner]))
 
 
 @cache_until_changed

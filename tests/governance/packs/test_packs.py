@@ -248,6 +248,16 @@ def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach
     assert list(folder.iterdir()) == []
 
 
+def test_redacting_a_submitted_paper_hides_its_text(client, meeting, by, submission):
+    item = agenda.list_item(meeting=meeting, submission=submission, by=by)
+    papers.publish_papers(meeting=meeting, by=by)
+
+    redact(item.papers.get(), by)
+
+    assert "Every child is heard." not in str(read(download(client, meeting)))
+    assert "Every child is heard." not in client.get(f"/meetings/{meeting.pk}/papers/1/").text
+
+
 def test_redaction_during_a_build_discards_it(meeting, monkeypatch, folder):
     def write(*arguments):
         storage.delete_all()
