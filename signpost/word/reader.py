@@ -25,7 +25,7 @@ from signpost.word.paragraphs import STYLE_MAP, ParagraphWriter
 from signpost.word.placeholders import Placeholders
 from signpost.word.styles import Styles
 from signpost.word.text import get_plain_text
-from signpost.word.tidy import tidy
+from signpost.word.tidy import tidy, trim_spaces
 from signpost.word.visible_text import reduce_to_visible
 
 # What the ZIP, XML and Word libraries raise for a damaged file.
@@ -110,7 +110,7 @@ def _read(package: Package) -> WordDocument:
     ParagraphWriter(body, labels, styles, notices).write_all()
     tables.prepare_tables(body, styles)
 
-    soup = tidy(placeholders.fill(_convert(package, notices)), notices)
+    soup = tidy(placeholders.fill(trim_spaces(_convert(package, notices))), notices)
     title = soup.find("p", class_="title", recursive=False)
     return WordDocument(get_plain_text(title) if title else "", str(soup), notices.as_list())
 

@@ -27,9 +27,7 @@ _TRAILING_SPACE = re.compile(rf"((?:\s|<br />|{_INLINE})+)(</(?:p|h\d|li)>)?")
 
 def tidy(html: str, notices: Notices) -> BeautifulSoup:
     html = re.sub(r"<input\b[^>]*>", lambda box: "☒" if "checked" in box[0] else "☐", html)
-    clean = nh3.clean(
-        _trim(html), tags=_TAGS, attributes=_ATTRIBUTES, url_schemes=_LINK_SCHEMES | {"data"}, link_rel=None
-    )
+    clean = nh3.clean(html, tags=_TAGS, attributes=_ATTRIBUTES, url_schemes=_LINK_SCHEMES | {"data"}, link_rel=None)
     soup = BeautifulSoup(clean, "html.parser")
     for link in soup.find_all("a"):
         if str(link.get("href", "")).partition(":")[0].lower() not in _LINK_SCHEMES:
@@ -45,7 +43,7 @@ def tidy(html: str, notices: Notices) -> BeautifulSoup:
     return soup
 
 
-def _trim(html: str) -> str:
+def trim_spaces(html: str) -> str:
     """Remove the spaces, tabs and line breaks that people use for layout."""
 
     def keep_tags(text: str) -> str:
