@@ -2,8 +2,12 @@
 offered.
 """
 
+import re
+from pathlib import Path
+
+from django.conf import settings
 from django.template.loader import render_to_string
-from weasyprint import CSS, HTML
+from weasyprint import CSS, HTML, Document
 from weasyprint.urls import URLFetcher
 
 from signpost.exports.letterhead import Letterhead
@@ -14,8 +18,14 @@ STYLE = package_path("signpost.exports", "print.css")
 
 
 def render(outline: Outline, letterhead: Letterhead) -> bytes:
-    """Return the bytes of a PDF. Only data URLs are allowed, so nothing is fetched."""
-    html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    return typeset(outline, letterhead).write_pdf(pdf_variant="pdf/ua-1")
+
+
+def typeset(outline: Outline, letterhead: Letterhead, *extra_styles: Path) -> Document:
+    """Lay out the pages. Only data URLs are allowed, so nothing is fetched."""
+    html: str = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt draft.
+    html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
     fetcher = URLFetcher(allowed_protocols={"data"})
-    page = HTML(string=html, url_fetcher=fetcher)
-    return page.write_pdf(stylesheets=[CSS(string=STYLE.read_text(), url_fetcher=fetcher)], pdf_variant="pdf/ua-1")
+    styles = [CSS(string=each.read_text(), url_fetcher=fetcher) for each in (STYLE, *extra_styles)]
+    return HTML(string=html, url_fetcher=fetcher, base_url=settings.SITE_URL).render(stylesheets=styles)

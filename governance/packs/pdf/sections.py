@@ -1,17 +1,12 @@
 """Make a PDF of one section of a pack."""
 
 import gc
-import re
 from dataclasses import dataclass, field
 from io import BytesIO
 from typing import BinaryIO
 
-from django.conf import settings
-from django.template.loader import render_to_string
 from django.utils.html import format_html
 from pypdf import PdfReader
-from weasyprint import CSS, HTML
-from weasyprint.urls import URLFetcher
 
 from governance.files import storage, validators
 from governance.packs.content import Section
@@ -24,7 +19,7 @@ from signpost.photos.location import open_without_location, remove_location
 from signpost.resources import package_path
 from signpost.word.reader import read_word
 
-STYLES = (to_pdf.STYLE, package_path("governance.packs.pdf", "pack.css"))
+STYLE = package_path("governance.packs.pdf", "pack.css")
 LONG_PAPER_PAGES = 10
 NO_LETTERHEAD = Letterhead("")
 
@@ -40,14 +35,7 @@ class Rendered:
 
 
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
-    html: str = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
-    # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt paper.
-    html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
-    fetcher = URLFetcher(allowed_protocols={"data"})
-    styles = [CSS(string=each.read_text(), url_fetcher=fetcher) for each in STYLES]
-    document = HTML(string=html, url_fetcher=fetcher, base_url=settings.WAGTAILADMIN_BASE_URL).render(
-        stylesheets=styles
-    )
+    document = to_pdf.typeset(outline, letterhead, STYLE)
     rendered = Rendered(BytesIO(document.write_pdf(pdf_tags=True)), len(document.pages))
     if rendered.pages > LONG_PAPER_PAGES:  # free its layout, which is large and full of reference cycles
         del document
