@@ -1,18 +1,17 @@
 """Compare an edition's draft with the version last submitted."""
 
-import difflib
 import re
 from dataclasses import dataclass
-from html.parser import HTMLParser
 
+from django.utils.html import strip_tags
 from wagtail.models import Page, Revision
 
-from governance.documents import snapshot_format
+from governance.documents import snapshot_format, text_diff
 from governance.ledger.canonical_json import canonical
 from governance.models import Edition, Pin
 from governance.models.redaction.reader import stored_value
 
-BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "caption", "tr", "figcaption", "summary"})
+_WORD_BREAK = re.compile(r"</?(?:p|br|li|t[dh]|h\d)\b[^>]*>")
 # The rich text editor's random ID for a paragraph, as it appears in JSON.
 _BLOCK_KEY = re.compile(r' data-block-key=\\"\w*\\"')
 
@@ -42,13 +41,12 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     draft = preview_snapshot(edition)
     if draft is None or is_same_text(pin, draft):
         return Draft(pin)
-    old_lines, new_lines = [pin.title, *_lines(pin.html)], [draft.title, *_lines(draft.html)]
-    changes = list(difflib.ndiff(old_lines, new_lines))
+    changes = text_diff.between(pin, draft).changed
     return Draft(
         pin,
         is_same=False,
-        removed=tuple(line[2:] for line in changes if line.startswith("- ")),
-        added=tuple(line[2:] for line in changes if line.startswith("+ ")),
+        removed=tuple(each.before for each in changes if each.before),
+        added=tuple(each.after for each in changes if each.after),
     )
 
 
@@ -89,30 +87,6 @@ def _without_block_keys(pin: Pin) -> Pin:
 
 
 def _get_wording(pin: Pin) -> tuple[str, list[str], str]:
-    """Return the title, text and markup. The editor moves spaces across tags, so they count only in the text."""
+    """Return the title, words and markup. The editor moves spaces across tags, so they count only between words."""
     html = stored_value(pin, "html")
-    return stored_value(pin, "title"), _lines(html), "".join(html.split())
-
-
-class _TextExtractor(HTMLParser):
-    """Extract text from HTML, one line per block element."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.text: list[str] = []
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        if tag in BLOCKS:
-            self.text.append("\n")
-        if image := dict(attrs).get("data-image"):
-            self.text.append(f"(file {image[:8]}) ")
-
-    def handle_data(self, data: str) -> None:
-        self.text.append(data)
-
-
-def _lines(html: str) -> list[str]:
-    parser = _TextExtractor()
-    parser.feed(html)
-    parser.close()
-    return [" ".join(line.split()) for line in "".join(parser.text).split("\n") if line.strip()]
+    return stored_value(pin, "title"), strip_tags(_WORD_BREAK.sub(" ", html)).split(), "".join(html.split())
