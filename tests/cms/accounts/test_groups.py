@@ -15,7 +15,9 @@ from django.urls import reverse
 from wagtail.models import Page, Revision
 
 from cms.models import StrategyPage
-from governance.models import CLOSED, AgendaItem, Edition
+from governance.models import CLOSED, AgendaItem, Edition, Meeting
+from governance.packs.tasks import build_pack
+from governance.packs.volumes import list_volumes
 from governance.states import EditionState
 from tests.cms.support.admin_urls import get_admin_urls
 from tests.cms.support.rendering import skip_rendering
@@ -210,6 +212,10 @@ def site_digests() -> dict[str, str]:
 def test_auditor_cannot_change_anything(demonstration):
     client, page = signed_in("auditor"), Edition.objects.exclude(page=None).latest("pk").page.specific
     assert client.get("/admin/").status_code == 200
+    # The worker builds a pack on publication. With no worker, its first reader would record its page numbers.
+    for meeting in Meeting.objects.all():
+        for volume in list_volumes(meeting):
+            build_pack.call(meeting_id=meeting.pk, slug=volume.slug)
     before, urls = site_digests(), get_admin_urls(page)
     assert len(urls) > 250
 
