@@ -1,6 +1,6 @@
 """Public governance URLs. They are included before Wagtail's, so that no page can shadow them."""
 
-from django.urls import path, re_path, register_converter
+from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
 from governance.public.views import (
@@ -36,6 +36,11 @@ class AcademicYearConverter(StringConverter):
     regex = "[0-9]{4}-[0-9]{2}"
 
 
+class PackConverter(StringConverter):
+    regex = "pack|supplement-[0-9]+"
+
+
+register_converter(PackConverter, "pack")
 register_converter(Sha256, "sha256")
 register_converter(AcademicYearConverter, "academic_year")
 
@@ -76,7 +81,7 @@ urlpatterns = [
     path("meetings/<int:pk>/", meetings.meeting, name="meeting"),
     path("meetings/<int:pk>/papers/<int:number>/", meetings.paper, name="paper"),
     path("meetings/<int:pk>/papers/<int:number>/<str:name>", meetings.paper_file, name="paper-file"),
-    re_path(r"^meetings/(?P<pk>[0-9]+)/(?P<slug>pack|supplement-[0-9]+)\.pdf$", packs.file, name="pack-file"),
+    path("meetings/<int:pk>/<pack:slug>.pdf", packs.file, name="pack-file"),
     path("meetings/<int:pk>/<slug:kind>/", exports.page, name="printed"),
     path("meetings/<int:pk>/<slug:kind>.<slug:form>", exports.file, name="printed-file"),
     path("have-your-say/", consultations.index, name="consultations"),

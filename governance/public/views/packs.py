@@ -14,7 +14,7 @@ from signpost.exports.formats import FORMATS
 
 
 @require_safe
-def file(request: HttpRequest, pk: str, slug: str) -> HttpResponseBase:
+def file(request: HttpRequest, pk: int, slug: str) -> HttpResponseBase:
     """Serve the PDF or, until it has been built, a page that links to the agenda and each paper."""
     volume = get_volume(get_object_or_404(Meeting.objects.select_related("body"), pk=pk), slug)
     if volume is None or not volume.is_public:
