@@ -11,6 +11,7 @@ from search import bootstrap
 from search.areas import directory
 from search.areas.current import area
 from search.geography import find_place
+from search.indexing.actions import rebuild
 from search.models import Postcode
 
 pytestmark = pytest.mark.usefixtures("no_area")
@@ -132,6 +133,7 @@ class TestArea:
         bootstrap.set_up()
         set_up("--area", BRISTOL, "--area-name", "Bristol")
         SiteSettings.objects.update(demonstration=True)
+        rebuild()  # the index file outlives earlier tests' listings
 
         for path in ("/", "/local-offer/", "/local-offer/search/?q=parent+carer+forum+near+me", "/privacy/"):
             assert not re.search(r"(?i)coventry|\bCV\d", client.get(path).text), path

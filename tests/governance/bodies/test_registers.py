@@ -53,14 +53,15 @@ def test_register_changes_are_audited_with_actor(send_board, wellbeing):
 
 def test_ledger_holds_no_name_or_account(send_board):
     person = registers.save_record(
-        row=Person(name="Asha Nurse", organisation="An NHS trust", user=account("asha")), by=making.BY
+        row=Person(name="Asha Nurse", organisation="An NHS trust", email="Asha@example.org", user=account("asha")),
+        by=making.BY,
     )
 
     payload = LedgerEntry.objects.get(subject=f"person:{person.pk}").payload.canonical
 
     row = json.loads(payload)["row"]
-    assert set(row) == {"id", "name", "organisation", "user_id"}
-    assert all(set(row[column]) == {"salted"} for column in ("name", "organisation", "user_id"))
+    assert set(row) == {"id", "name", "organisation", "email", "user_id"}
+    assert all(set(row[column]) == {"salted"} for column in ("name", "organisation", "email", "user_id"))
     assert "Asha" not in payload
     assert person.salt not in payload
 
