@@ -31,7 +31,8 @@ MESSAGES = {
     "nested_table": "Tables inside other tables are shown as one line for each row",
     "moved_picture": "Pictures inside tables or lists were moved to just after them",
     "heading_link": "Links in main headings were removed",
-    "live_block": "Live data, documents and videos that are not already in this draft became ordinary text, which will not update",
+    "live_block": "The file has live data, documents or videos. Any that do not match a block in this draft "
+    "become ordinary text, which will not update",
 }
 
 

@@ -50,7 +50,7 @@ class DocumentForm(forms.Form):
         max_length=100,
         required=False,
         label="Period of the first edition",
-        help_text="For example, “2026 to 2029”. Leave blank to start the first draft later.",
+        help_text="For example, “2026 to 2029”. Needed to start or import the first draft now.",
     )
     summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
     review_months = build_review_cycle_field()

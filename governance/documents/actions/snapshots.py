@@ -79,7 +79,7 @@ def validate_snapshot(*, edition: Edition, revision: Revision | None = None) -> 
     unknown_users = get_user_model().objects.filter(pk__in=_get_editor_ids(edition), person__isnull=True)
     reasons = [
         ErrorDetail(
-            f"{user} edited this draft but is not listed in People. Add them, so that they are recorded as an author.",
+            f"{user} edited this draft but is not listed in People. Ask a clerk to add them, so that they are recorded as an author.",
             code="author_unknown",
         )
         for user in unknown_users
