@@ -26,6 +26,7 @@ RUN_ON_POSTGRESQL = (
     "tests/signpost/",
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
     "tests/cms/test_hostile_urls.py",
+    "tests/cms/word/",
     "tests/governance/consultations/",
     "tests/governance/imports/",
     "tests/governance/indicators/",
@@ -35,6 +36,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/listings/test_loading.py",
     "tests/localoffer/providers/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
+    "tests/governance/packs/",
     "tests/governance/redaction/test_actions.py",
     "tests/governance/redaction/test_text_matching.py",
     "tests/localoffer/oruk/test_api.py",
