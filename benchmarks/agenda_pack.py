@@ -22,10 +22,11 @@ from typing import Any
 
 import django
 
+from benchmarks.support.demo_site import ISOLATED_SETTINGS
+
 
 def prepare() -> int:
     """Publish a meeting's papers and return its ID."""
-    from django.conf import settings
     from django.core.management import call_command
     from django.utils import timezone
 
@@ -35,7 +36,6 @@ def prepare() -> int:
     from governance.meetings.actions import agenda, papers, schedule
     from tests.factories import governance as making
 
-    settings.EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"
     call_command("migrate", verbosity=0)
     board = making.board()
     by = board.clerk
@@ -85,7 +85,7 @@ def main() -> None:
     parser.add_argument("--output", type=Path, help="keep a copy of the pack")
     output = parser.parse_args().output
     with tempfile.TemporaryDirectory() as folder:
-        os.environ |= {
+        os.environ |= ISOLATED_SETTINGS | {
             "DATA_DIR": folder,
             "DJANGO_SETTINGS_MODULE": "cms.settings",
             "DATABASE_URL": f"sqlite:///{folder}/db",

@@ -9,7 +9,7 @@ from wagtail.blocks import StreamValue
 from wagtail.models import Page
 
 from cms.blocks import SnapshotImageBlock
-from cms.models import ActionPlanPage, StandardPage
+from cms.models import ActionPlanPage
 from governance.documents.pages import GovernedPage
 from governance.exports.edition import get_marking
 from governance.plan import snapshot as plan_snapshot
@@ -20,9 +20,13 @@ from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
 from signpost.exports.page_text import prepare_text
 
 
+def get_summary_field(page: Page) -> str:
+    return "summary" if hasattr(page, "summary") else "introduction"
+
+
 def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
-    summary = draft.introduction if isinstance(draft, StandardPage) else draft.summary
+    summary = getattr(draft, get_summary_field(draft))
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
     saved = page.latest_revision_created_at
     status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")

@@ -15,10 +15,6 @@ from cms.word.revision import RawBlock, is_new_picture
 from signpost.reserved_urls import is_reserved
 
 
-def get_summary_field(page: Page) -> str:
-    return "summary" if hasattr(page, "summary") else "introduction"
-
-
 def _make_slug(title: str) -> str:
     slug = slugify(title)[:80].strip("-") or "page"
     return f"{slug}-page" if is_reserved(slug) else slug
@@ -27,13 +23,11 @@ def _make_slug(title: str) -> str:
 @transaction.atomic
 def save_draft(page: Page, blocks: list[RawBlock], *, parent: Page | None = None, user: Any = None) -> Revision:
     """Save a revision with these blocks, first adding a new page under `parent`. Raises ValidationError."""
+    page.body = _store_pictures(blocks, user)
     if parent is not None:
         page.slug = find_available_slug(parent, _make_slug(page.title))
         page.live, page.owner = False, user
         parent.add_child(instance=page)
-    page.body = _store_pictures(blocks, user)
-    if parent is not None:
-        page.save()
     for comment in get_displaced_comments(page, blocks):
         comment.contentpath, comment.position = "title", ""
         comment.save(update_position=True)

@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils.html import format_html
 
-from cms.word.actions import get_summary_field
+from cms.downloads.presenters import get_summary_field
 from cms.word.content import MAX_TITLE_LENGTH, WordContent
 from cms.word.parts import Part
 from cms.word.revision import CurrentDraft, strip_number

@@ -10,7 +10,7 @@ from django.utils.safestring import SafeString
 from django.utils.text import Truncator
 from wagtail.models import Page
 
-from cms.word.actions import get_summary_field
+from cms.downloads.presenters import get_summary_field
 from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
 from governance.documents import text_diff
 from signpost.blocks import LiveBlock

@@ -1,11 +1,11 @@
 """Convert an HTML table to the value of a table block."""
 
-from itertools import product
 from typing import Any
 
 from bs4 import Tag
 
 from signpost.blocks.tables import MERGE_LEFT, MERGE_UP
+from signpost.tables.html_grid import place_cells
 from signpost.word.notices import Notices
 from signpost.word.text import get_plain_text
 
@@ -44,15 +44,11 @@ def flatten_nested_tables(table: Tag, notices: Notices) -> None:
 
 def _read_grid(table: Tag) -> list[list[Tag | str]]:
     """Return equally long rows, with a marker in each position that a merged cell covers."""
-    cells: dict[tuple[int, int], Tag | str] = {}
     rows = table.find_all("tr")
-    for y, row in enumerate(rows):
-        x = 0
-        for cell in row.find_all(["td", "th"], recursive=False):
-            while (y, x) in cells:
-                x += 1
-            for down, across in product(*(range(int(str(cell.get(span, "1")))) for span in ("rowspan", "colspan"))):
-                cells[y + down, x + across] = MERGE_UP if down else MERGE_LEFT if across else cell
+    cells: dict[tuple[int, int], Tag | str] = {
+        (y, x): MERGE_UP if y > cell.rows.start else MERGE_LEFT if x > cell.columns.start else cell.tag
+        for (y, x), cell in place_cells(rows).items()
+    }
     # Word adds grid columns where borders do not quite line up. No cell starts in those.
     columns = sorted({x for (_, x), cell in cells.items() if isinstance(cell, Tag)})
     return [[cells.get((y, x), "") for x in columns] for y in range(len(rows))]

@@ -11,8 +11,9 @@ from wagtail.images import get_image_model
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
+from cms.downloads.admin import PAGE_TYPES
+from cms.downloads.presenters import get_summary_field
 from cms.models import StandardPage
-from cms.models.governed_pages import EditionPage
 from cms.word import actions, presenters
 from cms.word.content import WordContent
 from cms.word.forms import ChoicesForm, UploadForm
@@ -69,7 +70,7 @@ class WordImportView(ImportView):
                 presenters.summarise(blocks), "", [presenters.render_block(self.page, each) for each in blocks]
             )
         self.page.title = options.cleaned_data["title"]
-        setattr(self.page, actions.get_summary_field(self.page), options.cleaned_data["summary"])
+        setattr(self.page, get_summary_field(self.page), options.cleaned_data["summary"])
         try:
             actions.save_draft(self.page, blocks, parent=self.parent, user=self.request.user)
         except ValidationError as error:
@@ -95,7 +96,7 @@ class NewPageView(WordImportView):
 class RevisePageView(WordImportView):
     def get_blocking_errors(self) -> list[str]:
         page, user = get_object_or_404(Page, pk=self.kwargs["page_id"], alias_of=None).specific, self.request.user
-        if not isinstance(page, StandardPage | GuidePage | EditionPage):
+        if not isinstance(page, PAGE_TYPES):
             raise Http404
         if not page.permissions_for_user(user).can_edit():
             raise PermissionDenied

@@ -2,10 +2,10 @@
 
 from datetime import datetime
 
-from django.conf import settings
 from django.utils import timezone
 from django.utils.html import format_html
 
+from governance.emails import absolute_url
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Meeting, Paper
 from signpost.dates import format_date, format_time, format_weekday_date
@@ -51,5 +51,5 @@ def format_paper(each: Paper) -> str:
 
 def link(text: str, path: str, *, label: str) -> PinnedText:
     """Return a paragraph with a link to this site that also works from a downloaded file."""
-    url = settings.WAGTAILADMIN_BASE_URL + path
+    url = absolute_url(path)
     return PinnedText(format_html('<p><strong>{}:</strong> <a href="{}">{}</a></p>', label, url, text))

@@ -6,11 +6,12 @@ The PDF is built from these values and stored under their digest, so a PDF that 
 import hashlib
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import cached_property
 from pathlib import PurePath
 
-from django.conf import settings
 from django.urls import reverse
 
+from governance.emails import absolute_url
 from governance.exports import agenda, formatting
 from governance.files import snapshot_html
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
@@ -43,7 +44,7 @@ class Section:
         return f"{self.reference} ({self.status})" if self.status else self.reference
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Content:
     # The contents list is printed between the cover and the agenda.
     cover: Outline
@@ -54,7 +55,7 @@ class Content:
     marking: str
     is_published: bool
 
-    @property
+    @cached_property
     def digest(self) -> str:
         return hashlib.sha256(repr(self).encode()).hexdigest()
 
@@ -139,4 +140,4 @@ def _with_file(section: Section, paper: Paper, file: KeptFile | PinnedFile) -> S
         url = reverse("governance_admin:pack-original", args=[paper.meeting_id, file.sha256])
     else:
         url = reverse("governance:paper", args=[paper.meeting_id, paper.number])
-    return replace(section, sha256=file.sha256, extension=get_extension(file), url=settings.WAGTAILADMIN_BASE_URL + url)
+    return replace(section, sha256=file.sha256, extension=get_extension(file), url=absolute_url(url))

@@ -1,4 +1,4 @@
-"""Who may open the volumes that are not public."""
+"""Permissions for the volumes that are not public."""
 
 from typing import Any
 

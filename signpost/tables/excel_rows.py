@@ -9,6 +9,7 @@ from itertools import islice
 from typing import IO, Any
 
 from signpost.inputs import limits
+from signpost.inputs.bounded_readers import check_archive
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
 
@@ -53,8 +54,7 @@ def read_excel_rows(
 def _check_unpacked_size(file: IO[bytes]) -> None:
     with zipfile.ZipFile(file) as archive:
         members = archive.infolist()
-    if sum(member.file_size for member in members) > limits.MAX_UNPACKED_BYTES:
-        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
+    check_archive(members, is_word=False)
     # Only the sheets are streamed. Shared text and styles are held in memory.
     held = sum(
         member.file_size

@@ -24,7 +24,6 @@ from signpost.word.package import Package
 from signpost.word.paragraphs import STYLE_MAP, ParagraphWriter
 from signpost.word.placeholders import Placeholders
 from signpost.word.styles import Styles
-from signpost.word.text import get_plain_text
 from signpost.word.tidy import tidy, trim_spaces
 from signpost.word.visible_text import reduce_to_visible
 
@@ -50,11 +49,10 @@ _COLOURED_TEXT = (
 class WordDocument:
     """A document as sanitised HTML with embedded pictures, and sentences that name what was left out or changed.
 
-    The HTML includes the title. `p.left-out` marks where something could not be shown. In a file that Signpost wrote,
+    `p.title` is the title, and `p.left-out` marks where something could not be shown. In a file that Signpost wrote,
     `p.summary` and `p.status` are its front matter, and `div[data-block]` holds a block that Word cannot edit.
     """
 
-    title: str
     html: str
     notices: list[str]
 
@@ -111,8 +109,7 @@ def _read(package: Package) -> WordDocument:
     tables.prepare_tables(body, styles)
 
     soup = tidy(placeholders.fill(trim_spaces(_convert(package, notices))), notices)
-    title = soup.find("p", class_="title", recursive=False)
-    return WordDocument(get_plain_text(title) if title else "", str(soup), notices.as_list())
+    return WordDocument(str(soup), notices.as_list())
 
 
 def _name_page_design(package: Package, styles: Styles, notices: Notices) -> None:

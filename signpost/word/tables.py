@@ -1,13 +1,12 @@
 """Prepare Word's tables for mammoth."""
 
+from signpost.tables.html_grid import MAX_SPAN
 from signpost.word.elements import Element, find, find_all, get_value, is_on, make, remove_all, replace
 from signpost.word.placeholders import Placeholders
 from signpost.word.styles import Styles
 
 SHADED = "w:tcPr/w:shd[@w:fill != 'auto' and translate(@w:fill, 'f', 'F') != 'FFFFFF']"
 _PLAIN_TEXT = ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]"
-# Word allows 63 cells in a row, on a grid that can be finer.
-_MAX_SPAN = 250
 
 
 def unwrap_boxes(body: Element, placeholders: Placeholders) -> None:
@@ -29,7 +28,7 @@ def prepare_tables(body: Element, styles: Styles) -> None:
             remove_all(row, "w:trPr")
             if number < headings:
                 row.insert(0, make("trPr", make("tblHeader")))
-    if find_all(body, f".//w:gridSpan[not(@w:val >= 1 and @w:val <= {_MAX_SPAN})]"):
+    if find_all(body, f".//w:gridSpan[not(@w:val >= 1 and @w:val <= {MAX_SPAN})]"):
         raise ValueError("A cell spans an impossible number of columns.")
     # Mammoth's time depends on the number of elements.
     remove_all(body, ".//w:tcPr/*[not(self::w:gridSpan or self::w:vMerge)]")

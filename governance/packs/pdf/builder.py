@@ -108,7 +108,7 @@ def _merge(
     content: Content, sections: dict[str, Section], rendered: dict[str, Rendered], allotted: dict[str, int]
 ) -> Merger:
     cover = content.cover
-    merger = Merger(title=f"{cover.title}: {cover.subtitle}", author=content.letterhead.name)
+    merger = Merger(title=cover.full_title, author=content.letterhead.name)
     for key, first in _first_pages(allotted).items():
         source, section = rendered[key], sections.get(key)
         numbers = number_pages(first, allotted[key], source.pages)

@@ -33,9 +33,10 @@ def file(request: HttpRequest, pk: int, slug: str) -> HttpResponseBase:
 
 def _build_and_serve(volume: Volume) -> HttpResponseBase:
     pack = storage.find(volume.meeting.pk, volume.slug)
-    if pack and not pack.path.exists():
-        with suppress(TimeoutError):
-            storage.build(pack.meeting_id, pack.slug)
+    if pack and (pdf := _open(pack)):
+        return pdf
+    with suppress(TimeoutError):
+        storage.build(volume.meeting.pk, volume.slug)
     return serve_volume(volume) or HttpResponse(status=HTTPStatus.SERVICE_UNAVAILABLE, headers={"Retry-After": "30"})
 
 
@@ -45,5 +46,9 @@ def serve_volume(volume: Volume) -> FileResponse | None:
     if pack is None:
         raise Http404
     tasks.request_build(pack, wait=True)
+    return _open(pack)
+
+
+def _open(pack: storage.StoredPack) -> FileResponse | None:
     pdf = pack.open()
     return FileResponse(pdf, filename=f"{pack.content.cover.file_name}.pdf") if pdf else None

@@ -1,11 +1,11 @@
 """Lay out an HTML table on Word's grid, with column widths that suit its text."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 
 from bs4 import Tag
 
 from signpost.exports.word.elements import Element, make
+from signpost.tables.html_grid import Cell, place_cells
 
 # Widths are in twentieths of a point. A character's is a generous average for the Table Text style.
 _CHARACTER_WIDTH = 125
@@ -16,23 +16,15 @@ _MAX_WORD = 16
 _MAX_LINE = 70
 # A row with more text than this may continue on the next page.
 _MAX_UNSPLIT_TEXT = 600
-_MAX_SPAN = 250
 
 # Takes a cell, its paragraph style and the width for its content.
 CellWriter = Callable[[Tag, str, int], list[Element]]
 
 
-@dataclass(frozen=True, slots=True)
-class _Cell:
-    tag: Tag
-    rows: range
-    columns: range
-
-
 def make_table(table: Tag, style_id: str, width: int, write_cell: CellWriter) -> Element | None:
     """Return the Word table, or None if it has no cells."""
     rows = [row for row in table.find_all("tr") if row.find_parent("table") is table]
-    grid = _place_cells(rows)
+    grid = place_cells(rows)
     if not grid:
         return None
     minimums, ideals = _measure_columns(grid)
@@ -54,7 +46,7 @@ def make_table(table: Tag, style_id: str, width: int, write_cell: CellWriter) ->
         flags = {"cantSplit": len(source.get_text()) <= _MAX_UNSPLIT_TEXT, "tblHeader": number < headings}
         row = make("tr", make("trPr", *(make(name) for name, is_set in flags.items() if is_set)))
         for column in range(len(widths)):
-            cell = grid.get((number, column)) or _Cell(Tag(name="td"), range(number, number), range(column, column + 1))
+            cell = grid.get((number, column)) or Cell(Tag(name="td"), range(number, number), range(column, column + 1))
             if column == cell.columns.start:
                 row.append(_make_cell(cell, number, sum(widths[each] for each in cell.columns), text_style, write_cell))
         for paragraph in row.xpath("w:tc/w:p") if number < headings else ():
@@ -63,7 +55,7 @@ def make_table(table: Tag, style_id: str, width: int, write_cell: CellWriter) ->
     return result
 
 
-def _make_cell(cell: _Cell, row: int, width: int, style: str, write_cell: CellWriter) -> Element:
+def _make_cell(cell: Cell, row: int, width: int, style: str, write_cell: CellWriter) -> Element:
     is_top = row == cell.rows.start
     properties = make("tcPr", make("tcW", w=width, type="dxa"))
     if len(cell.columns) > 1:
@@ -80,26 +72,7 @@ def _is_heading_row(row: Tag) -> bool:
     return row.th is not None and row.th.get("scope") != "row" and not any(each.text for each in row.find_all("td"))
 
 
-def _place_cells(rows: list[Tag]) -> dict[tuple[int, int], _Cell]:
-    """Map each row and column to the cell that covers it."""
-    grid: dict[tuple[int, int], _Cell] = {}
-    for number, row in enumerate(rows):
-        column = 0
-        for tag in row.find_all(["th", "td"], recursive=False):
-            while (number, column) in grid:
-                column += 1
-            down = range(number, min(number + _get_span(tag, "rowspan"), len(rows)))
-            across = range(column, column + min(_get_span(tag, "colspan"), _MAX_SPAN))
-            grid |= dict.fromkeys(((y, x) for y in down for x in across), _Cell(tag, down, across))
-    return grid
-
-
-def _get_span(cell: Tag, name: str) -> int:
-    value = str(cell.get(name))
-    return max(int(value), 1) if value.isdecimal() else 1
-
-
-def _measure_columns(grid: dict[tuple[int, int], _Cell]) -> tuple[list[int], list[int]]:
+def _measure_columns(grid: dict[tuple[int, int], Cell]) -> tuple[list[int], list[int]]:
     """Return the width that each column needs for its longest word, and for its longest text."""
     count = max(column for _, column in grid) + 1
     minimums, ideals = [0] * count, [0] * count

@@ -1,4 +1,4 @@
-"""Who answered, whether they agree, and the suppression of small counts."""
+"""Counts of respondents and their agreement, and the suppression of small counts."""
 
 from collections import defaultdict
 from itertools import product
