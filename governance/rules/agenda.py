@@ -5,11 +5,14 @@ import re
 from governance.models import AgendaItem
 from signpost.errors import ErrorDetail
 
-_STANDING_TITLE = re.compile(
+_STANDING = (
     r"(welcome|introductions|apologies( for absence)?|(declarations?|disclosures?) of interests?|matters arising.*"
     r"|(approval of (the )?)?minutes( (of|from) (the )?((last|previous) )?meeting.*)?)"
-    r"(\s*[,;:/&].*| and .*|\.)?",
-    re.IGNORECASE,
+)
+# These count only after one of the above, as in "Minutes and actions".
+_COMPANION = r"(interests|declarations|substitutes|substitutions|actions|action log)"
+_STANDING_TITLE = re.compile(
+    rf"{_STANDING}((,? and |\s*[,;:/&]\s*)({_STANDING}|{_COMPANION}))*\.?", re.IGNORECASE | re.DOTALL
 )
 
 

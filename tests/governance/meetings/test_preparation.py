@@ -209,6 +209,8 @@ def test_recurring_apologies_once_marked_for_decision_become_standing(cast, meet
         ("Welcome, introductions and apologies", True),
         ("Declarations of Interest", True),
         ("Minutes of the meeting held on 3 May", True),
+        ("Minutes and action log", True),
+        ("Welcome and transition policy", False),
         ("Welcome pack for families", False),
         ("Minutes of the Youth Forum", False),
     ],
