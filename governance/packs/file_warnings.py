@@ -18,7 +18,14 @@ def get_warning(extension: str, sha256: str, *, is_public: bool) -> ErrorDetail 
             f"A {extension} file cannot be printed in the pack, so the pack has a page with a link to it.",
             code="not_printable",
         )
-    if extension == ".docx" and is_public and (found := _find_unprinted(sha256)):
+    found = _find_unprinted(sha256) if extension == ".docx" and is_public else []
+    if found is None:
+        return ErrorDetail(
+            "The Word file is too large or too damaged to check for comments, tracked changes and hidden text. "
+            "Anyone can download it once it is published. Check it in Word, or replace it with a PDF.",
+            code=HIDDEN_CONTENT,
+        )
+    if found:
         return ErrorDetail(
             f"The Word file contains {get_text_list([*found], 'and')}. The pack shows only the final text, but anyone "
             "can download the original once it is published. Replace it with a clean copy before publishing.",
@@ -37,7 +44,7 @@ def list_publication_warnings(meeting: Meeting) -> list[tuple[int, ErrorDetail]]
     ]
 
 
-def _find_unprinted(sha256: str) -> list[str]:
+def _find_unprinted(sha256: str) -> list[str] | None:
     from signpost.word.reader import find_unprinted  # noqa: PLC0415 (slow to import)
 
     try:

@@ -1,7 +1,6 @@
 """Convert a Word file to HTML. Mammoth does the conversion, after the XML is rewritten to keep what it would lose."""
 
 import zlib
-from contextlib import suppress
 from dataclasses import dataclass
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
@@ -71,16 +70,18 @@ def read_word(data: bytes) -> WordDocument:
         ) from error
 
 
-def find_unprinted(data: bytes) -> list[str]:
-    """Return which of "tracked changes", "comments" and "hidden text" the file holds, without converting it."""
+def find_unprinted(data: bytes) -> list[str] | None:
+    """Return which of "tracked changes", "comments" and "hidden text" the file holds, or None if it is unreadable."""
     notices = Notices()
-    with suppress(LimitError, *_PARSE_ERRORS):
+    try:
         package = Package(data)
         styles = Styles(package.read_first("styles"))
         reduce_to_visible(package.body, styles, notices)
         for part_type in ("footnotes", "endnotes", "header", "footer"):
             for part in package.read_all(part_type):
                 reduce_to_visible(part, styles, notices)
+    except (LimitError, *_PARSE_ERRORS):
+        return None
     found = error_codes(notices.as_list())
     return [code.replace("_", " ") for code in ("comments", "tracked_changes", "hidden_text") if code in found]
 

@@ -11,6 +11,7 @@ from django.utils import timezone
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import RectangleObject
 
+from governance.admin.forms.meeting_actions import PublishForm
 from governance.data_protection.actions import erase
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, private_session, schedule
@@ -148,6 +149,14 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
     assert not PackLayout.objects.exists()
     clerk.post(publish_url, {"publish_originals": "on"})
     assert client.get(f"/meetings/{meeting.pk}/pack/").status_code == 200
+
+
+def test_word_file_too_large_to_check_needs_the_clerks_tick(meeting, attach, monkeypatch):
+    docx.Document().save(file := BytesIO())
+    attach("report.docx", file.getvalue())
+    monkeypatch.setattr("signpost.inputs.limits.MAX_WORD_ELEMENTS", 1)
+
+    assert PublishForm({}, about=meeting).has_error("publish_originals", "required")
 
 
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):
