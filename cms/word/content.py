@@ -30,6 +30,8 @@ class WordContent:
             cover.decompose()
         self.title = _extract_title(soup)
         self.summary = "\n\n".join(get_plain_text(each.extract()) for each in soup.find_all("p", class_="summary"))
+        for status in soup.find_all("p", class_="status"):
+            notices.add("status", get_plain_text(status))
         for paragraph in soup.find_all("p", class_=True):
             if paragraph.attrs.pop("class") != ["title"]:
                 paragraph.decompose()

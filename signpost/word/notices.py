@@ -11,6 +11,7 @@ MESSAGES = {
     "comments": "Comments were left out",
     "hidden_text": "Hidden text was left out",
     "headers": "Headers, footers and any watermark were left out",
+    "status": "Text in the Document Status style was left out",
     "contents": "Word’s table of contents was left out, because the site makes its own",
     "chart": "Charts were left out. To keep one, cut it in Word and paste it back as a picture (PNG)",
     "diagram": "SmartArt diagrams lost their layout, and only their text is kept",

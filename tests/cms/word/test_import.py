@@ -13,7 +13,7 @@ from governance.documents.serializers import validate_stream
 from localoffer.models import GuideIndexPage, GuidePage
 from signpost.errors import error_codes
 from signpost.word.reader import read_word
-from tests.factories.word import bold, cell, definition, in_list, level, p, picture, table, word_file
+from tests.factories.word import bold, cell, definition, in_list, level, p, picture, style, table, word_file
 
 POLICY = word_file(
     bold("Aims"),
@@ -104,6 +104,13 @@ def test_tables_and_pictures_inside_a_table_are_kept_and_named():
     assert content.parts[0].value["rows"] == [{"values": ["a | b", ""]}]
     assert content.parts[1].value["alt"] == "Map"
     assert error_codes(content.notices) == ["nested_table", "moved_picture"]
+
+
+def test_dropped_status_line_is_named():
+    file = word_file(p("Version 3", style="S"), p("Text"), styles=style("S", name="Document Status"))
+
+    (notice,) = WordContent(read_word(file).html).notices
+    assert "Version 3" in notice
 
 
 def test_command_publishes_once_and_ends_with_the_url(home, client, tmp_path, capsys):
