@@ -3,17 +3,20 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from datetime import date
 from decimal import Decimal
 from itertools import islice
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.template.defaultfilters import pluralize
+from django.utils import timezone
 
 from governance.exceptions import raise_if_errors
 from governance.indicators.areas import Area
 from governance.indicators.dfe import MAX_ERRORS, Extract
 from governance.indicators.periods import Period
+from governance.indicators.publication import set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, validate_value
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -148,6 +151,7 @@ def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Deci
             period_start=period.start,
             value=value,
             release=LOCAL_RELEASE,
+            published_on=timezone.localdate(),
         )
         why = f"{reading}: {_describe(value, '', indicator)}"
         chain.save_with_entry(_reload(indicator), action="indicator.reading_added", by=by, why=why)
@@ -162,7 +166,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
         if value != reading.value:
             before = _describe(reading.value, reading.symbol, indicator)
             reading.previous_value, reading.value, reading.symbol = reading.value, value, ""
-            reading.release = LOCAL_RELEASE
+            reading.release, reading.revised_on = LOCAL_RELEASE, timezone.localdate()
             reading.save()
             why = f"{reading}: from {before} to {_describe(value, '', indicator)}"
             chain.save_with_entry(indicator, action="indicator.reading_changed", by=by, why=why)
@@ -195,7 +199,13 @@ def validate_import(*, indicator: Indicator, extract: Extract, release: str, by:
 
 
 def import_readings(
-    *, indicator: Indicator, extract: Extract, by: Actor, release: str = "", dry_run: bool = False
+    *,
+    indicator: Indicator,
+    extract: Extract,
+    by: Actor,
+    release: str = "",
+    dry_run: bool = False,
+    published_on: date | None = None,
 ) -> ImportResult:
     """Store all of an extract or none of it, creating `indicator` if it is unsaved. The later release wins."""
     latest = max(each.period for each in extract.observations)
@@ -203,9 +213,10 @@ def import_readings(
     with chain.write_transaction():
         indicator = _reload(indicator) if indicator.pk else indicator
         raise_if_errors(validate_import(indicator=indicator, extract=extract, release=release, by=by))
+        raise_if_errors(validate_release_date(published_on, latest))
         if indicator.pk is None and not dry_run:
             chain.save_with_entry(indicator, action="indicator.created", by=by)
-        readings = _merge(indicator, extract, release, latest, result)
+        readings = _merge(indicator, extract, release, latest, result, published_on)
         written = 0
         while batch := list(islice(readings, BATCH_SIZE)):
             if not dry_run:
@@ -214,7 +225,7 @@ def import_readings(
                     batch,
                     update_conflicts=True,
                     unique_fields=["indicator", "area_code", "period"],
-                    update_fields=[*IMPORTED_FIELDS, "previous_value"],
+                    update_fields=[*IMPORTED_FIELDS, "previous_value", "published_on", "revised_on"],
                 )
         if written:
             indicator.import_column, indicator.import_filters = extract.column, extract.filters
@@ -224,7 +235,12 @@ def import_readings(
 
 
 def _merge(
-    indicator: Indicator, extract: Extract, release: str, latest: Period, result: ImportResult
+    indicator: Indicator,
+    extract: Extract,
+    release: str,
+    latest: Period,
+    result: ImportResult,
+    published_on: date | None,
 ) -> Iterator[Reading]:
     """Yield the readings to write, and count them in `result`. Stored readings are loaded a batch at a time."""
     observations = sorted(extract.observations, key=lambda each: each.area_code)
@@ -247,6 +263,7 @@ def _merge(
                 release=release or f"Data to {latest.label}",
                 release_period_start=latest.start,
             )
+            set_import_dates(reading, old, latest, published_on)
             if old is None:
                 result.new += 1
             elif old.release_period_start and old.release_period_start > latest.start:
@@ -261,15 +278,15 @@ def _merge(
             else:
                 result.unchanged += 1
                 reading.previous_value = old.previous_value
-                if _get_imported_values(old) == _get_imported_values(reading) or (
-                    not release and old.release_period_start == latest.start
-                ):
+                if not release and old.release_period_start == latest.start:
+                    reading.release = old.release
+                if _get_imported_values(old) == _get_imported_values(reading):
                     continue
             yield reading
 
 
 def _get_imported_values(reading: Reading) -> list[Any]:
-    return [getattr(reading, name) for name in IMPORTED_FIELDS]
+    return [getattr(reading, name) for name in (*IMPORTED_FIELDS, "published_on")]
 
 
 def _reload(indicator: Indicator) -> Indicator:

@@ -10,6 +10,7 @@ from django.db.models import Q
 
 from governance.indicators.areas import ENGLAND, Area, get_council
 from governance.indicators.periods import Period
+from governance.indicators.publication import as_published
 from governance.indicators.series import Line, Point, Series, project
 from governance.indicators.values import LOCAL_RELEASE, format_value, suppress
 from governance.models import Indicator, Reading
@@ -31,18 +32,19 @@ def get_series(indicator: Indicator, *, as_at: date | None = None, public: bool 
 
 
 def load_series(
-    indicators: Iterable[Indicator], *, as_at: date | None = None, public: bool = True
+    indicators: Iterable[Indicator], *, as_at: date | None = None, public: bool = True, published_by: date | None = None
 ) -> dict[int, Series]:
     """Return each indicator's series by primary key, in a fixed number of queries.
 
     `as_at` leaves out periods that had not started by that date. An indicator that is not public has no public readings.
+    `published_by` leaves out the figures and revisions that were published after that date.
     """
     wanted = list(indicators)
     if not wanted:
         return {}
     ids = {pk for indicator in wanted for pk in (indicator.pk, indicator.compare_with_id) if pk}
     visible = (Indicator.objects.public() if public else Indicator.objects.all()).in_bulk(ids)
-    lines = _load_lines(visible, get_council(), as_at, public)
+    lines = _load_lines(visible, get_council(), as_at, public, published_by)
     found = {}
     for indicator in wanted:
         own = lines[indicator.pk]
@@ -77,7 +79,7 @@ def filter_own_areas(council: Area | None) -> Q:
 
 
 def _load_lines(
-    indicators: dict[int, Indicator], council: Area | None, as_at: date | None, public: bool
+    indicators: dict[int, Indicator], council: Area | None, as_at: date | None, public: bool, published_by: date | None
 ) -> dict[int, dict[str, Line]]:
     """Return lines by indicator and level."""
     readings = Reading.objects.filter(filter_own_areas(council), indicator__in=list(indicators))
@@ -85,7 +87,7 @@ def _load_lines(
         readings = readings.filter(period_start__lte=as_at)
     points: dict[tuple[int, str], dict[str, Point]] = defaultdict(dict)
     names = {area.level: area.name for area in (council, ENGLAND) if area}
-    for reading in readings:
+    for reading in as_published(readings, published_by or date.max):
         by_period = points[reading.indicator_id, reading.level]
         names.setdefault(reading.level, reading.area_name)
         # Where a period has both the old and the new code, use the one with a figure.

@@ -114,7 +114,7 @@ def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
 def _measures(measures: Sequence[Measure], as_at: date) -> Iterator[Part]:
     if not measures:
         return
-    series = load_series(dict.fromkeys(each.indicator for each in measures), as_at=as_at)
+    series = load_series(dict.fromkeys(each.indicator for each in measures), published_by=as_at)
     rows = []
     for measure in measures:
         latest, unit = series[measure.indicator_id].latest, measure.indicator.unit

@@ -75,7 +75,7 @@ def chart_series(report: BoardReport, year: PlanYear | None, as_at: date) -> lis
         indicators = list(Indicator.objects.public().filter(pk__in=report.indicator_ids).order_by("pk"))
     else:
         indicators = list(dict.fromkeys(each.indicator for each in measures(year)))[:DEFAULT_CHARTS] if year else []
-    return [series for series in load_series(indicators, as_at=as_at).values() if series.has_chart]
+    return [series for series in load_series(indicators, published_by=as_at).values() if series.has_chart]
 
 
 def national_documents(year: PlanYear, as_at: date) -> QuerySet[NationalDocument]:

@@ -1,5 +1,6 @@
 """Demo indicators: real Department for Education figures, and invented ones for places and spending."""
 
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -14,6 +15,7 @@ BY = Command("demo")
 COVENTRY = Area("E08000026", "Coventry", region_code="E12000005")
 FILES = package_path("cms.demo", "data") / "dfe"
 RELEASE = "Education, health and care plans, reporting year 2025"
+RELEASED_ON = date(2025, 6, 26)
 SOURCE = "Department for Education, Education, health and care plans (Open Government Licence v3.0)"
 SOURCE_URL = "https://explore-education-statistics.service.gov.uk/find-statistics/education-health-and-care-plans"
 SERIES_BREAK = (
@@ -98,7 +100,7 @@ def _import(name: str, *, column: str, breakdown: str, **fields: Any) -> None:
     with (FILES / name).open("rb") as file:
         extract = dfe.read_extract(file, column=column, filters={"breakdown_topic": breakdown, "breakdown": breakdown})
     indicator = Indicator(source=SOURCE, source_url=SOURCE_URL, caveats=SERIES_BREAK, **fields)
-    actions.import_readings(indicator=indicator, extract=extract, release=RELEASE, by=BY)
+    actions.import_readings(indicator=indicator, extract=extract, release=RELEASE, published_on=RELEASED_ON, by=BY)
 
 
 def _invent(values: list[int], year_type: str, **fields: Any) -> Indicator:

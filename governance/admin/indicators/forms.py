@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import set_choices
+from governance.admin.forms.fields import DayInput, set_choices
 from governance.indicators import actions, dfe, values
 from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.periods import Period, parse_period
@@ -173,6 +173,12 @@ class ImportForm(forms.Form):
             required=False,
             max_length=200,
             help_text="Shown with the figures, for example “Education, health and care plans, reporting year 2025”.",
+        )
+        self.fields["published_on"] = forms.DateField(
+            label="Publication date",
+            required=False,
+            widget=DayInput(),
+            help_text="Reports dated before this leave out the latest figures. If you leave it blank, it is today.",
         )
 
     def clean_other_filter(self) -> dict[str, str]:

@@ -50,6 +50,7 @@ class ReadingsImportView(GovernanceImportView):
             indicator=self.indicator,
             extract=extract,
             release=options.cleaned_data["release"],
+            published_on=options.cleaned_data["published_on"],
             dry_run=dry_run,
             by=self.by,
         )

@@ -10,6 +10,7 @@ from tqdm import tqdm
 from governance.exceptions import ActionError
 from governance.indicators import actions, dfe
 from governance.ledger import actors
+from governance.management.arguments import iso_date
 from governance.models import Indicator
 from signpost.cli.base import QuickStartCommand
 from signpost.inputs.exceptions import UnreadableInputError
@@ -33,6 +34,7 @@ class Command(QuickStartCommand):
         parser.add_argument("--title", default="", metavar="TEXT", help="the title of a new indicator")
         parser.add_argument("--unit", choices=Indicator.Unit.values, help="the unit of a new indicator")
         parser.add_argument("--release", default="", metavar="TEXT", help="the publication and release to credit")
+        parser.add_argument("--published-on", type=iso_date, metavar="DATE", help="the release's date; default: today")
         parser.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
 
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
@@ -50,6 +52,7 @@ class Command(QuickStartCommand):
                 indicator=indicator,
                 extract=extract,
                 release=options["release"],
+                published_on=options["published_on"],
                 dry_run=dry_run,
                 by=actors.Command("import_indicator"),
             )

@@ -78,6 +78,9 @@ class Reading(models.Model):
     # The start of the latest period in the imported file. It orders releases, so an older one cannot overwrite a newer.
     release_period_start = models.DateField(null=True, blank=True)
     previous_value = models.DecimalField(max_digits=20, decimal_places=6, null=True, blank=True)
+    # When the figure first appeared, if that is known, and when it replaced `previous_value`.
+    published_on = models.DateField(null=True, blank=True)
+    revised_on = models.DateField(null=True, blank=True)
 
     class Meta:
         ordering = ["period_start", "period", "area_code"]

@@ -24,9 +24,11 @@ def table(*rows, columns="plans"):
     return io.BytesIO("\n".join([f"{HEADER},{columns}", *rows]).encode())
 
 
-def load(*rows, slug="plans", release="", **fields):
+def load(*rows, slug="plans", release="", published_on=None, **fields):
     """Import rows into an indicator, creating it if needed. Returns the indicator and the result."""
     indicator = Indicator.objects.filter(slug=slug).first() or Indicator(slug=slug, title=slug.title(), **fields)
     extract = dfe.read_extract(table(*rows), column="plans", filters={})
-    result = actions.import_readings(indicator=indicator, extract=extract, release=release, by=BY)
+    result = actions.import_readings(
+        indicator=indicator, extract=extract, release=release, published_on=published_on, by=BY
+    )
     return Indicator.objects.get(slug=slug), result
