@@ -11,7 +11,7 @@ from wagtail.admin.ui.components import Component
 from cms.accounts.monitoring import get_monitoring_officers
 from cms.models import SiteSettings
 from cms.onboarding.permissions import is_new_site
-from governance.models import Body, Membership, Route, RouteStage
+from governance.models import Body, Membership, PlanYear, Route, RouteStage
 from governance.rules import quorum, terms_of_reference
 from localoffer.models import SchoolTerm
 from search.crisis import local_contacts
@@ -105,6 +105,13 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "safeguarding content.",
             reverse("wagtailusers_users:add"),
             bool(get_monitoring_officers()),
+        ),
+        Step(
+            "plan",
+            "Start your first action plan",
+            "Ask the lead officer to sign in and start it. They can type it in or import your spreadsheet.",
+            reverse("plan_admin:index"),
+            PlanYear.objects.exists(),
         ),
     ]
 

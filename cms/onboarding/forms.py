@@ -6,13 +6,14 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from cms.onboarding.actions.boards import NewBoard
+from cms.onboarding.actions.boards import CALL_IN_DAYS, NewBoard, OtherBody
 from cms.onboarding.actions.people import NewPerson
 from cms.onboarding.fields import SEATS, PeopleField, PersonForm
 from governance.admin.forms.fields import DayInput
-from governance.models import Body, Post, Seat
+from governance.models import Body, LegalKind, Post, Seat
 
 BOARDS = {"partnership": "Partnership Board", "health": "Health and Wellbeing Board"}
+OTHER_BODIES = {"scrutiny": LegalKind.SCRUTINY, "cabinet": LegalKind.INDIVIDUAL_MEMBER}
 
 
 class BodyForm(forms.Form):
@@ -73,9 +74,28 @@ class BoardsForm(forms.Form):
     health_chair_seat = forms.ChoiceField(label="Chair’s seat", choices=SEATS, initial=Seat.COUNCILLOR)
     health_members = PeopleField(label="Other members", required=False, source="Health and Wellbeing Board, line")
 
+    scrutiny_name = forms.CharField(
+        label="Board name",
+        max_length=200,
+        required=False,
+        initial="Children’s Services Scrutiny Board",
+        help_text="Clear this if you do not want to record scrutiny.",
+    )
+    scrutiny_members = PeopleField(label="Members and officers", required=False, source="Scrutiny board, line")
+
+    cabinet_name = forms.CharField(
+        label="Title",
+        max_length=200,
+        required=False,
+        initial="Cabinet Member for Children’s Services",
+        help_text=f"Clear this if your council has no cabinet. Decisions can be called in for {CALL_IN_DAYS} working days.",
+    )
+    cabinet_members = forms.CharField(label="Councillor’s name", max_length=150, required=False)
+
     @property
     def sections(self) -> list[tuple[str, list[forms.BoundField]]]:
         legends = {"lead": "Lead officer (writes strategies)", "clerk": "Clerk (records meetings)", **BOARDS}
+        legends |= {"scrutiny": "Scrutiny board (optional)", "cabinet": "Cabinet Member (optional)"}
         return [(legend, [field for field in self if field.name.startswith(key)]) for key, legend in legends.items()]
 
     def clean(self) -> dict[str, Any]:
@@ -87,6 +107,14 @@ class BoardsForm(forms.Form):
                 self.add_error(name, forms.ValidationError(message, code="same_person"))
         if data.get("valid_from") and data["valid_from"] > timezone.localdate():
             self.add_error("valid_from", forms.ValidationError("Enter today or an earlier date.", code="future_date"))
+        names = [data.get(f"{key}_name", "").casefold() for key in (*BOARDS, *OTHER_BODIES)]
+        for key in OTHER_BODIES:
+            name = data.get(f"{key}_name", "")
+            if name and names.count(name.casefold()) > 1:
+                self.add_error(f"{key}_name", forms.ValidationError("Give each body its own name.", code="same_name"))
+            elif not name and data.get(f"{key}_members"):
+                message = "Fill this in, or remove the people below."
+                self.add_error(f"{key}_name", forms.ValidationError(message, code="required"))
         return data
 
     def get_board(self, key: str) -> NewBoard:
@@ -99,6 +127,16 @@ class BoardsForm(forms.Form):
             *data[f"{key}_members"],
         ]
         return NewBoard(data[f"{key}_name"], data[f"{key}_quorum"], people)
+
+    def get_other_bodies(self) -> list[OtherBody]:
+        data = self.cleaned_data
+        councillor = NewPerson(name=data["cabinet_members"], seat=Seat.COUNCILLOR, source="Cabinet Member")
+        members = {"scrutiny": data["scrutiny_members"], "cabinet": [councillor] if councillor.name else []}
+        return [
+            OtherBody(data[f"{key}_name"], kind, [self._get_officer("clerk", Post.CLERK), *members[key]])
+            for key, kind in OTHER_BODIES.items()
+            if data[f"{key}_name"]
+        ]
 
     def _get_officer(self, prefix: str, post: Post) -> NewPerson:
         data = self.cleaned_data

@@ -42,6 +42,7 @@ def boards(request: Any) -> HttpResponse:
         return create_boards(
             partnership=form.get_board("partnership"),
             health=form.get_board("health"),
+            others=form.get_other_bodies(),
             valid_from=form.cleaned_data["valid_from"],
             user=request.user,
         )

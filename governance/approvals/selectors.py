@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Q, QuerySet
 
 from governance.ledger import visibility
-from governance.models import Document, Edition, Route, RouteStage, Workshop
+from governance.models import Body, Document, Edition, Route, RouteStage, Workshop
 from governance.states import EditionState
 
 
@@ -55,6 +55,20 @@ def default_route(edition: Edition) -> Route | None:
         return None
     stages = RouteStage.objects.current().filter(body=edition.document.overseen_by_id)
     return workshop_routes().filter(pk__in=stages.values("route")).first()
+
+
+def routes_without_workshop(body: Body) -> QuerySet[Route]:
+    """Return the routes that include a body and have no workshop, oldest first."""
+    stages = RouteStage.objects.current().filter(body=body)
+    return Route.objects.filter(pk__in=stages.values("route")).exclude(pk__in=workshop_routes()).order_by("pk")
+
+
+def suggested_route(edition: Edition) -> Route | None:
+    """Return the route to preselect when a draft is submitted. An action plan goes straight to the boards."""
+    route = default_route(edition)
+    if route is None and edition.document.kind == Document.Kind.ACTION_PLAN:
+        return routes_without_workshop(edition.document.overseen_by).first()
+    return route
 
 
 def others_awaiting_approval(edition: Edition) -> QuerySet[Edition]:

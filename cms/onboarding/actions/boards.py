@@ -1,4 +1,4 @@
-"""Create the usual boards, their officers and the three-stage approval route in one step."""
+"""Create the usual boards, their officers and the approval routes in one step."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,6 +14,8 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Body, LegalKind, Terms
 
+CALL_IN_DAYS = 5
+
 
 @dataclass(frozen=True, slots=True)
 class NewBoard:
@@ -22,7 +24,18 @@ class NewBoard:
     people: Sequence[NewPerson]
 
 
-def create_boards(*, partnership: NewBoard, health: NewBoard, valid_from: date, user: User) -> list[User]:
+@dataclass(frozen=True, slots=True)
+class OtherBody:
+    """A body that is not on the approval routes: a scrutiny board or a Cabinet Member."""
+
+    name: str
+    kind: LegalKind
+    people: Sequence[NewPerson]
+
+
+def create_boards(
+    *, partnership: NewBoard, health: NewBoard, valid_from: date, user: User, others: Sequence[OtherBody] = ()
+) -> list[User]:
     """Create everything or nothing, and return the new accounts to invite. Raises ActionError."""
     with chain.write_transaction(), combine_emails():
         raise_if_errors(validate_board_set_up(user))
@@ -30,10 +43,23 @@ def create_boards(*, partnership: NewBoard, health: NewBoard, valid_from: date, 
         # A Health and Wellbeing Board is a council committee: Health and Social Care Act 2012, section 194.
         health_board = _create_body(health, LegalKind.COUNCIL_COMMITTEE, Terms.Deciding.VOTES, valid_from)
         create_default_route(partnership_board=partnership_board, health_board=health_board, by=SET_UP)
+        bodies = [(partnership_board, partnership.people), (health_board, health.people)]
+        bodies += [(_create_other_body(other, valid_from), other.people) for other in others]
         return [
-            *add_people(body=partnership_board, people=partnership.people, valid_from=valid_from, user=user),
-            *add_people(body=health_board, people=health.people, valid_from=valid_from, user=user),
+            account
+            for body, people in bodies
+            for account in add_people(body=body, people=people, valid_from=valid_from, user=user)
         ]
+
+
+def _create_other_body(other: OtherBody, valid_from: date) -> Body:
+    body = registers.get_or_create_body(name=other.name, by=SET_UP)
+    if not body.terms.exists():
+        call_in_days = CALL_IN_DAYS if other.kind == LegalKind.INDIVIDUAL_MEMBER else None
+        appointments.agree_terms(
+            body=body, legal_kind=other.kind, call_in_days=call_in_days, valid_from=valid_from, by=SET_UP
+        )
+    return body
 
 
 def _create_body(board: NewBoard, kind: LegalKind, deciding: Terms.Deciding, valid_from: date) -> Body:

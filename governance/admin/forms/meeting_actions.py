@@ -200,7 +200,7 @@ class SubmitPrivatelyForm(ImplicationReviewMixin, PrivateForm):
         ask_about_groups_not_engaged(self, about)
         self.ask_if_resubmitting(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
-        self.initial["route"] = approval_selectors.default_route(about)
+        self.initial["route"] = approval_selectors.suggested_route(about)
         self.initial["recommendation"] = suggest_recommendation(about)
 
 

@@ -85,7 +85,7 @@ def _submit(edition: Edition, by: Person | None) -> AvailableAction:
         return AvailableAction(
             label, list(dict.fromkeys(each for problems in route_errors.values() for each in problems))
         )
-    default = approval_selectors.default_route(edition)
+    default = approval_selectors.suggested_route(edition)
     descriptions = [_describe_route(route) for route in valid_routes]
     if default in valid_routes:
         descriptions = [_describe_route(route) for route in valid_routes if route == default]

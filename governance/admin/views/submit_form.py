@@ -20,7 +20,7 @@ class SubmitForm(RouteForm):
     """Adds a subform for each implication that is still to be written, and one for the workshop if it is due."""
 
     def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
-        default = selectors.default_route(edition)
+        default = selectors.suggested_route(edition)
         if default not in routes:
             default = routes.exclude(pk__in=selectors.workshop_routes()).first() or routes.first()
         super().__init__(data, edition=edition, routes=routes, initial={"route": default})

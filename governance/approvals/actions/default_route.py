@@ -1,5 +1,6 @@
-"""Set up the default route for a strategy: workshop, Partnership Board, Health and Wellbeing Board."""
+"""Set up the default routes: a strategy goes to a workshop and two boards, and an action plan to the boards alone."""
 
+from django.forms import model_to_dict
 from django.utils import timezone
 from django.utils.text import slugify
 
@@ -10,10 +11,12 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, ImplicationType, LegalKind, Route, RouteStage
+from governance.rules import approval_routes
 from governance.states import Outcome
 from signpost.errors import ErrorDetail
 
 NAME = "Workshop, then Partnership Board, then Health and Wellbeing Board"
+PLAN_ROUTE_NAME = "Boards only, with no workshop"
 WORKSHOP_NAME = "Partnership workshop"
 BOARD_ACCEPTS = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
 
@@ -21,7 +24,7 @@ BOARD_ACCEPTS = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.END
 def create_default_route(
     *, partnership_board: Body, health_board: Body, by: Actor, workshop_body: Body | None = None, assumption: str = ""
 ) -> Route:
-    """Create the route and require a health inequalities impact in papers to both boards. Other routes are unchanged."""
+    """Create the routes and return the strategy's. Papers to both boards then need a health inequalities impact."""
     boards = (partnership_board, health_board)
     with chain.write_transaction():
         errors = validate_default_route(by=by)
@@ -39,7 +42,18 @@ def create_default_route(
         route = registers.create_route(name=NAME, assumption=assumption, stages=stages, by=by)
         for body in boards:
             _require_health_inequalities(body=body, by=by)
+        create_plan_route(by=by)
         return route
+
+
+def create_plan_route(*, by: Actor) -> None:
+    """Copy the strategy route without its workshop, unless its first board already has such a route. Idempotent."""
+    strategy_route = selectors.workshop_routes().first()
+    stages = approval_routes.board_stages(strategy_route) if strategy_route else []
+    if not stages or selectors.routes_without_workshop(stages[0].body) or Route.objects.filter(name=PLAN_ROUTE_NAME):
+        return
+    copies = [model_to_dict(stage, exclude=["id", "route", "number"]) | {"body": stage.body} for stage in stages]
+    registers.create_route(name=PLAN_ROUTE_NAME, stages=copies, by=by)
 
 
 def validate_default_route(*, by: Actor) -> list[str]:

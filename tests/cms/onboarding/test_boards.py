@@ -8,7 +8,10 @@ from django.utils import timezone
 
 from cms.models import SiteSettings, User
 from cms.onboarding.checklist import get_steps
+from cms.onboarding.forms import OTHER_BODIES
+from governance.documents.actions import editions
 from governance.models import Body, Person, Route
+from governance.plan.actions import years
 from localoffer.models import SchoolTerm
 from search.bootstrap import set_up_crisis_contacts
 from search.crisis.local_contacts import LOCAL_CONTACTS
@@ -23,8 +26,9 @@ def steps_to_do(client):
 
 
 def test_one_form_creates_the_boards_route_people_and_invitations(board):
-    stages = Route.objects.get().stages.order_by("number")
+    stages, plan_stages = (route.stages.current() for route in Route.objects.order_by("pk"))
 
+    assert [stage.body.name for stage in plan_stages] == [board.name, "Health and Wellbeing Board"]
     assert [stage.body.name for stage in stages] == ["Partnership workshop", board.name, "Health and Wellbeing Board"]
     assert [stage.body.terms.get().legal_kind for stage in stages] == ["workshop", "partnership", "council_committee"]
     assert sorted(board.appointments.values_list("post", flat=True)) == ["chair", "clerk", "lead_officer"]
@@ -35,6 +39,21 @@ def test_one_form_creates_the_boards_route_people_and_invitations(board):
         "clerk@example.org",
         "lead@example.org",
     ]
+
+
+def test_the_form_also_creates_a_scrutiny_board_and_cabinet_member(admin):
+    admin.post(URL, boards_data(scrutiny_name="Scrutiny", cabinet_name="Cabinet Member", cabinet_members="Al Fox"))
+
+    scrutiny, cabinet = (Body.objects.get(terms__legal_kind=kind) for kind in OTHER_BODIES.values())
+    assert [body.appointments.get().post for body in (scrutiny, cabinet)] == ["clerk", "clerk"]
+    assert (cabinet.memberships.get().person.name, cabinet.terms.get().call_in_days) == ("Al Fox", 5)
+
+
+def test_an_optional_body_with_members_needs_a_name_of_its_own(admin):
+    response = admin.post(URL, boards_data(scrutiny_name="Health and Wellbeing Board", cabinet_members="Al Fox"))
+
+    assert response.context["form"].has_error("scrutiny_name", "same_name")
+    assert response.context["form"].has_error("cabinet_name", "required")
 
 
 def test_the_clerk_cannot_also_be_the_chair(admin):
@@ -73,6 +92,7 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
         "crisis_contacts",
         "school_terms",
         "monitoring_officer",
+        "plan",
     ]
     for step in get_steps(dashboard.wsgi_request):
         assert f'href="{step.url}"' in dashboard.text
@@ -84,12 +104,15 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
     admin.post(reverse("crisis_contacts:local"), {f"{slug}-phone": "0117 903 6444" for slug in LOCAL_CONTACTS})
     SchoolTerm.objects.confirm()
     admin.post(URL, boards_data(health_quorum=4))
-    assert steps_to_do(admin) == ["members", "monitoring_officer"]
+    assert steps_to_do(admin) == ["members", "monitoring_officer", "plan"]
 
     body = Body.objects.get(name="Health and Wellbeing Board")
     member = {"body": body.pk, "name": "Al Fox", "seat": "councillor", "voting": "on", "valid_from": "2020-01-01"}
     admin.post(reverse("onboarding:add-person"), member)
     User.objects.create_user("mo@example.org").groups.add(Group.objects.get(name="Monitoring officer"))
+    lead = Person.objects.get(user__email="lead@example.org")
+    document = editions.create_document(title="Plan", slug="plan", kind="action_plan", overseen_by=body, by=lead)
+    years.start_year(document=document, start_year=2030, copy_previous=False, by=lead)
     finished = admin.get("/admin/")
     assert "Set up your site" not in finished.text
     assert all("Stop using the superuser account" in page.text for page in (dashboard, finished))

@@ -6,6 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance import bootstrap
+from governance.admin.views.submit_form import SubmitForm
 from governance.approvals import selectors
 from governance.approvals.actions import default_route, submit, workshops
 from governance.audit import timeline
@@ -14,7 +16,7 @@ from governance.documents import implications
 from governance.documents.actions.implications import record_implication
 from governance.exceptions import ActionError
 from governance.ledger import visibility
-from governance.models import Access, BoardReport, Document, RouteStage, Workshop
+from governance.models import Access, BoardReport, Document, Route, RouteStage, Workshop
 from governance.public.selectors import get_route_steps
 from governance.reports import briefing_note
 from governance.rules import approval_routes
@@ -136,6 +138,20 @@ def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
 def test_the_default_route_is_created_once(cast):
     with raises_code(ActionError, "route_exists"):
         default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
+
+
+def test_set_up_gives_an_existing_site_a_plan_route_without_the_workshop(cast, draft, default):
+    for stage in cast.route.stages.all():
+        registers.remove_stage(stage=stage, reason="No longer used.", by=cast.clerk)
+    draft.document.kind = Document.Kind.ACTION_PLAN
+
+    bootstrap.set_up()
+    bootstrap.set_up()
+
+    form = SubmitForm(edition=draft, routes=Route.objects.all())
+    assert form.workshop is None
+    assert approval_routes.snapshot(form.initial["route"]) == approval_routes.snapshot(default)
+    assert Route.objects.count() == 3
 
 
 def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
