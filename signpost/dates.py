@@ -1,6 +1,7 @@
 """Academic years, and dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
 
 import re
+from calendar import monthrange
 from dataclasses import dataclass
 from datetime import date, time
 
@@ -72,3 +73,10 @@ def format_time(value: time) -> str:
         return "midday" if value.hour else "midnight"
     minutes = f":{value.minute:02}" if value.minute else ""
     return f"{value.hour % 12 or 12}{minutes}{'am' if value.hour < 12 else 'pm'}"
+
+
+def months_after(day: date, months: int) -> date:
+    """Add months to a date, using the last day of the month if it is shorter."""
+    ahead = day.month - 1 + months
+    year, month = day.year + ahead // 12, ahead % 12 + 1
+    return date(year, month, min(day.day, monthrange(year, month)[1]))

@@ -14,7 +14,6 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.data_protection import erasure_scope
-from governance.documents.review_dates import months_after
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
 from governance.models import (
@@ -33,6 +32,7 @@ from governance.models import (
 )
 from governance.models.documents import Edition
 from governance.states import EditionState
+from signpost.dates import months_after
 from signpost.errors import ErrorDetail
 
 TO_BE_CONFIRMED = "To be confirmed by the council"

@@ -12,7 +12,7 @@ from simple_history.models import HistoricalRecords
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.bodies import Body
 from governance.states import EditionState
-from signpost.dates import format_date
+from signpost.dates import format_date, months_after
 
 
 class Document(Ledgered):
@@ -102,6 +102,18 @@ class Edition(Ledgered):
         return self.period_ends is not None and self.period_ends < on
 
     @property
+    def review_due_on(self) -> date | None:
+        """The review date that was entered, or else one review cycle after the edition came into force.
+
+        If that day is unknown, the cycle runs from the end of the first year in `period`, so the date is never early.
+        """
+        if self.review_by:
+            return self.review_by
+        year = re.search(r"\b(19|20)\d\d\b", self.period)
+        start = self.effective_on or (date(int(year[0]), 12, 31) if year else None)
+        return months_after(start, self.document.review_months) if start and self.document.review_months else None
+
+    @property
     def was_overtaken(self) -> bool:
         """Whether it was superseded before coming into force. On an imported edition, a missing date only means
         unknown.
@@ -138,8 +150,8 @@ class Edition(Ledgered):
             parts.append(f"its end date passed in {self.period_ends.year}")
         if self.under_review_since:
             parts.append(f"under review since {format_date(self.under_review_since)}")
-        elif self.review_by and self.review_by < on:
-            parts.append(f"its review was due on {format_date(self.review_by)}")
+        elif (due_on := self.review_due_on) and due_on < on:
+            parts.append(f"its review was due {'on' if self.review_by else 'by'} {format_date(due_on)}")
         return f"{', '.join(parts)}."
 
 

@@ -115,13 +115,13 @@ def review_tasks(bodies: list[Body], lead: Person, on: date) -> TaskSource:
         for review in review_dates.due(on):
             edition = review.edition
             if edition.document.overseen_by in bodies and not edition.under_review_since:
-                day = edition.review_by or edition.period_ends or on
+                day = edition.review_due_on or edition.period_ends or on
                 action = (
                     "Set review date" if reviews.validate_begin_review(edition=edition, by=lead) else "Start review"
                 )
                 yield Task(day, f"{edition} is due for review: {review.sentence}", action, edition)
             elif edition.document.overseen_by in bodies and review.is_overdue:
                 sentence = f"Close the review of {edition}, or submit a new edition: {review.sentence}"
-                yield Task(edition.review_by or on, sentence, "Close review", edition)
+                yield Task(edition.review_due_on or on, sentence, "Close review", edition)
 
     return TaskSource(Edition.objects.filter(document__overseen_by__in=bodies), build)

@@ -440,7 +440,7 @@ class ReviewForm(BaseActionForm):
     review_by = forms.DateField(widget=DayInput(), label="Next review date")
 
     def configure(self, about: Edition) -> None:
-        self.initial.setdefault("review_by", about.review_by)
+        self.initial.setdefault("review_by", about.review_due_on)
 
 
 class EndReviewForm(BaseActionForm):

@@ -10,7 +10,7 @@ from governance.admin.dashboard import blockers
 from governance.approvals import selectors as approval_selectors
 from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions.actions import amend
-from governance.documents import implications, review_dates
+from governance.documents import implications
 from governance.ledger.serializers import subject_of
 from governance.models import (
     OPEN_STATES,
@@ -152,9 +152,10 @@ def _approved_card(edition: Edition) -> Card:
         if edition.effective_on:
             return Card(edition, IN_FORCE, "Approved", KeyDate("Takes effect", edition.effective_on))
         return Card(edition, IN_FORCE, "Approved, not yet in force", None, blockers.get_blockers(edition))
-    review_by = edition.review_by or review_dates.next_review(edition)
     dates = [
-        KeyDate(label, day) for label, day in (("Review due", review_by), ("End date", edition.period_ends)) if day
+        KeyDate(label, day)
+        for label, day in (("Review due", edition.review_due_on), ("End date", edition.period_ends))
+        if day
     ]
     status = "Under review" if edition.under_review_since else ""
     return Card(edition, IN_FORCE, status, min(dates, key=lambda each: each.day, default=None))

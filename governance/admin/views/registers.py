@@ -4,8 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
 
-from django.db.models import BooleanField, F, Model, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import BooleanField, Case, F, Model, QuerySet, When
 from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
 from django.utils import timezone
@@ -17,6 +16,7 @@ from wagtail.admin.widgets.button import Button
 
 from governance.admin.base import get_current_person, read_only_view, render_admin
 from governance.admin.views.actions import registry as action_registry
+from governance.documents import review_dates
 from governance.models import (
     Body,
     CallIn,
@@ -32,7 +32,6 @@ from governance.models import (
     WorkItem,
 )
 from governance.permissions import PERMISSION
-from governance.states import EditionState
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +47,12 @@ class Register:
     rows: Callable[[], QuerySet]
     # The name of the body action that adds an entry.
     adds: str = ""
+
+
+def _editions_by_review_date() -> QuerySet[Edition]:
+    ids = [review.edition.pk for review in review_dates.register()]
+    position = Case(*(When(pk=pk, then=index) for index, pk in enumerate(ids)), default=0)
+    return Edition.objects.filter(pk__in=ids).select_related("document__overseen_by").order_by(position)
 
 
 REGISTERS = (
@@ -203,15 +208,11 @@ REGISTERS = (
             "document.overseen_by": "Overseen by",
             "effective_on": "In force from",
             "period": "Period",
-            "review_by": "Review by",
+            "review_due_on": "Review by",
             "under_review_since": "Under review since",
         },
         ("document__overseen_by",),
-        lambda: (
-            Edition.objects.filter(state=EditionState.IN_FORCE)
-            .select_related("document__overseen_by")
-            .order_by(Coalesce("review_by", "period_ends").asc(nulls_last=True), "pk")
-        ),
+        _editions_by_review_date,
     ),
     Register(
         "withheld",

@@ -8,7 +8,7 @@ from datetime import date, datetime
 
 from django.utils import timezone
 
-from governance.documents import approval_status, review_dates, workflow
+from governance.documents import approval_status, workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -153,8 +153,7 @@ def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
             current.state = EditionState.SUPERSEDED
             chain.save_with_entry(current, action="edition.superseded", by=by)
         edition.state = EditionState.IN_FORCE
-        if edition.review_by is None:
-            edition.review_by = review_dates.next_review(edition)
+        edition.review_by = edition.review_due_on
         chain.save_with_entry(edition, action="edition.in_force", by=by)
         for changed in filter(None, (current, edition)):
             _broadcast_change(changed)

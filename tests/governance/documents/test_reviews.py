@@ -3,15 +3,18 @@
 from datetime import date, timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard import todo
 from governance.documents import review_dates
 from governance.documents.actions import editions, reviews
+from governance.imports.actions import historic
 from governance.ledger.actors import Command
 from governance.models import Document, Edition
 from governance.states import EditionState
 from tests.factories.governance import BY, adopted, board, clock
+from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
 
 NIGHTLY = Command("bring_into_force")
@@ -39,7 +42,6 @@ def in_force(initial_data):
 def test_review_date_follows_review_cycle(in_force):
     today = timezone.localdate()
 
-    assert in_force.review_by == review_dates.next_review(in_force)
     assert 364 <= (in_force.review_by - today).days <= 366
 
 
@@ -55,12 +57,36 @@ def test_review_date_follows_review_cycle(in_force):
 def test_a_month_too_short_ends_on_its_last_day(began, months, by):
     edition = Edition(document=Document(review_months=months), effective_on=began)
 
-    assert review_dates.next_review(edition) == by
+    assert edition.review_due_on == by
 
 
 def test_no_review_date_without_cycle_or_effective_date():
-    assert review_dates.next_review(Edition(document=Document(), effective_on=date(2025, 1, 1))) is None
-    assert review_dates.next_review(Edition(document=Document(review_months=12))) is None
+    assert Edition(document=Document(), effective_on=date(2025, 1, 1)).review_due_on is None
+    assert Edition(document=Document(review_months=12)).review_due_on is None
+
+
+def test_an_edition_known_only_by_its_year_comes_due(in_force, send_board):
+    document = editions.create_document(
+        title="JSNA", slug="jsna", kind=Document.Kind.JSNA, overseen_by=send_board.body, review_months=24, by=BY
+    )
+    jsna = historic.import_edition(
+        document=document,
+        slug="2021",
+        title="JSNA",
+        state=EditionState.IN_FORCE,
+        period="2021",
+        source="A paper",
+        by=BY,
+    )
+
+    assert review_dates.due(date(2023, 9, 1)) == []
+    assert [review.edition for review in review_dates.due(date(2023, 11, 1))] == [jsna]
+    assert jsna.standing == "In force, its review was due by 31 December 2023."
+    register = officers.signed_in(send_board.lead, role="Lead officer").get(
+        reverse("governance_admin:register-reviews")
+    )
+    assert list(register.context["object_list"]) == [jsna, in_force]
+    assert reviews.begin_due_reviews(by=NIGHTLY) == [jsna]
 
 
 def test_due_review_starts_automatically_once(in_force):
