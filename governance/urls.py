@@ -32,17 +32,12 @@ class Sha256:
         return value
 
 
-class AcademicYearConverter(StringConverter):
-    regex = "[0-9]{4}-[0-9]{2}"
-
-
 class PackConverter(StringConverter):
     regex = "pack|supplement-[0-9]+"
 
 
 register_converter(PackConverter, "pack")
 register_converter(Sha256, "sha256")
-register_converter(AcademicYearConverter, "academic_year")
 
 app_name = "governance"
 urlpatterns = [
@@ -68,13 +63,13 @@ urlpatterns = [
     path("workshops/<int:pk>/", workshops.workshop, name="workshop"),
     path("scrutiny/", scrutiny.index, name="scrutiny"),
     path("plan/", plan.current, name="plan"),
-    path("plan/<academic_year:year>/", plan.year, name="plan_year"),
-    path("plan/<academic_year:year>/<int:number>/", plan.priority, name="plan_priority"),
     path("plan/indicators/", indicators.index, name="indicators"),
     path("plan/indicators/<slug:slug>/", indicators.detail, name="indicator"),
     path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),
     path("plan/indicators/<slug:slug>.csv", indicators.download_csv, name="indicator-csv"),
     path("plan/indicators/<slug:slug>.svg", indicators.chart, name="indicator-chart"),
+    path("plan/<slug:year>/", plan.year, name="plan_year"),
+    path("plan/<slug:year>/<int:number>/", plan.priority, name="plan_priority"),
     path("bodies/", meetings.bodies, name="bodies"),
     path("bodies/<slug:slug>/", meetings.body, name="body"),
     path("meetings/", meetings.meetings, name="meetings"),

@@ -227,6 +227,7 @@ _PLAN_AND_EVIDENCE = {
         inspectioncriterion="an inspection criterion",
         nationaldocument="a national document",
     ),
+    "planamendment.created": "amended the plan: {what}",
     "planaction.reassigned": "changed the owner of: {what}",
     "planaction.listings_linked": "changed the Local Offer listings linked to: {what}",
     "planaction.reminded": "reminded the owner to update: {what}",

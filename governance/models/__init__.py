@@ -41,7 +41,9 @@ from governance.models.delivery.evidence import (
 )
 from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
+from governance.models.delivery.plan_amendments import PlanAmendment
 from governance.models.delivery.reports import BoardReport
+from governance.models.delivery.rounds import ReportingRound
 from governance.models.delivery.scrutiny import ScrutinyDetail
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
@@ -117,6 +119,7 @@ __all__ = [
     "PinAuthor",
     "PinnedFile",
     "PlanAction",
+    "PlanAmendment",
     "PlanYear",
     "PlannedDecision",
     "Post",
@@ -124,6 +127,7 @@ __all__ = [
     "ProgressUpdate",
     "Reading",
     "Rectification",
+    "ReportingRound",
     "Respondent",
     "RetentionRule",
     "Reviewer",

@@ -3,9 +3,10 @@
 from django.utils import timezone
 
 from governance import permissions
-from governance.documents import amendments
+from governance.documents import amendments, approval_status
 from governance.ledger.actors import Actor
-from governance.models import Edition, Person, PlanAction, Post
+from governance.models import Edition, Person, PlanAction, PlanYear, Post
+from governance.plan import selectors
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
@@ -15,13 +16,27 @@ def validate_plan_editor(*, edition: Edition, by: Actor) -> list[str]:
 
     A command may also transcribe an imported edition, which was approved elsewhere and has no snapshot to differ from.
     """
-    if isinstance(by, Person):
-        body = edition.document.overseen_by
-        if not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
-            return [ErrorDetail(f"Only the lead officer of the {body} can change this plan.", code="not_lead_officer")]
-    elif edition.page_id is None:
+    if not isinstance(by, Person) and edition.page_id is None:
         return []
-    return validate_unlocked(edition)
+    return validate_plan_lead(edition=edition, by=by) or validate_unlocked(edition)
+
+
+def validate_plan_lead(*, edition: Edition, by: Actor) -> list[str]:
+    body = edition.document.overseen_by
+    if isinstance(by, Person) and not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
+        return [ErrorDetail(f"Only the lead officer of the {body} can change this plan.", code="not_lead_officer")]
+    return []
+
+
+def validate_plan_amender(*, year: PlanYear, by: Actor) -> list[str]:
+    """Check that `by` leads the plan, and that this is its approved and current version."""
+    if errors := validate_plan_lead(edition=year.edition, by=by):
+        return errors
+    if year.edition.state not in approval_status.BEGUN:
+        return [ErrorDetail("This plan has not been approved yet.", code="plan_not_approved")]
+    if selectors.version_in_force(year) != year:
+        return [ErrorDetail("Another edition of this plan is in force. Change that one.", code="plan_not_in_force")]
+    return []
 
 
 def validate_unlocked(edition: Edition) -> list[str]:
@@ -45,7 +60,8 @@ def validate_unlocked(edition: Edition) -> list[str]:
             ]
     return [
         ErrorDetail(
-            "This plan has been approved, so its priorities, actions and targets cannot be changed.",
+            "This plan has been approved. Actions can be added, rescheduled or withdrawn, with a reason. "
+            "Any other change needs a revised edition.",
             code="plan_approved",
         )
     ]

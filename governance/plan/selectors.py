@@ -1,18 +1,32 @@
-"""Read a year's plan with its progress as at a date, in a fixed number of queries.
+"""Read a plan with its progress as at a date, in a fixed number of queries.
 
-Only `approved_years` and `current_year` check what the public may see. The other functions trust the year they are given.
+Only `public_versions` and the functions built on it check what the public may see. The others trust the plan they are given.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
 from datetime import date, timedelta
+from itertools import chain
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from governance.documents import approval_status
-from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority, ProgressUpdate
+from governance.lib.due_dates import Due, DuePeriod, describe_due
+from governance.models import (
+    Ambition,
+    Measure,
+    Milestone,
+    Person,
+    PlanAction,
+    PlanAmendment,
+    PlanYear,
+    Priority,
+    ProgressUpdate,
+    ReportingRound,
+)
 from signpost.dates import AcademicYear
 
 Status = ProgressUpdate.Status
@@ -23,6 +37,7 @@ STATUS_LABELS: dict[str, str] = {
     Status.RED: Status.RED.label,
     Status.AMBER: Status.AMBER.label,
     Status.GREEN: Status.GREEN.label,
+    Status.NOT_STARTED: Status.NOT_STARTED.label,
     NO_UPDATE: "No update yet",
     Status.COMPLETE: Status.COMPLETE.label,
 }
@@ -30,12 +45,49 @@ STATUS_LABELS: dict[str, str] = {
 
 @dataclass(frozen=True, slots=True)
 class ActionProgress:
-    """An action as at a date. `updates` are newest first."""
+    """An action as at a date. `updates` are newest first, and `amendments` oldest first."""
 
     action: PlanAction
     updates: list[ProgressUpdate]
     milestones: list[Milestone]
     as_at: date
+    amendments: list[PlanAmendment] = field(default_factory=list)
+
+    @property
+    def due(self) -> Due:
+        """The due date that this edition approved, or the one that it has been rescheduled to since."""
+        for amendment in reversed(self.amendments):
+            if (
+                amendment.kind == amendment.Kind.RESCHEDULED
+                and amendment.pk > self.action.priority.year.last_amendment_id
+            ):
+                return Due(amendment.due_on, amendment.due_period)
+        return Due(self.action.due_on, self.action.due_period)
+
+    @property
+    def due_on(self) -> date:
+        return self.due.due_on
+
+    @property
+    def due_text(self) -> str:
+        return describe_due(*self.due)
+
+    @property
+    def is_ongoing(self) -> bool:
+        return self.due.due_period == DuePeriod.ONGOING
+
+    @property
+    def is_rescheduled(self) -> bool:
+        return self.due != (self.action.due_on, self.action.due_period)
+
+    @property
+    def is_added(self) -> bool:
+        """Whether it was added by an amendment, and no edition has approved it since."""
+        return not self.action.in_snapshot and any(each.kind == each.Kind.ADDED for each in self.amendments)
+
+    @property
+    def is_withdrawn(self) -> bool:
+        return bool(self.amendments) and self.amendments[-1].kind == PlanAmendment.Kind.WITHDRAWN
 
     @property
     def latest_update(self) -> ProgressUpdate | None:
@@ -55,17 +107,17 @@ class ActionProgress:
 
     @property
     def is_overdue(self) -> bool:
-        return not self.is_complete and self.action.due_on < self.as_at
+        return not (self.is_complete or self.is_withdrawn or self.is_ongoing) and self.due_on < self.as_at
 
     @property
     def next_update_on(self) -> date | None:
         """One interval after the last update, or the action's due date if that comes first. None once complete."""
-        if self.is_complete:
+        if self.is_complete or self.is_withdrawn:
             return None
         year = self.action.priority.year
         last = self.updates[0].dated if self.updates else max(year.starts_on, year.edition.effective_on or date.min)
         regular = last + timedelta(days=year.update_interval_days)
-        return min(regular, self.action.due_on) if last < self.action.due_on else regular
+        return min(regular, self.due_on) if last < self.due_on else regular
 
     @property
     def is_update_due(self) -> bool:
@@ -76,6 +128,7 @@ class ActionProgress:
 class PriorityProgress:
     priority: Priority
     actions: list[ActionProgress]
+    withdrawn: list[ActionProgress] = field(default_factory=list)
 
     @property
     def status(self) -> str:
@@ -99,25 +152,48 @@ class PriorityProgress:
 
 
 def list_years() -> list[PlanYear]:
-    """Return every year, approved or not, newest first."""
+    """Return every version of every plan, approved or not, newest first."""
     return list(PlanYear.objects.select_related("edition__document"))
 
 
-def approved_years(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> list[PlanYear]:
-    """Return the years whose edition was approved and public by `as_at`. Pass `list_years()` if it is loaded."""
+def public_versions(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> list[PlanYear]:
+    """Return the plans whose edition was approved and public by `as_at`, including those since revised."""
     years = list_years() if years is None else years
     readings = approval_status.get_public_access_by_edition([year.edition for year in years], as_at)
     return [year for year in years if readings[year.edition_id].is_public]
 
 
+def approved_years(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> list[PlanYear]:
+    """Return each plan's latest version that was public by `as_at`. Pass `list_years()` if it is loaded."""
+    return _latest_versions(public_versions(as_at, years=years))
+
+
+def revisions_of(year: PlanYear, as_at: date | None = None) -> list[PlanYear]:
+    """Return the public versions of a plan, oldest first."""
+    return public_versions(as_at, years=list(year.versions().select_related("edition__document")))
+
+
 def current_year(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> PlanYear | None:
-    """Return the approved plan for the academic year of `as_at`, or else the latest approved plan.
+    """Return the main approved plan: the annual one that covers `as_at`, another that does, or else the latest.
 
     Pass the result of `approved_years` as `years` to avoid querying it twice.
     """
     years = approved_years(as_at) if years is None else years
-    start_year = AcademicYear.containing(as_at or timezone.localdate()).begins
-    return next((year for year in years if year.start_year == start_year), years[0] if years else None)
+    day = as_at or timezone.localdate()
+    running = [year for year in years if year.starts_on <= day <= year.ends_on]
+    return next(chain((year for year in running if year.is_annual), running, years), None)
+
+
+def plans_in_force() -> list[PlanYear]:
+    """Return the current version of each approved plan, whether or not it is public or has ended."""
+    years = PlanYear.objects.filter(edition__state__in=approval_status.BEGUN).select_related("edition__document")
+    return _latest_versions([year for year in years if not year.original_id or approval_status.has_begun(year.edition)])
+
+
+def version_in_force(year: PlanYear) -> PlanYear:
+    """Return the plan's latest revised edition that has come into force, or else its first version."""
+    first, *revised = year.versions().select_related("edition__document")
+    return next((each for each in reversed(revised) if approval_status.has_begun(each.edition)), first)
 
 
 def ambitions(year: PlanYear) -> QuerySet[Ambition]:
@@ -133,21 +209,16 @@ def measures(priority: Priority) -> QuerySet[Measure]:
 
 
 def actions() -> QuerySet[PlanAction]:
-    """Return the actions of every year, approved or not."""
+    """Return the actions of every plan, approved or not."""
     return PlanAction.objects.filter(is_removed=False)
 
 
 def priorities_with_progress(year: PlanYear, as_at: date | None = None) -> list[PriorityProgress]:
-    by_pk = {priority.pk: priority for priority in priorities(year)}
-    grouped = defaultdict(list)
-    for progress in _with_progress(actions().filter(priority__in=by_pk), as_at):
-        progress.action.priority = by_pk[progress.action.priority_id]
-        grouped[progress.action.priority_id].append(progress)
-    return [PriorityProgress(priority, grouped[pk]) for pk, priority in by_pk.items()]
+    return _by_priority(priorities(year), as_at)
 
 
 def priority_progress(priority: Priority, as_at: date | None = None) -> PriorityProgress:
-    return PriorityProgress(priority, _with_progress(priority.actions.filter(is_removed=False), as_at))
+    return _by_priority([priority], as_at)[0]
 
 
 def action_progress(action: PlanAction, as_at: date | None = None) -> ActionProgress:
@@ -157,38 +228,85 @@ def action_progress(action: PlanAction, as_at: date | None = None) -> ActionProg
 def overdue_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
     """Return the overdue actions in the result of `priorities_with_progress`, longest overdue first."""
     overdue = (progress for priority in plan for progress in priority.actions if progress.is_overdue)
-    return sorted(overdue, key=lambda progress: progress.action.due_on)
+    return sorted(overdue, key=lambda progress: progress.due_on)
+
+
+def amendments_in(plan: Iterable[PriorityProgress]) -> list[PlanAmendment]:
+    """Return the amendments in the result of `priorities_with_progress`, oldest first."""
+    found = (each.amendments for priority in plan for each in (*priority.actions, *priority.withdrawn))
+    return sorted(chain.from_iterable(found), key=lambda amendment: amendment.pk)
+
+
+def closed_rounds(year: PlanYear) -> list[ReportingRound]:
+    """Return the closed rounds of every version of the plan, oldest first."""
+    return list(ReportingRound.objects.filter(_any_version("year", [year.key]), closed_on__isnull=False))
+
+
+def progress_in_round(reporting_round: ReportingRound) -> list[PriorityProgress]:
+    """Return the plan as it was when the round closed, or as it is now if the round is open."""
+    if reporting_round.closed_on is None:
+        return priorities_with_progress(version_in_force(reporting_round.year))
+    return _by_priority(priorities(reporting_round.year), reporting_round.closed_on, reporting_round)
 
 
 def actions_owned_by(person: Person) -> list[ActionProgress]:
-    """Return a person's actions in approved plans, from last academic year on. The newest year comes first."""
-    last_year = AcademicYear.containing(timezone.localdate()).begins - 1
-    owned = _approved_actions().filter(owner=person, priority__year__start_year__gte=last_year)
-    return _with_progress(owned, None)
+    """Return a person's actions in approved plans that ran last academic year or later. The newest plan comes first."""
+    since = AcademicYear.containing(timezone.localdate()).before.first
+    years = [year for year in plans_in_force() if year.ends_on >= since]
+    return [each for each in _with_progress(actions_in(years).filter(owner=person), None) if not each.is_withdrawn]
 
 
 def updates_due() -> list[ActionProgress]:
-    """Return the actions in this academic year's approved plan that are due an update today."""
-    current = _approved_actions().filter(
-        priority__year__start_year=AcademicYear.containing(timezone.localdate()).begins
-    )
-    return [each for each in _with_progress(current.select_related("owner__user"), None) if each.is_update_due]
+    """Return the actions that are due an update today, in the approved plans that cover today."""
+    years = [year for year in plans_in_force() if year.starts_on <= timezone.localdate() <= year.ends_on]
+    current = actions_in(years).select_related("owner__user")
+    return [each for each in _with_progress(current, None) if each.is_update_due]
 
 
-def _approved_actions() -> QuerySet[PlanAction]:
-    approved = actions().filter(priority__year__edition__state__in=approval_status.BEGUN)
-    return approved.select_related("priority__year__edition").order_by(
-        "-priority__year__start_year", "priority__number", "number"
-    )
+def actions_in(years: Iterable[PlanYear]) -> QuerySet[PlanAction]:
+    found = actions().filter(priority__year__in=years).select_related("priority__year__edition__document")
+    return found.order_by("-priority__year__start_year", "-priority__year_id", "priority__number", "number")
 
 
-def _with_progress(queryset: QuerySet[PlanAction], as_at: date | None) -> list[ActionProgress]:
+def _by_priority(
+    rows: Iterable[Priority], as_at: date | None, frozen_by: ReportingRound | None = None
+) -> list[PriorityProgress]:
+    plan = {priority.pk: PriorityProgress(priority, []) for priority in rows}
+    for progress in _with_progress(actions().filter(priority__in=plan), as_at, frozen_by):
+        group = plan[progress.action.priority_id]
+        progress.action.priority = group.priority
+        if progress.action.in_snapshot or progress.amendments:  # otherwise it was added later
+            (group.withdrawn if progress.is_withdrawn else group.actions).append(progress)
+    return list(plan.values())
+
+
+def _with_progress(
+    queryset: QuerySet[PlanAction], as_at: date | None, frozen_by: ReportingRound | None = None
+) -> list[ActionProgress]:
     as_at = as_at or timezone.localdate()
-    plan_actions = list(queryset)
-    pks = [action.pk for action in plan_actions]
-    updates, milestones = defaultdict(list), defaultdict(list)
-    for update in ProgressUpdate.objects.filter(action__in=pks, is_removed=False, dated__lte=as_at):
-        updates[update.action_id].append(update)
-    for milestone in Milestone.objects.filter(action__in=pks, is_removed=False):
-        milestones[milestone.action_id].append(milestone)
-    return [ActionProgress(action, updates[action.pk], milestones[action.pk], as_at) for action in plan_actions]
+    by_key = {action.key: ActionProgress(action, [], [], as_at) for action in queryset}
+    of_actions = _any_version("action", by_key) & Q(dated__lte=as_at)
+    key = Coalesce("action__original", "action")
+    updates = ProgressUpdate.objects.filter(of_actions, is_removed=False).annotate(key=key)
+    amendments = PlanAmendment.objects.filter(of_actions).annotate(key=key)
+    if frozen_by:
+        updates = updates.filter(pk__lte=frozen_by.last_update_id)
+        amendments = amendments.filter(pk__lte=frozen_by.last_amendment_id)
+    for update in updates:
+        by_key[update.key].updates.append(update)
+    for amendment in amendments:
+        amendment.action = by_key[amendment.key].action
+        by_key[amendment.key].amendments.append(amendment)
+    by_pk = {progress.action.pk: progress for progress in by_key.values()}
+    for milestone in Milestone.objects.filter(action__in=by_pk, is_removed=False):
+        by_pk[milestone.action_id].milestones.append(milestone)
+    return list(by_key.values())
+
+
+def _any_version(relation: str, keys: Collection[int]) -> Q:
+    return Q(**{f"{relation}__in": keys}) | Q(**{f"{relation}__original__in": keys})
+
+
+def _latest_versions(years: list[PlanYear]) -> list[PlanYear]:
+    latest = {year.key: year for year in sorted(years, key=lambda year: year.pk)}
+    return [year for year in years if latest[year.key] is year]

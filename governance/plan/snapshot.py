@@ -49,10 +49,10 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
     year = plan.pk
     milestones = _group(Milestone.objects.filter(action__priority__year=year), "action", "title", "due_on")
     actions = _group(
-        PlanAction.objects.filter(priority__year=year),
+        PlanAction.objects.filter(priority__year=year, in_snapshot=True),
         "priority",
         *("pk", "number", *PlanAction.APPROVED_FIELDS),
-        *(["details"] if for_display else []),
+        *(["details", "due_text"] if for_display else []),
     )
     # An indicator can be renamed after approval, so only its slug is compared.
     indicator_fields = ("indicator__title", "indicator__unit") if for_display else ("indicator__slug",)
@@ -75,7 +75,8 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
             for name in ("baseline", "target"):
                 measure[name] = format_figure(measure[name], measure["indicator__unit"])
     ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
-    return {"start_year": plan.start_year, "summary": plan.summary, "ambitions": ambitions, "priorities": priorities}
+    fields = ("start_year", "title", "first_day", "last_day", "summary", "revision_reason")
+    return {name: getattr(plan, name) for name in fields} | {"ambitions": ambitions, "priorities": priorities}
 
 
 def _group(queryset: QuerySet, parent: str, *fields: str) -> dict[int, list[Row]]:

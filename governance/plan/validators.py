@@ -1,5 +1,6 @@
 """Rules for single values, shared by the actions and by the forms that show them beside a field."""
 
+import re
 from datetime import date
 from decimal import Decimal
 
@@ -9,9 +10,28 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.indicators.values import MAX_VALUE, validate_value
-from governance.models import Indicator, PlanYear
+from governance.models import Document, Indicator, PlanYear
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
+
+START_YEARS = range(2000, 2100)
+
+
+def validate_plan_dates(starts_on: date, ends_on: date) -> list[str]:
+    if starts_on.year not in START_YEARS or ends_on.year not in START_YEARS:
+        message = f"The dates must be between {START_YEARS[0]} and {START_YEARS[-1]}."
+        return [ErrorDetail(message, code="year_out_of_range")]
+    if ends_on <= starts_on:
+        return [ErrorDetail("The end date must be after the start date.", code="ends_before_start")]
+    return []
+
+
+def validate_plan_slug(slug: str) -> list[str]:
+    if not re.fullmatch(r"[-\w]+", slug, re.ASCII):
+        return [ErrorDetail("Enter a slug of letters, numbers and hyphens.", code="invalid_slug")]
+    if re.fullmatch(r"indicators|\d{4}-\d\d", slug) or Document.objects.filter(slug=slug).exists():
+        return [ErrorDetail(f"The slug “{slug}” is already in use. Enter a different one.", code="slug_taken")]
+    return []
 
 
 def validate_due_date(due_on: date, year: PlanYear) -> list[str]:

@@ -1,6 +1,7 @@
-"""The action plan: each academic year's ambitions, priorities, actions, milestones, measures and progress updates."""
+"""Action plans: their ambitions, priorities, actions, milestones, measures and progress updates."""
 
 from datetime import date
+from typing import Any
 
 from django.db import models
 from django.db.models import Q
@@ -8,6 +9,7 @@ from django.urls import reverse
 from django.utils.text import capfirst
 from simple_history.models import HistoricalRecords
 
+from governance.lib.due_dates import DuePeriod, describe_due
 from governance.models.base import Ledgered
 from governance.models.bodies import Person
 from governance.models.delivery.indicators import Indicator
@@ -15,46 +17,86 @@ from governance.models.documents import Edition
 from signpost.dates import AcademicYear, format_date
 
 
-class PlanYear(Ledgered):
-    """The plan for one academic year. It is submitted and approved as part of its edition."""
+class Versioned(Ledgered):
+    """A row that a revised edition copies. Progress belongs to all the versions of a row."""
+
+    original = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+
+    class Meta:
+        abstract = True
+
+    @property
+    def key(self) -> int:
+        """The ID of the first version, which all versions share."""
+        return self.original_id or self.pk
+
+    def versions(self) -> models.QuerySet[Any]:
+        """Return this row and its other versions, approved or not, oldest first."""
+        return type(self)._default_manager.filter(Q(pk=self.key) | Q(original=self.key)).order_by("pk")
+
+
+class PlanYear(Versioned):
+    """An action plan, for an academic year unless it has dates of its own. It is approved as part of its edition.
+
+    A document has one edition in force, so a plan with its own dates has its own document, and takes that one's slug.
+    """
 
     edition = models.OneToOneField(Edition, on_delete=models.PROTECT, related_name="plan_year")
-    start_year = models.PositiveSmallIntegerField(unique=True)
+    start_year = models.PositiveSmallIntegerField()
+    # An annual plan leaves these three empty.
+    title = models.CharField(max_length=200, blank=True)
+    first_day = models.DateField("start date", null=True, blank=True)
+    last_day = models.DateField("end date", null=True, blank=True)
     summary = models.TextField(blank=True)
     update_interval_days = models.PositiveSmallIntegerField("days between progress updates", default=90)
+    review_updates = models.BooleanField("review signed-in owners’ updates", default=False)
+    revision_reason = models.TextField("what is changing, and why", blank=True)
+    # A revised edition already includes the amendments up to this one.
+    last_amendment_id = models.PositiveBigIntegerField(default=0)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
-        ordering = ["-start_year"]
+        ordering = ["-start_year", "-pk"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["start_year"], condition=Q(first_day=None, original=None), name="one_annual_plan_a_year"
+            )
+        ]
 
     def __str__(self) -> str:
-        return f"Action plan {self.label}"
+        return self.title or f"Action plan {self.label}"
 
     def get_absolute_url(self) -> str:
         return reverse("governance:plan_year", args=[self.slug])
 
     @property
+    def is_annual(self) -> bool:
+        return self.first_day is None
+
+    @property
     def slug(self) -> str:
-        """The year in a URL: "2024-25"."""
-        return AcademicYear(self.start_year).slug
+        """The plan in a URL: "2024-25" or "send-reform-plan"."""
+        return AcademicYear(self.start_year).slug if self.is_annual else self.edition.document.slug
 
     @property
     def label(self) -> str:
-        """The year in text: "2024/25"."""
-        return str(AcademicYear(self.start_year))
+        """The period in text: "2024/25" or "April 2027 to March 2030"."""
+        if self.is_annual:
+            return str(AcademicYear(self.start_year))
+        return f"{self.starts_on:%B %Y} to {self.ends_on:%B %Y}"
 
     @property
     def starts_on(self) -> date:
-        return AcademicYear(self.start_year).first
+        return self.first_day or AcademicYear(self.start_year).first
 
     @property
     def ends_on(self) -> date:
-        return AcademicYear(self.start_year).last
+        return self.last_day or AcademicYear(self.start_year).last
 
 
 class Ambition(Ledgered):
-    """A long-term aim of the partnership, as stated in one year's plan."""
+    """A long-term aim of the partnership, as stated in one plan."""
 
     year = models.ForeignKey(PlanYear, on_delete=models.PROTECT, related_name="ambitions")
     text = models.CharField("ambition", max_length=300)
@@ -69,7 +111,7 @@ class Ambition(Ledgered):
         return self.text
 
 
-class Priority(Ledgered):
+class Priority(Versioned):
     year = models.ForeignKey(PlanYear, on_delete=models.PROTECT, related_name="priorities")
     number = models.PositiveSmallIntegerField()
     title = models.CharField(max_length=255)
@@ -95,13 +137,13 @@ class Priority(Ledgered):
         return reverse("governance:plan_priority", args=[self.year.slug, self.number])
 
 
-class PlanAction(Ledgered):
-    """A piece of work under a priority. Its status is that of its latest progress update."""
+class PlanAction(Versioned):
+    """A piece of work under a priority. `ActionProgress` adds its status and any amendments to what was approved."""
 
     # Optional fields that every page shows as a label and a value. `docs/contributing.md` says how to add one.
-    DETAIL_FIELDS: tuple[str, ...] = ()
+    DETAIL_FIELDS: tuple[str, ...] = ("organisation", "success_measure")
     # The fields that the boards approve. The form, the importer, the snapshot and next year's copy all read this.
-    APPROVED_FIELDS = ("title", "description", "owner_title", "due_on", *DETAIL_FIELDS)
+    APPROVED_FIELDS = ("title", "description", "owner_title", "due_on", "due_period", *DETAIL_FIELDS)
 
     priority = models.ForeignKey(Priority, on_delete=models.PROTECT, related_name="actions")
     number = models.PositiveSmallIntegerField()
@@ -111,7 +153,12 @@ class PlanAction(Ledgered):
     owner_title = models.CharField(
         "responsible post or team", max_length=200, blank=True, help_text="Shown to the public instead of a name."
     )
+    organisation = models.CharField("responsible organisation", max_length=200, blank=True)
+    success_measure = models.TextField(blank=True)
     due_on = models.DateField("due date")
+    due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
+    # False if it was added after this edition's approval, or withdrawn before it.
+    in_snapshot = models.BooleanField(default=True)
     # IDs, not foreign keys: governance does not depend on the directory.
     listing_ids = models.JSONField("Local Offer listings", default=list, blank=True)
     reminded_on = models.DateField(null=True, blank=True)
@@ -139,6 +186,10 @@ class PlanAction(Ledgered):
         return f"{self.priority.number}.{self.number}"
 
     @property
+    def due_text(self) -> str:
+        return describe_due(self.due_on, self.due_period)
+
+    @property
     def details(self) -> list[tuple[str, str]]:
         """The label and text of each of the `DETAIL_FIELDS` that is filled in."""
         details = []
@@ -149,7 +200,7 @@ class PlanAction(Ledgered):
         return details
 
 
-class Milestone(Ledgered):
+class Milestone(Versioned):
     action = models.ForeignKey(PlanAction, on_delete=models.PROTECT, related_name="milestones")
     title = models.CharField(max_length=255)
     due_on = models.DateField("due date")
@@ -166,17 +217,21 @@ class Milestone(Ledgered):
 
 
 class ProgressUpdate(Ledgered):
-    """A dated report on an action. It needs no approval."""
+    """A published, dated report on an action."""
 
     class Status(models.TextChoices):
         GREEN = "green", "Green: on track"
         AMBER = "amber", "Amber: at risk"
         RED = "red", "Red: off track"
         COMPLETE = "complete", "Complete"
+        NOT_STARTED = "not_started", "Not started"
 
     action = models.ForeignKey(PlanAction, on_delete=models.PROTECT, related_name="updates")
+    round = models.ForeignKey(
+        "governance.ReportingRound", null=True, blank=True, on_delete=models.PROTECT, related_name="updates"
+    )
     dated = models.DateField("date")
-    status = models.CharField(max_length=10, choices=Status)
+    status = models.CharField(max_length=12, choices=Status)
     text = models.TextField("progress")
     is_removed = models.BooleanField("removed", default=False)
 

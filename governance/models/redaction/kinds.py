@@ -138,7 +138,7 @@ def _of_edition(
 
 
 def _of_plan(model_name: str, *public: str, parent: tuple[str, str], year: str, **options: Any) -> Kind:
-    """Declare an item of a year's action plan."""
+    """Declare an item of an action plan."""
     return _of_edition(model_name, *public, edition=f"{year}__edition", depends_on=(parent,), is_copied=True, **options)
 
 
@@ -391,7 +391,7 @@ _MEMBERS = (
 )
 
 _DELIVERY = (
-    _of_edition("PlanYear", "summary", is_copied=True),
+    _of_edition("PlanYear", "summary", "title", "revision_reason", is_copied=True),
     _of_plan("Ambition", "text", parent=("planyear", "year"), year="year"),
     _of_plan("Priority", "title", "description", "origin", parent=("planyear", "year"), year="year"),
     _of_plan(
@@ -399,10 +399,16 @@ _DELIVERY = (
         "title",
         "description",
         "owner_title",
+        "organisation",
+        "success_measure",
         parent=("priority", "priority"),
         year="priority__year",
-        labels=("owner_title",),
+        labels=("owner_title", "organisation"),
     ),
+    _of_plan(
+        "PlanAmendment", "reason", parent=("planaction", "action"), year="action__priority__year", policy=_APPEND_ONLY
+    ),
+    _of_plan("ReportingRound", "name", parent=("planyear", "year"), year="year", labels=("name",)),
     _of_plan("Milestone", "title", parent=("planaction", "action"), year="action__priority__year"),
     _of_plan("ProgressUpdate", "text", parent=("planaction", "action"), year="action__priority__year"),
     _of_plan("Measure", parent=("priority", "priority"), year="priority__year"),

@@ -51,12 +51,12 @@ def add_action(
     owner_title: str = "",
     **details: Any,
 ) -> PlanAction:
-    """Add an action with the next number. `details` are values for `PlanAction.DETAIL_FIELDS`."""
-    _require_editable(PlanAction, details)
+    """Add an action with the next number. `details` are values for its other `APPROVED_FIELDS`."""
+    require_editable(PlanAction, details)
     with chain.write_transaction():
         action = PlanAction(
             priority=priority,
-            number=next_number(priority.actions.all()),
+            number=next_action_number(priority),
             title=title,
             description=description,
             owner=owner,
@@ -77,9 +77,11 @@ def add_measure(*, priority: Priority, indicator: Indicator, baseline: float, ta
 
 def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
     """Set some of an item's `EDITABLE_FIELDS`. Raises ValueError for any other field."""
-    _require_editable(type(item), changes)
+    require_editable(type(item), changes)
     with chain.write_transaction():
         item = _reload(item)
+        if isinstance(item, PlanAction) and changes.get("due_on", item.due_on) != item.due_on:
+            item.due_period = ""  # a new date is exact, unless `changes` also gives a period
         for name, value in changes.items():
             setattr(item, name, value)
         return _save(item, "changed", by)
@@ -107,7 +109,11 @@ def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
 
 def validate_item(*, item: PlanItem, by: Actor) -> list[str]:
     """Check a new or edited item, which need not be saved."""
-    if errors := validate_change(item=item, by=by) or validators.validate_fields(item):
+    return validate_change(item=item, by=by) or validate_values(item)
+
+
+def validate_values(item: PlanItem) -> list[str]:
+    if errors := validators.validate_fields(item):
         return errors
     match item:
         case Priority():
@@ -134,7 +140,12 @@ def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
     return (siblings.filter(is_removed=False).aggregate(last=Max("number"))["last"] or 0) + 1
 
 
-def _require_editable(model: type, values: Mapping[str, Any]) -> None:
+def next_action_number(priority: Priority) -> int:
+    """Return a number that no version of the priority uses, so that a reference always means the same action."""
+    return next_number(PlanAction.objects.filter(priority__in=priority.versions()))
+
+
+def require_editable(model: type, values: Mapping[str, Any]) -> None:
     if unknown := values.keys() - EDITABLE_FIELDS[model]:
         raise ValueError(f"These fields cannot be edited: {', '.join(sorted(unknown))}")
 

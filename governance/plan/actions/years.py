@@ -1,21 +1,25 @@
-"""Start a plan year, optionally from the one before, and edit its details."""
+"""Start a plan, for an academic year or for dates of its own, and edit its details."""
 
 from datetime import date
+
+from django.db.models import QuerySet
+from django.utils.text import slugify
 
 from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Document, Edition, Person, PlanAction, PlanYear
-from governance.plan import selectors
+from governance.models import Body, Document, Edition, Person, PlanAction, PlanYear
+from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_editor
+from governance.plan.validators import START_YEARS
 from governance.signals import priority_copied
 from governance.states import EditionState
+from signpost.dates import AcademicYear
 from signpost.errors import ErrorDetail
 
 ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
-START_YEARS = range(2000, 2100)
 
 
 def start_year(*, document: Document, start_year: int, by: Person, copy_previous: bool = True) -> PlanYear:
@@ -27,15 +31,46 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
     with chain.write_transaction():
         raise_if_errors(validate_start_year(start_year))
         edition = _draft_edition(document, PlanYear(start_year=start_year), by)
-        if abandoned := PlanYear.objects.filter(start_year=start_year).first():
+        if abandoned := annual_plans().filter(start_year=start_year).first():
             raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
             abandoned.edition = edition
             return chain.save_with_entry(abandoned, action="planyear.changed", by=by)
         year = create_year(edition=edition, start_year=start_year, by=by)
-        earlier = PlanYear.objects.filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
+        earlier = annual_plans().filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
         if copy_previous and (previous := earlier.filter(edition__document=document).first()):
-            _copy_plan(previous, year, by)
+            _copy_plan(selectors.version_in_force(previous), year, by)
         return year
+
+
+def start_plan(
+    *, title: str, starts_on: date, ends_on: date, overseen_by: Body, by: Person, slug: str = ""
+) -> PlanYear:
+    """Start an empty plan with its own dates, in a new document, so that it can run beside other plans."""
+    slug = slug or slugify(title)[:60].strip("-")
+    with chain.write_transaction():
+        year = PlanYear(
+            title=title,
+            first_day=starts_on,
+            last_day=ends_on,
+            start_year=AcademicYear.containing(starts_on).begins,
+            review_updates=True,
+        )
+        raise_if_errors(
+            validators.validate_plan_dates(starts_on, ends_on) + validators.validate_plan_slug(slug)
+            or validators.validate_fields(year)
+        )
+        document = editions.create_document(
+            title=title, slug=slug, kind=Document.Kind.ACTION_PLAN, overseen_by=overseen_by, by=by
+        )
+        year.edition = editions.begin_edition(
+            document=document, title=title, period=year.label, period_ends=ends_on, by=by
+        )
+        return chain.save_with_entry(year, action="planyear.created", by=by)
+
+
+def annual_plans() -> QuerySet[PlanYear]:
+    """Return the first version of each academic year's plan, newest first."""
+    return PlanYear.objects.filter(first_day=None, original=None)
 
 
 def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = "") -> PlanYear:
@@ -43,7 +78,7 @@ def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = 
     with chain.write_transaction():
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
-        year = PlanYear(edition=edition, start_year=start_year, summary=summary)
+        year = PlanYear(edition=edition, start_year=start_year, summary=summary, review_updates=True)
         return chain.save_with_entry(year, action="planyear.created", by=by)
 
 
@@ -69,7 +104,7 @@ def validate_start_year(start_year: int) -> list[str]:
         return [
             ErrorDetail(f"The year must be between {START_YEARS[0]} and {START_YEARS[-1]}.", code="year_out_of_range")
         ]
-    existing = PlanYear.objects.filter(start_year=start_year).exclude(edition__state__in=ABANDONED).first()
+    existing = annual_plans().filter(start_year=start_year).exclude(edition__state__in=ABANDONED).first()
     return [ErrorDetail(f"There is already a plan for {existing.label}.", code="year_taken")] if existing else []
 
 
@@ -103,7 +138,7 @@ def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
             if progress.is_complete:
                 continue
             values = {name: getattr(progress.action, name) for name in content.EDITABLE_FIELDS[PlanAction]}
-            values["due_on"] = _same_day_in(year, progress.action.due_on)
+            values |= {"due_on": _same_day_in(year, progress.due_on), "due_period": progress.due.due_period}
             action = content.add_action(priority=priority, by=by, **values)
             for milestone in progress.milestones:
                 if milestone.completed_on is None:

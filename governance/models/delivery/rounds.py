@@ -1,0 +1,35 @@
+"""Reporting rounds, in which the owners of a plan's actions and indicators report on one period."""
+
+from django.db import models
+from simple_history.models import HistoricalRecords
+
+from governance.models.base import Ledgered
+from governance.models.delivery.plan import PlanAction, PlanYear
+
+
+class ReportingRound(Ledgered):
+    """One period of reporting on a plan. Closing it freezes what it shows."""
+
+    # Once closed, the version of the plan that was then in force.
+    year = models.ForeignKey(PlanYear, on_delete=models.PROTECT, related_name="rounds")
+    name = models.CharField(max_length=100)
+    starts_on = models.DateField("period start")
+    ends_on = models.DateField("period end")
+    due_on = models.DateField("deadline")
+    closed_on = models.DateField(null=True, blank=True)
+    # Set on closing: each action's status by its key, and the last update and amendment that the round covers.
+    statuses = models.JSONField(default=dict, blank=True)
+    last_update_id = models.PositiveBigIntegerField(default=0)
+    last_amendment_id = models.PositiveBigIntegerField(default=0)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+    def status_of(self, action: PlanAction) -> str | None:
+        """Return the action's frozen status, or None if it was not in the plan when the round closed."""
+        return self.statuses.get(str(action.key))

@@ -1,0 +1,107 @@
+"""Add, reschedule, withdraw and reinstate actions of an approved plan. Each change is a record of its own."""
+
+from datetime import date
+from typing import Any
+
+from django.utils import timezone
+
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.lib.due_dates import Due
+from governance.models import Decision, PlanAction, PlanAmendment, Priority
+from governance.plan import selectors, validators
+from governance.plan.actions import content
+from governance.plan.permissions import validate_plan_amender
+from signpost.errors import ErrorDetail
+
+Kind = PlanAmendment.Kind
+
+
+def add_action(
+    *,
+    priority: Priority,
+    reason: str,
+    by: Actor,
+    decision: Decision | None = None,
+    dated: date | None = None,
+    **values: Any,
+) -> PlanAmendment:
+    """Add an action, with the `values` that `content.add_action` takes. A revised edition in progress gains it too."""
+    content.require_editable(PlanAction, values)
+    with chain.write_transaction():
+        priority = Priority.objects.get(pk=priority.pk, is_removed=False)
+        values |= {"number": content.next_action_number(priority), "in_snapshot": False}
+        action = PlanAction(priority=priority, **values)
+        raise_if_errors(validate_plan_amender(year=priority.year, by=by) or content.validate_values(action))
+        chain.save_with_entry(action, action="planaction.created", by=by)
+        for later in priority.versions().filter(pk__gt=priority.pk, is_removed=False):
+            copy = PlanAction(priority=later, original=action, **values)
+            chain.save_with_entry(copy, action="planaction.created", by=by)
+        return _amend(action, Kind.ADDED, reason, by, decision, dated)
+
+
+def reschedule_action(
+    *,
+    action: PlanAction,
+    due_on: date,
+    reason: str,
+    by: Actor,
+    due_period: str = "",
+    decision: Decision | None = None,
+    dated: date | None = None,
+) -> PlanAmendment:
+    return _amend(action, Kind.RESCHEDULED, reason, by, decision, dated, Due(due_on, due_period))
+
+
+def withdraw_action(
+    *, action: PlanAction, reason: str, by: Actor, decision: Decision | None = None, dated: date | None = None
+) -> PlanAmendment:
+    """Stop work on an action. It stays on the public plan, marked as withdrawn."""
+    return _amend(action, Kind.WITHDRAWN, reason, by, decision, dated)
+
+
+def reinstate_action(*, action: PlanAction, reason: str, by: Actor, decision: Decision | None = None) -> PlanAmendment:
+    """Bring a withdrawn action back, with its progress. The withdrawal stays on the record."""
+    return _amend(action, Kind.REINSTATED, reason, by, decision, None)
+
+
+def validate_amendment(*, action: PlanAction, kind: str, by: Actor) -> list[str]:
+    if errors := validate_plan_amender(year=action.priority.year, by=by):
+        return errors
+    is_withdrawn = selectors.action_progress(action).is_withdrawn
+    if kind == Kind.REINSTATED:
+        return [] if is_withdrawn else [ErrorDetail("This action is not withdrawn.", code="action_not_withdrawn")]
+    return [ErrorDetail("This action has been withdrawn.", code="action_withdrawn")] if is_withdrawn else []
+
+
+def _amend(
+    action: PlanAction,
+    kind: str,
+    reason: str,
+    by: Actor,
+    decision: Decision | None,
+    dated: date | None,
+    due: Due | None = None,
+) -> PlanAmendment:
+    with chain.write_transaction():
+        action = selectors.actions().get(pk=action.pk)
+        raise_if_errors(validate_amendment(action=action, kind=kind, by=by))
+        year, previous = action.priority.year, selectors.action_progress(action).due
+        amendment = PlanAmendment(
+            action=action,
+            kind=kind,
+            dated=dated or timezone.localdate(),
+            reason=reason.strip(),
+            decision=decision,
+            previous_due_on=previous.due_on,
+            previous_due_period=previous.due_period,
+            **(due or previous)._asdict(),
+        )
+        errors = validators.validate_fields(amendment) + validators.validate_update_date(amendment.dated, year)
+        if due == previous:
+            errors.append(ErrorDetail("That is when the action is already due.", code="due_date_unchanged"))
+        elif due:
+            errors += validators.validate_due_date(due.due_on, year)
+        raise_if_errors(errors)
+        return chain.save_with_entry(amendment, action="planamendment.created", by=by)
