@@ -9,6 +9,7 @@ from localoffer.imports.formats.table.columns import FIELDS, KEEP, SKIP, find_sa
 from localoffer.models import Source
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
+from signpost.tables.mapping import ColumnMappingForm
 
 ALLOWED_EXTENSIONS = (*csv_table.JSON_EXTENSIONS, *csv_table.EXTENSIONS)
 
@@ -47,31 +48,18 @@ class NewImportForm(forms.Form):
         return values
 
 
-class ColumnsForm(forms.Form):
-    """Map each of a table's columns to a field."""
+class ColumnsForm(ColumnMappingForm):
+    choices = [
+        (KEEP, "Other: store but do not publish"),
+        (SKIP, "Do not import"),
+        *((field.code, field.label) for field in FIELDS),
+    ]
 
     def __init__(self, *args: Any, columns: dict[str, list[str]], remembered: dict[str, str], **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.headings = list(columns)
-        guessed = guess_mapping(self.headings) | find_saved_mapping(self.headings, remembered)
-        choices = [
-            (KEEP, "Other: store but do not publish"),
-            (SKIP, "Do not import"),
-            *((field.code, field.label) for field in FIELDS),
-        ]
-        for number, (heading, samples) in enumerate(columns.items()):
-            self.fields[f"column-{number}"] = forms.ChoiceField(
-                label=heading,
-                choices=choices,
-                required=False,
-                initial=guessed[heading],
-                help_text=f"For example: {' · '.join(samples)}" if samples else "This column is empty.",
-            )
+        guessed = guess_mapping(columns) | find_saved_mapping(columns, remembered)
+        super().__init__(*args, columns=columns, guessed=guessed, **kwargs)
 
     def clean(self) -> dict[str, Any]:
         if "name" not in self.columns().values():
             raise forms.ValidationError("Choose the column that contains the listing name.", code="no_name_column")
         return self.cleaned_data
-
-    def columns(self) -> dict[str, str]:
-        return {heading: self.cleaned_data.get(f"column-{at}", "") for at, heading in enumerate(self.headings)}

@@ -1,6 +1,7 @@
 """Recognise what a spreadsheet leaves in a cell in place of a value."""
 
 import re
+import unicodedata
 
 # Excel's, Google Sheets' and LibreOffice's. A row of hashes is a number or date too wide for its column.
 ERROR_VALUE = re.compile(
@@ -9,6 +10,21 @@ ERROR_VALUE = re.compile(
     re.IGNORECASE,
 )
 CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f]")
+TOTAL = re.compile(
+    r"(?:grand |sub[- ]?)?totals?(?: (?:number of )?(?:services|listings|clubs|actions|rows|records))?[\W\d]*",
+    re.IGNORECASE,
+)
+FIGURE = re.compile(r"[\W\d]*(?:services|listings|clubs|actions|rows|records)?", re.IGNORECASE)
+FOOTNOTE = re.compile(r"(?:source|notes?) ?:|\* |(?:exported|generated|printed|last updated)\b.*\d", re.IGNORECASE)
+UNIT = re.compile(
+    r"[(\[]?(?:(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|[£$€%-]|hh:mm|dd/mm/yyyy|24 ?h|"
+    r"y/n|yes/no|text|number|units?|required|optional)[)\]]?",
+    re.IGNORECASE,
+)
+
+
+def normalise_text(cell: str) -> str:
+    return cell if cell.isascii() else unicodedata.normalize("NFC", cell.replace("\N{NO-BREAK SPACE}", " "))
 
 
 def is_error_value(text: str) -> bool:

@@ -4,6 +4,7 @@ import re
 import warnings
 import zipfile
 from collections.abc import Collection, Generator, Iterator
+from contextlib import contextmanager
 from datetime import datetime, time
 from itertools import islice
 from typing import IO, Any
@@ -17,6 +18,7 @@ from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
 from .merged_cells import MergedCells, find_merged_cells
 
 MAX_EXCEL_ROWS = 1_048_576
+FORMAT_LITERAL = re.compile(r'\[.*?]|".*?"|\\.')
 FIXED_DECIMALS = re.compile(r"0\.(0+)")
 
 
@@ -28,6 +30,21 @@ def read_excel_rows(
     Before the first row, adds the names of the other visible sheets that have content to `skipped_sheets`, and the
     sheet's merged cells to `merged_cells`. Raises UnreadableInputError or LimitError.
     """
+    with open_sheets(file) as sheets:
+        chosen = _choose_sheet(sheets, expected)
+        skipped_sheets.extend(sheet.title for sheet in sheets if sheet is not chosen and any(_read_sheet(sheet)))
+        with open_xml(chosen) as sheet_xml:
+            merged_cells.update(find_merged_cells(sheet_xml))
+        yield from enumerate(_read_sheet(chosen), start=1)
+
+
+def open_xml(sheet: Any) -> IO[bytes]:
+    return sheet._get_source()  # openpyxl has no public way to a sheet's XML.
+
+
+@contextmanager
+def open_sheets(file: IO[bytes]) -> Iterator[list[Any]]:
+    """Open the visible sheets for streaming. Raises UnreadableInputError or LimitError, then or while they are read."""
     from openpyxl import load_workbook  # noqa: PLC0415 (slow to import)
 
     try:
@@ -36,12 +53,7 @@ def read_excel_rows(
             # openpyxl warns about styles and extensions that it would lose on saving.
             warnings.simplefilter("ignore", UserWarning)
             workbook = load_workbook(file, read_only=True, data_only=True, keep_links=False)
-        sheets = [sheet for sheet in workbook.worksheets if sheet.sheet_state == "visible"]
-        chosen = _choose_sheet(sheets, expected)
-        skipped_sheets.extend(sheet.title for sheet in sheets if sheet is not chosen and any(_read_sheet(sheet)))
-        with chosen._get_source() as sheet_xml:  # openpyxl has no public way to a sheet's XML.
-            merged_cells.update(find_merged_cells(sheet_xml))
-        yield from enumerate(_read_sheet(chosen), start=1)
+        yield [sheet for sheet in workbook.worksheets if sheet.sheet_state == "visible"]
     except (LimitError, UnreadableInputError):
         raise
     except Exception as error:  # openpyxl has no exception class of its own for a damaged file.
@@ -83,6 +95,11 @@ def _choose_sheet(sheets: list[Any], expected: Collection[str]) -> Any:
 
 
 def _read_sheet(sheet: Any) -> Iterator[list[str]]:
+    return (texts for _, texts, _ in read_cells(sheet))
+
+
+def read_cells(sheet: Any) -> Iterator[tuple[int, list[str], tuple[Any, ...]]]:
+    """Yield each row's number, its text and openpyxl's cells."""
     # Some programs record the wrong size for a sheet, which would cut rows off.
     sheet.reset_dimensions()
     for number, row in enumerate(sheet.iter_rows(), start=1):
@@ -93,7 +110,7 @@ def _read_sheet(sheet: Any) -> Iterator[list[str]]:
             cells.pop()
         if len(cells) > limits.MAX_CSV_COLUMNS:
             raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}", code="too_many_columns")
-        yield cells
+        yield number, cells, row[: limits.MAX_CSV_COLUMNS]
 
 
 def _format_cell(cell: Any) -> str:
@@ -102,6 +119,9 @@ def _format_cell(cell: Any) -> str:
     if value is None:
         return ""
     if isinstance(value, datetime):
+        # A cell shown as "Mar-28" is stored as 1 March, but nobody chose that day.
+        if set(FORMAT_LITERAL.sub("", cell.number_format).lower()) & set("dmy") == set("my"):
+            return f"{value:%B %Y}"
         return value.date().isoformat() if value.time() == time.min else value.isoformat(sep=" ")
     if isinstance(value, int | float) and not isinstance(value, bool):
         # Minute 4.10 is stored as 4.1, and only its format shows the zero.

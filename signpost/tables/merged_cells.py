@@ -26,15 +26,21 @@ def find_merged_cells(sheet_xml: IO[bytes]) -> MergedCells:
     from openpyxl.utils import column_index_from_string  # noqa: PLC0415 (slow to import)
 
     merged: MergedCells = {}
-    text = b""
-    while chunk := sheet_xml.read(CHUNK_BYTES):
-        text = text[-MAX_TAG_BYTES:] + chunk
-        for column, first, last in _MERGE_CELL.findall(text):
-            if int(last) > int(first):
-                merged[int(first), column_index_from_string(column.decode()) - 1] = int(last)
+    for match in search_xml(sheet_xml, _MERGE_CELL):
+        column, first, last = match.groups()
+        if int(last) > int(first):
+            merged[int(first), column_index_from_string(column.decode()) - 1] = int(last)
         if len(merged) > limits.MAX_MERGED_CELLS:
             raise LimitError(f"has more than {limits.MAX_MERGED_CELLS:,} merged cells", code="too_many_merged_cells")
     return merged
+
+
+def search_xml(sheet_xml: IO[bytes], tag: re.Pattern[bytes]) -> Iterator[re.Match[bytes]]:
+    """Yield each match without holding the sheet in memory. One near the end of a chunk is yielded twice."""
+    text = b""
+    while chunk := sheet_xml.read(CHUNK_BYTES):
+        text = text[-MAX_TAG_BYTES:] + chunk
+        yield from tag.finditer(text)
 
 
 def fill_merged_cells(rows: Iterable[NumberedRow], merged: MergedCells, width: int) -> Iterator[NumberedRow]:

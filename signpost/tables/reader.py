@@ -70,6 +70,7 @@ class Table:
             readable, key=lambda row: (count_expected(row[1], expected), sum(map(bool, row[1])) * 2 >= widest)
         )
         self.skipped_lines = [line for line, _ in first_rows if line < self.heading_line]
+        self.titles = {line: " ".join(filter(None, cells)) for line, cells in readable if line < self.heading_line}
         # Some programs end every row with a delimiter. A row longer than the others has an unquoted delimiter in it.
         shortest = min((len(cells) for line, cells in readable if line > self.heading_line), default=0)
         self._max_cells = max(len(headings), shortest)
@@ -160,6 +161,20 @@ def open_table(
 
     Raises UnreadableInputError, on opening or while iterating.
     """
+    is_excel = is_workbook(file)
+    skipped_sheets: list[str] = []
+    merged_cells: MergedCells = {}
+    rows = read_excel_rows(file, expected, skipped_sheets, merged_cells) if is_excel else read_csv_rows(file, expected)
+    with report_limits(), closing(rows):
+        table = Table(
+            rows, expected, is_workbook=is_excel, full_rows=full_rows, on_bad_row=on_bad_row, merged_cells=merged_cells
+        )
+        table.skipped_sheets = skipped_sheets
+        yield table
+
+
+def is_workbook(file: IO[bytes]) -> bool:
+    """Raises UnreadableInputError for a workbook in the old format."""
     file.seek(0)
     signature = file.read(4)
     if signature == OLD_EXCEL_SIGNATURE:
@@ -167,23 +182,13 @@ def open_table(
             "The file is in an old Office format or has a password. Save it as .xlsx or “CSV UTF-8” and try again.",
             code="unsupported_format",
         )
-    is_workbook = signature == ZIP_SIGNATURE
-    skipped_sheets: list[str] = []
-    merged_cells: MergedCells = {}
-    rows = (
-        read_excel_rows(file, expected, skipped_sheets, merged_cells) if is_workbook else read_csv_rows(file, expected)
-    )
+    return signature == ZIP_SIGNATURE
+
+
+@contextmanager
+def report_limits() -> Iterator[None]:
+    """Raise a LimitError as an UnreadableInputError."""
     try:
-        with closing(rows):
-            table = Table(
-                rows,
-                expected,
-                is_workbook=is_workbook,
-                full_rows=full_rows,
-                on_bad_row=on_bad_row,
-                merged_cells=merged_cells,
-            )
-            table.skipped_sheets = skipped_sheets
-            yield table
+        yield
     except LimitError as error:
         raise UnreadableInputError(f"The file {error}.", code=error.code) from error

@@ -4,9 +4,7 @@ import codecs
 import pickle
 import re
 import tempfile
-import unicodedata
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from itertools import islice
 from typing import IO, Any
 
 from localoffer.imports.exceptions import BrokenRow
@@ -22,25 +20,15 @@ from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.services import build_services
 from localoffer.imports.formats.warnings import ignore, warn
 from signpost.inputs.exceptions import UnreadableInputError
-from signpost.tables.cells import is_error_value
+from signpost.tables.cells import FIGURE, FOOTNOTE, TOTAL, UNIT, is_error_value, normalise_text
+from signpost.tables.headings import unique_headings
+from signpost.tables.mapping import sample_values
 from signpost.tables.reader import OLD_EXCEL_SIGNATURE, ZIP_SIGNATURE, Table, open_table
 
 EXTENSIONS = (".csv", ".tsv", ".txt", ".xlsx")
 JSON_EXTENSIONS = (".json", ".ndjson", ".jsonl")
 JSON_START = re.compile(rb'\s*(?:\[\s*)?\{\s*["}]|\s*\[\s*\]\s*$')
 OUTPOST_PRIVACY_HEADING = re.compile(r"visible|approved|mask|status", re.IGNORECASE)
-SAMPLES = 3
-SAMPLED_ROWS = 1_000
-TOTAL = re.compile(
-    r"(?:grand |sub[- ]?)?totals?(?: (?:number of )?(?:services|listings|clubs|rows|records))?[\W\d]*", re.IGNORECASE
-)
-FIGURE = re.compile(r"[\W\d]*(?:services|listings|clubs|rows|records)?", re.IGNORECASE)
-FOOTNOTE = re.compile(r"(?:source|notes?) ?:|\* |(?:exported|generated|printed|last updated)\b.*\d", re.IGNORECASE)
-UNIT = re.compile(
-    r"[(\[]?(?:(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|[£$€%-]|hh:mm|dd/mm/yyyy|24 ?h|"
-    r"y/n|yes/no|text|number|units?|required|optional)[)\]]?",
-    re.IGNORECASE,
-)
 
 
 class UnmappedColumnsError(UnreadableInputError):
@@ -75,7 +63,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
     with tempfile.TemporaryFile() as buffer:
         spool = _Spool(buffer)
         with open_table(file, expected=_expected(columns), on_bad_row=reject) as table:
-            headings = _unique_headings(table)
+            headings = unique_headings(table.headings)
             for sheet in table.skipped_sheets:
                 ignore(f"{sheet} (sheet)")
             mapping = None if is_outpost_export(headings) else _choose_mapping(headings, columns)
@@ -102,15 +90,9 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 def sample_columns(file: IO[bytes], columns: Iterable[str] = ()) -> dict[str, list[str]]:
     """Return each heading with sample values. `columns` are the saved headings. Raises UnreadableInputError."""
     with open_table(file, expected=_expected(columns), on_bad_row=lambda line, message: None) as table:
-        headings = _unique_headings(table)
-        samples: dict[str, list[str]] = {heading: [] for heading in headings}
-        for cells in islice(_data_rows(table, headings, {}), SAMPLED_ROWS):
-            for heading, cell in zip(headings, cells, strict=True):
-                if cell and len(samples[heading]) < SAMPLES:
-                    samples[heading].append(" ".join(cell.split())[:80])
-            if all(len(values) >= SAMPLES for values in samples.values()):
-                break
-        return samples
+        headings = unique_headings(table.headings)
+        cells = _data_rows(table, headings, {})
+        return sample_values(headings, (dict(zip(headings, row, strict=True)) for row in cells))
 
 
 def is_outpost_export(headings: Iterable[str]) -> bool:
@@ -138,14 +120,6 @@ def _find_privacy_columns(headings: list[str], mapping: Mapping[str, str] | None
     return {heading for heading, code in mapping.items() if code == "secret"}
 
 
-def _unique_headings(table: Table) -> list[str]:
-    headings: list[str] = []
-    for number, cell in enumerate(table.headings, start=1):
-        named = " ".join(_normalise(cell).split())[:100] or f"Column {number}"
-        headings.append(named if named not in headings else f"{named} ({number})")
-    return headings
-
-
 def _data_rows(
     table: Table, headings: list[str], units: dict[str, str], privacy_columns: Collection[str] = ()
 ) -> Iterator[Cells]:
@@ -156,7 +130,7 @@ def _data_rows(
     if table.skipped_lines:
         warn("row", "skipped, with any other rows above the headings", row=f"row {table.skipped_lines[0]}")
     for position, row in enumerate(table):
-        cells = Cells(map(_normalise, row.cells))
+        cells = Cells(map(normalise_text, row.cells))
         cells.row = row.number
         for at, cell in enumerate(cells):
             if cell.startswith("#") and is_error_value(cell):
@@ -178,10 +152,6 @@ def _data_rows(
             yield cells
             continue
         warn("row", f"skipped, because it holds {kind}", row=f"row {cells.row}")
-
-
-def _normalise(cell: str) -> str:
-    return cell if cell.isascii() else unicodedata.normalize("NFC", cell.replace("\N{NO-BREAK SPACE}", " "))
 
 
 class _Spool:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from localoffer import listing_fields
-from signpost.tables.headings import normalise_heading
+from signpost.tables.headings import heading_key
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,12 +56,7 @@ KNOWN_HEADINGS = {heading for field in FIELDS for heading in field.headings} - {
 # A unit or note after a heading, as in “Min age (months)”.
 SUFFIX = re.compile(r"\s*[(\[]?\b(?:in )?(?:years|yrs|months|optional|required)[)\]]?$|\s*\(?£\)?$", re.IGNORECASE)
 
-
-def _key(heading: str) -> str:
-    return normalise_heading(heading.replace("&", "and")).replace("_", "")
-
-
-_BY_HEADING = {_key(heading): field.code for field in FIELDS for heading in (*field.headings, field.label)}
+_BY_HEADING = {heading_key(heading): field.code for field in FIELDS for heading in (*field.headings, field.label)}
 
 
 def guess_mapping(headings: Iterable[str]) -> dict[str, str]:
@@ -69,12 +64,16 @@ def guess_mapping(headings: Iterable[str]) -> dict[str, str]:
     mapping: dict[str, str] = {}
     for heading in headings:
         # “School years” and “Age (school years)” are not ages, and match nothing.
-        code = _BY_HEADING.get(_key(heading)) or _BY_HEADING.get(_key(SUFFIX.sub("", heading)), KEEP)
+        code = _BY_HEADING.get(heading_key(heading)) or _BY_HEADING.get(heading_key(SUFFIX.sub("", heading)), KEEP)
         mapping[heading] = KEEP if code in mapping.values() and code not in REPEATABLE else code
     return mapping
 
 
 def find_saved_mapping(headings: Iterable[str], saved: Mapping[str, str]) -> dict[str, str]:
     """Return the saved field of each heading that has one, whatever its case or spacing."""
-    by_key = {_key(heading): code for heading, code in saved.items()}
-    return {heading: saved.get(heading, by_key[_key(heading)]) for heading in headings if _key(heading) in by_key}
+    by_key = {heading_key(heading): code for heading, code in saved.items()}
+    return {
+        heading: saved.get(heading, by_key[heading_key(heading)])
+        for heading in headings
+        if heading_key(heading) in by_key
+    }

@@ -1,0 +1,29 @@
+"""Name the background colour of a workbook's cell."""
+
+import colorsys
+import re
+from typing import Any
+
+# The hue, in degrees, at which each colour ends.
+HUES = ((15, "red"), (68, "amber"), (170, "green"), (255, "blue"), (335, "purple"), (360, "red"))
+MIN_SATURATION = 0.08
+# A cell refers to a theme's six accent colours as 4 to 9.
+ACCENT_OFFSET = 3
+ACCENT = re.compile(rb'accent([1-6])>\s*<\w+:srgbClr val="([0-9A-Fa-f]{6})"')
+
+
+def read_theme(workbook: Any) -> dict[int, str]:
+    return {int(number) + ACCENT_OFFSET: rgb.decode() for number, rgb in ACCENT.findall(workbook.loaded_theme or b"")}
+
+
+def name_fill(cell: Any, theme: dict[int, str]) -> str:
+    """Return one of the names in `HUES`, or "" for white, grey or no fill."""
+    from openpyxl.styles.colors import COLOR_INDEX  # noqa: PLC0415 (slow to import)
+
+    if getattr(cell.fill, "patternType", None) != "solid":
+        return ""
+    colour = cell.fill.fgColor
+    palette = dict(enumerate(COLOR_INDEX)) if colour.type == "indexed" else theme
+    rgb = colour.rgb if colour.type == "rgb" else palette.get(colour.value, "FFFFFF")
+    hue, saturation, _ = colorsys.rgb_to_hsv(*bytes.fromhex(rgb[-6:]))
+    return next(name for end, name in HUES if hue * 360 <= end) if saturation >= MIN_SATURATION else ""
