@@ -68,6 +68,7 @@ urlpatterns = [
     path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),
     path("plan/indicators/<slug:slug>.csv", indicators.download_csv, name="indicator-csv"),
     path("plan/indicators/<slug:slug>.svg", indicators.chart, name="indicator-chart"),
+    path("plan/indicators/measures/<int:pk>.svg", indicators.measure_chart, name="measure-chart"),
     path("plan/<slug:year>/", plan.year, name="plan_year"),
     path("plan/<slug:year>/<int:number>/", plan.priority, name="plan_priority"),
     path("bodies/", meetings.bodies, name="bodies"),

@@ -235,6 +235,7 @@ _PLAN_AND_EVIDENCE = {
     "milestone.reopened": "marked a milestone as not complete: {what}",
     "progressupdate.created": "added: {what}",
     "progressupdate.removed": "removed: {what}",
+    "roundfigures.created": "froze the figures of a reporting round",
     "indicator.created": "added the indicator {what}",
     "indicator.updated": "edited the indicator {what}",
     "indicator.imported": "imported readings for {what}",

@@ -12,15 +12,16 @@ from django.core.exceptions import ValidationError
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
-from governance.exceptions import raise_if_errors
-from governance.indicators.areas import Area
+from governance.exceptions import ActionError, raise_if_errors
+from governance.indicators.areas import NO_COUNCIL, Area, get_council, list_codes
+from governance.indicators.defaults import DEFAULT_INDICATORS
 from governance.indicators.dfe import MAX_ERRORS, Extract
-from governance.indicators.periods import Period
+from governance.indicators.periods import Period, list_periods
 from governance.indicators.publication import set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, validate_value
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Indicator, Reading
+from governance.models import Indicator, Person, Reading
 from governance.permissions import validate_partnership_officer
 from governance.redaction.actions import send_changed_signals
 from signpost.errors import ErrorDetail
@@ -28,7 +29,16 @@ from signpost.errors import ErrorDetail
 DFE = "Department for Education"
 BATCH_SIZE = 500
 MAX_LISTED_REVISIONS = 50
-IMPORTED_FIELDS = ["level", "area_name", "region_code", "value", "symbol", "release", "release_period_start"]
+IMPORTED_FIELDS = [
+    "level",
+    "area_name",
+    "region_code",
+    "dfe_code",
+    "value",
+    "symbol",
+    "release",
+    "release_period_start",
+]
 
 
 @dataclass(slots=True)
@@ -59,7 +69,7 @@ def validate_indicator(*, indicator: Indicator, by: Actor) -> list[str]:
             for name, messages in error.message_dict.items()
             for message in messages
         ]
-    return errors + validate_unit(indicator) + validate_comparison(indicator)
+    return errors + validate_unit(indicator) + validate_frequency(indicator) + validate_comparison(indicator)
 
 
 def validate_unit(indicator: Indicator) -> list[str]:
@@ -83,6 +93,13 @@ def validate_unit(indicator: Indicator) -> list[str]:
     return []
 
 
+def validate_frequency(indicator: Indicator) -> list[str]:
+    if misfit := _find_misfit(indicator, _list_stored_periods(indicator)):
+        message = f"There is already a reading for {misfit.label}. Use a separate indicator for this frequency."
+        return [ErrorDetail(message, code="frequency_conflicts_with_readings")]
+    return []
+
+
 def validate_comparison(indicator: Indicator) -> list[str]:
     other = indicator.compare_with
     if other and (other.pk == indicator.pk or other.unit != indicator.unit):
@@ -101,10 +118,21 @@ def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:
         return indicator
 
 
+def create_default_indicators(*, by: Actor) -> None:
+    """Create the usual SEND indicators, unless the site already has an indicator."""
+    with chain.write_transaction():
+        if not Indicator.objects.exists():
+            for default in DEFAULT_INDICATORS:
+                save_indicator(indicator=default.build(), by=by)
+
+
 def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[str]:
     """Check that an indicator would have one type of period: 2022 and 2021/22 can be the same count."""
-    stored = indicator.readings.order_by().values_list("period_start", "period").distinct() if indicator.pk else []
-    existing = {Period(start, label).kind for start, label in stored}
+    periods = list(periods)
+    if misfit := _find_misfit(indicator, periods):
+        message = f"This indicator is {indicator.frequency}, so it cannot have a reading for {misfit.label}."
+        return [ErrorDetail(message, code="wrong_period_type")]
+    existing = {period.kind for period in _list_stored_periods(indicator)}
     kinds = {period.kind for period in periods}
     if len(kinds) > 1:
         return [
@@ -125,7 +153,7 @@ def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[st
 def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> list[str]:
     if errors := validate_periods(indicator, [period]):
         return errors
-    if indicator.readings.filter(area_code=area.code, period=period.label).exists():
+    if indicator.readings.filter(area_code__in=list_codes(area.code), period=period.label).exists():
         return [
             ErrorDetail(
                 f"{area.name} already has a reading for {period.label}. Edit that reading instead.",
@@ -135,10 +163,27 @@ def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> 
     return []
 
 
+def validate_reporter(indicator: Indicator, by: Actor) -> list[str]:
+    """Check that `by` is the indicator's owner or a partnership officer."""
+    return [] if isinstance(by, Person) and by.pk == indicator.owner_id else validate_partnership_officer(by)
+
+
+def save_figure(*, indicator: Indicator, period: Period, value: Decimal, by: Actor) -> Reading:
+    """Add the council's reading for a period, or correct it if there is one."""
+    with chain.write_transaction():
+        council = get_council()
+        if council is None:
+            raise ActionError([ErrorDetail(NO_COUNCIL, code="no_council")])
+        readings = indicator.readings.filter(area_code__in=list_codes(council.code))
+        if reading := readings.filter(period=period.label, period_start=period.start).first():
+            return correct_reading(reading=reading, value=value, by=by)
+        return add_reading(indicator=indicator, area=council, period=period, value=value, by=by)
+
+
 def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor) -> Reading:
     with chain.write_transaction():
         raise_if_errors(
-            validate_partnership_officer(by)
+            validate_reporter(indicator, by)
             + validate_new_period(indicator=indicator, area=area, period=period)
             + validate_value(value, indicator.unit)
         )
@@ -162,7 +207,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
     with chain.write_transaction():
         reading.refresh_from_db()
         indicator = _reload(reading.indicator)
-        raise_if_errors(validate_partnership_officer(by) + validate_value(value, indicator.unit))
+        raise_if_errors(validate_reporter(indicator, by) + validate_value(value, indicator.unit))
         if value != reading.value:
             before = _describe(reading.value, reading.symbol, indicator)
             reading.previous_value, reading.value, reading.symbol = reading.value, value, ""
@@ -256,6 +301,7 @@ def _merge(
                 area_code=each.area_code,
                 area_name=each.area_name,
                 region_code=each.region_code,
+                dfe_code=each.dfe_code or (old.dfe_code if old else ""),
                 period=each.period.label,
                 period_start=each.period.start,
                 value=each.value,
@@ -283,6 +329,17 @@ def _merge(
                 if _get_imported_values(old) == _get_imported_values(reading):
                     continue
             yield reading
+
+
+def _list_stored_periods(indicator: Indicator) -> list[Period]:
+    stored = indicator.readings.order_by().values_list("period_start", "period").distinct() if indicator.pk else []
+    return [Period(start, label) for start, label in stored]
+
+
+def _find_misfit(indicator: Indicator, periods: Iterable[Period]) -> Period | None:
+    """Return a period that is not one of a monthly, quarterly or termly indicator's."""
+    cycle = indicator.frequency
+    return next((each for each in periods if cycle and each not in list_periods(cycle, each.start, each.start)), None)
 
 
 def _get_imported_values(reading: Reading) -> list[Any]:

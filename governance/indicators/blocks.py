@@ -46,6 +46,7 @@ class IndicatorChartBlock(LiveBlock):
             "rows": table.rows,
             "source": indicator.source,
             "local_note": series.local_note,
+            "neighbours_note": series.neighbours_note,
             "is_invented": indicator.is_invented,
         }
 

@@ -1,6 +1,7 @@
-"""Draw an indicator's chart as SVG (pages and PDFs) or PNG (Word files).
+"""Draw the chart of an indicator or a measure, as SVG for pages or PNG for documents.
 
-Lines differ in marker and dash as well as colour. The text stays legible when the chart is 330 pixels wide.
+Lines differ in marker and dash as well as colour. The narrow layout stays legible at 330 pixels, and suits half the
+width of a printed page. The wide layout is for a desktop.
 """
 
 import io
@@ -8,31 +9,32 @@ import math
 import re
 import textwrap
 import threading
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Literal
 
-from governance.indicators.periods import Period
-from governance.indicators.series import Line, Series
-from governance.indicators.values import Unit
+from governance.indicators.periods import MONTHS, Period
+from governance.indicators.series import Line, Point, Series
+from governance.indicators.values import TOTAL_UNITS, Unit
+from governance.models import Indicator
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 Format = Literal["svg", "png"]
 
-WIDTH_INCHES = 5
-PANEL_INCHES = 3.0
 TEXT_LINE_INCHES = 0.27
-MAX_TICKS = 4
 MAX_MARKERS = 20
-LABEL_CHARACTERS = 36
 # Colours from the Government Analysis Function's accessible palette.
 LINE_STYLES: tuple[dict[str, Any], ...] = (
     {"color": "#12436d", "marker": "o", "linestyle": "-", "linewidth": 2.5, "zorder": 3},
     {"color": "#f46a25", "marker": "s", "linestyle": "--"},
     {"color": "#801650", "marker": "^", "linestyle": "-."},
     {"color": "#28a197", "marker": "D", "linestyle": (0, (5, 1, 1, 1, 1, 1))},
+    {"color": "#3d3d3d", "marker": "x", "linestyle": (0, (3, 3))},
     {"color": "#12436d", "marker": "o", "linestyle": ":", "markerfacecolor": "white"},
 )
 PROJECTION_STYLE = len(LINE_STYLES) - 1
@@ -50,95 +52,145 @@ _lock = threading.Lock()
 
 
 @dataclass(frozen=True, slots=True)
+class Layout:
+    width_inches: float
+    panel_inches: float
+    max_ticks: int
+    label_characters: int
+    legend_columns: int
+
+    def wrap(self, text: str, columns: int = 1) -> str:
+        return textwrap.fill(text, self.label_characters // columns)
+
+
+NARROW = Layout(width_inches=5, panel_inches=2.8, max_ticks=4, label_characters=36, legend_columns=1)
+WIDE = Layout(width_inches=8, panel_inches=3.4, max_ticks=7, label_characters=64, legend_columns=2)
+
+
+@dataclass(frozen=True, slots=True)
 class Trace:
     label: str
     style: int
-    values: tuple[tuple[Period, float], ...]
+    # Positions along the time axis, with their values.
+    values: tuple[tuple[int, float], ...]
+    # The positions of missing or suppressed values, where the line breaks.
+    gaps: tuple[int, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Panel:
     title: str
     unit: str
-    periods: tuple[Period, ...]
+    # The positions that can be labelled, in order. As many as fit are shown.
+    ticks: tuple[tuple[int, str], ...]
     traces: tuple[Trace, ...]
     starts_at_zero: bool = True
 
 
-def render_chart(series: Series, image_format: Format = "svg") -> bytes:
+def render_chart(series: Series, image_format: Format = "svg", *, wide: bool = False) -> bytes:
     """Draw a series for which `has_chart` is true. Use `series.description` as the alternative text."""
-    return _draw(build_panels(series), image_format)
+    return draw(build_panels(series), image_format, wide=wide)
 
 
 def build_panels(series: Series) -> tuple[Panel, ...]:
     """Decide what to plot. England's totals would flatten a council's, so totals are compared as growth instead."""
-    unit, lines = series.indicator.unit, series.lines
-    traces = [_make_trace(line, style) for style, line in enumerate(lines)]
-    periods = tuple(sorted({point.period for line in lines for point in line.points}))
-    growth: tuple[Panel, ...] = ()
-    if unit in (Unit.COUNT, Unit.POUNDS) and series.benchmarks and series.council and series.council.known:
-        own = len(lines) - len(series.benchmarks)
-        growth = _build_growth_panel([traces[0], *traces[own:]], periods)
-        traces = traces[:own]
+    unit = series.indicator.unit
+    is_total = unit in TOTAL_UNITS and series.council and series.council.known
+    lines = dict(enumerate(series.own_lines if is_total else series.lines))
     if series.projection:
-        projected = _make_trace(Line("Projection (straight-line trend)", series.projection.points), PROJECTION_STYLE)
-        traces.append(projected)
-        periods = tuple(sorted({*periods, *(point.period for point in series.projection.points)}))
-    title = series.indicator.title + (" (invented data)" if series.indicator.is_invented else "")
-    return (Panel(title, unit, periods, tuple(traces)), *growth)
+        lines[PROJECTION_STYLE] = Line("Projection (straight-line trend)", series.projection.points)
+    panels = [_build_panel(_get_title(series.indicator), unit, lines)]
+    if growth := series.growth:
+        council, *others = growth.lines
+        lines = {0: council, **dict(enumerate(others, start=len(series.own_lines)))}
+        panels.append(_build_panel(growth.title, Unit.NUMBER, lines, starts_at_zero=False))
+    return tuple(panels)
 
 
-def _make_trace(line: Line, style: int) -> Trace:
-    return Trace(line.label, style, tuple((period, float(value)) for period, value in line.known.items()))
+def build_target_panel(
+    indicator: Indicator, points: Sequence[Point], targets: Sequence[tuple[date, Decimal | None]]
+) -> Panel:
+    """Plot readings, each at the end of its period, against a dated baseline and targets."""
+    lines = {
+        "Actual (end of each period)": [(point.period.end, point.value) for point in points],
+        "Baseline and targets": targets,
+    }
+    traces = (
+        _make_trace(label, style, [(day.toordinal(), value) for day, value in values])
+        for style, (label, values) in enumerate(lines.items())
+        if values
+    )
+    days = sorted({day for values in lines.values() for day, _ in values})
+    ticks = tuple((day.toordinal(), f"{day:%b %Y}") for day in days)
+    return Panel(_get_title(indicator), indicator.unit, ticks, tuple(traces))
 
 
-def _build_growth_panel(traces: list[Trace], periods: tuple[Period, ...]) -> tuple[Panel, ...]:
-    base = next((period for period in periods if all(dict(trace.values).get(period, 0) > 0 for trace in traces)), None)
-    if base is None or base == periods[-1]:
-        return ()
-    indexed = []
-    for trace in traces:
-        start = dict(trace.values)[base]
-        values = tuple((period, 100 * value / start) for period, value in trace.values)
-        indexed.append(Trace(trace.label, trace.style, values))
-    return (Panel(f"Growth compared ({base.label} = 100)", Unit.NUMBER, periods, tuple(indexed), starts_at_zero=False),)
+def _get_title(indicator: Indicator) -> str:
+    return indicator.title + (" (invented data)" if indicator.is_invented else "")
+
+
+def _build_panel(title: str, unit: str, lines: dict[int, Line], *, starts_at_zero: bool = True) -> Panel:
+    """Plot lines, given by their style, with a position for each period."""
+    periods = sorted({point.period for line in lines.values() for point in line.points})
+    traces = (
+        _make_trace(line.label, style, list(enumerate(map(line.known.get, periods)))) for style, line in lines.items()
+    )
+    return Panel(title, unit, tuple(enumerate(map(_abbreviate, periods))), tuple(traces), starts_at_zero)
+
+
+def _abbreviate(period: Period) -> str:
+    label = re.sub("|".join(MONTHS), lambda month: month[0][:3], period.label, flags=re.IGNORECASE)
+    return label.replace(" to ", "–").removesuffix(" term")
+
+
+def _make_trace(label: str, style: int, values: list[tuple[int, Decimal | None]]) -> Trace:
+    known = tuple((position, float(value)) for position, value in values if value is not None)
+    return Trace(label, style, known, tuple(position for position, value in values if value is None))
 
 
 @lru_cache(maxsize=128)
-def _draw(panels: tuple[Panel, ...], image_format: Format) -> bytes:
+def draw(panels: tuple[Panel, ...], image_format: Format, *, wide: bool = False) -> bytes:
     # Imported here because it is slow to load and most processes never draw a chart.
     import matplotlib as mpl  # noqa: PLC0415
     from matplotlib.figure import Figure  # noqa: PLC0415
 
-    heights = [
-        PANEL_INCHES
-        + TEXT_LINE_INCHES * sum(len(_wrap(text)) for text in (panel.title, *(trace.label for trace in panel.traces)))
-        for panel in panels
-    ]
+    layout = WIDE if wide else NARROW
+    columns = layout.legend_columns
+    heights = [_measure_height(panel, layout) for panel in panels]
     output = io.BytesIO()
     with _lock, mpl.rc_context(RC_PARAMS):
-        figure = Figure(figsize=(WIDTH_INCHES, sum(heights)), layout="constrained")
+        figure = Figure(figsize=(layout.width_inches, sum(heights)), layout="constrained")
         sections = figure.subfigures(len(panels), squeeze=False, height_ratios=heights)[:, 0]
         for section, panel in zip(sections, panels, strict=True):
-            section.suptitle("\n".join(_wrap(panel.title)), x=0.01, ha="left", fontsize=13, fontweight="bold")
+            section.suptitle(layout.wrap(panel.title), x=0.01, ha="left", fontsize=13, fontweight="bold")
             axes = section.subplots()
-            _plot(axes, panel)
-            labels = ["\n".join(_wrap(trace.label)) for trace in panel.traces]
-            section.legend(axes.lines, labels, loc="outside lower left", frameon=False, handlelength=3)
+            _plot(axes, panel, layout)
+            labels = [layout.wrap(trace.label, columns) for trace in panel.traces]
+            section.legend(axes.lines, labels, loc="outside lower left", frameon=False, handlelength=3, ncols=columns)
         figure.savefig(output, format=image_format, dpi=200, metadata={"Date": None})
     return _replace_inline_styles(output.getvalue()) if image_format == "svg" else output.getvalue()
 
 
-def _plot(axes: "Axes", panel: Panel) -> None:
-    count = len(panel.periods)
+def _measure_height(panel: Panel, layout: Layout) -> float:
+    columns = layout.legend_columns
+    legend = sum(len(layout.wrap(trace.label, columns).splitlines()) for trace in panel.traces)
+    lines = len(layout.wrap(panel.title).splitlines()) + math.ceil(legend / columns)
+    return layout.panel_inches + TEXT_LINE_INCHES * lines
+
+
+def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
     for trace in panel.traces:
-        values = dict(trace.values)
-        # NaN breaks the line at a missing or suppressed value.
-        heights = [values.get(period, math.nan) for period in panel.periods]
-        axes.plot(range(count), heights, markevery=math.ceil(count / MAX_MARKERS), **LINE_STYLES[trace.style])
-    ticks = range(count - 1, -1, -math.ceil(count / MAX_TICKS))
-    axes.set_xticks(ticks, [textwrap.fill(panel.periods[tick].label, 9) for tick in ticks])
-    axes.set_xlim(-0.5, count - 0.5)
+        points = sorted([*trace.values, *((position, math.nan) for position in trace.gaps)])
+        every = math.ceil(len(points) / MAX_MARKERS)
+        axes.plot(*zip(*points, strict=True), markevery=every, **LINE_STYLES[trace.style])
+    first, last = panel.ticks[0][0], panel.ticks[-1][0]
+    span = last - first or 1
+    ticks: dict[int, str] = {}
+    for position, label in reversed(panel.ticks):
+        if not ticks or min(ticks) - position > span / layout.max_ticks:
+            ticks[position] = textwrap.fill(label, 7, break_long_words=False)
+    axes.set_xticks(list(ticks), list(ticks.values()))
+    axes.set_xlim(first - span / 12, last + span / 12)
     plotted = [value for trace in panel.traces for _, value in trace.values]
     if panel.starts_at_zero and min(plotted, default=0) >= 0:
         axes.set_ylim(0, max(plotted, default=0) * 1.1 or 1)
@@ -151,10 +203,6 @@ def _plot(axes: "Axes", panel: Panel) -> None:
 def _format_tick(value: float, unit: str) -> str:
     number = f"{value / 1e6:,g}m" if abs(value) >= 1e6 else f"{value:,g}"
     return f"£{number}" if unit == Unit.POUNDS else f"{number}%" if unit == Unit.PERCENT else number
-
-
-def _wrap(text: str) -> list[str]:
-    return textwrap.wrap(text, LABEL_CHARACTERS)
 
 
 def _replace_inline_styles(svg: bytes) -> bytes:

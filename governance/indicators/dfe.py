@@ -49,6 +49,7 @@ class Observation:
     period: Period
     value: Decimal | None
     symbol: str
+    dfe_code: str = ""
 
 
 @dataclass(slots=True)
@@ -213,9 +214,11 @@ def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation |
     value = parse_value(cell)
     if "%" in cell or "£" in cell:
         extract.marked_unit = Unit.PERCENT if "%" in cell else Unit.POUNDS
+    number = re.fullmatch(r"([0-9]{3})(\.0+)?", row.get("old_la_code"))
+    dfe_code = number[1] if number and level == Level.LOCAL_AUTHORITY else ""
     # Interned, because each area comes once for every period.
-    code, name, region = map(sys.intern, (code, name, region))
-    return Observation(row.line, level, code, name, region, period, value, cell if value is None else "")
+    code, name, region, dfe_code = map(sys.intern, (code, name, region, dfe_code))
+    return Observation(row.line, level, code, name, region, period, value, cell if value is None else "", dfe_code)
 
 
 def _get_area_code(row: Row) -> str:

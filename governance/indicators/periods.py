@@ -1,9 +1,11 @@
-"""Parse the Department for Education's time periods into a label and a start date."""
+"""The periods of readings: parse the Department for Education's, and list local months, quarters, terms and years."""
 
 import re
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
+
+from signpost.dates import AcademicYear
 
 MONTHS = "january february march april may june july august september october november december".split()  # noqa: SIM905
 CALENDAR_YEARS = ("calendar year", "reporting year")
@@ -24,6 +26,23 @@ SPLIT_YEAR_PARTS = {
 KINDS_BY_MONTH = {1: "calendar years", 4: "financial years", 9: "academic years"}
 PART_YEARS = "parts of a year"
 YEAR = re.compile(r"((?:19|20)[0-9]{2})(?:[/–-]?(?:19|20)?([0-9]{2}))?")
+# The months in which periods start, by an indicator's frequency or, if it is yearly, by the kind of year.
+START_MONTHS: dict[str, tuple[int, ...]] = {
+    "monthly": tuple(range(1, 13)),
+    "quarterly": (1, 4, 7, 10),
+    "termly": (1, 4, 9),
+    **{kind: (month,) for month, kind in KINDS_BY_MONTH.items()},
+}
+TERMS = {9: "Autumn term", 1: "Spring term", 4: "Summer term"}
+# A period's length in months, by the first pattern that its label matches. Any other period is taken as a year.
+LENGTHS = {
+    "autumn and spring": 7,
+    "autumn term": 4,
+    "summer term": 5,
+    r"part \d": 6,
+    r"spring term|financial year q\d|^[a-z]+ to ": 3,
+    "^[a-z]": 1,
+}
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -35,6 +54,24 @@ class Period:
     def kind(self) -> str:
         """The type of period, in the plural. One indicator uses one type."""
         return KINDS_BY_MONTH[self.start.month] if YEAR.fullmatch(self.label) else PART_YEARS
+
+    @property
+    def end(self) -> date:
+        """The period's last day."""
+        label = self.label.lower()
+        if " week " in label:
+            return self.start + timedelta(days=6)
+        months = next((length for pattern, length in LENGTHS.items() if re.search(pattern, label)), 12)
+        years, month = divmod(self.start.month - 1 + months, 12)
+        return date(self.start.year + years, month + 1, 1) - timedelta(days=1)
+
+    @property
+    def length(self) -> timedelta:
+        return self.end - self.start + timedelta(days=1)
+
+    @property
+    def midpoint(self) -> date:
+        return self.start + self.length / 2
 
     def add_years(self, years: int) -> "Period":
         """Return a later period of the same kind. Only for whole years."""
@@ -67,6 +104,24 @@ def parse_period(time_period: str, time_identifier: str) -> Period:
         return Period(start, label if identifier in SPLIT_YEARS else f"{label} {time_identifier}")
     week = re.fullmatch(r"week ([0-9]{1,2})", identifier)
     return Period(date(year, 1, 1) + timedelta(weeks=int(week[1]) - 1 if week else 0), f"{label} {time_identifier}")
+
+
+def list_periods(cycle: str, first: date, last: date) -> list[Period]:
+    """Return the periods that overlap a range of dates, oldest first. `cycle` is a key of `START_MONTHS`."""
+    starts = (date(year, month, 1) for year in range(first.year - 1, last.year + 1) for month in START_MONTHS[cycle])
+    periods = (Period(start, _label_period(cycle, start)) for start in starts if start <= last)
+    return [period for period in periods if period.end >= first]
+
+
+def _label_period(cycle: str, start: date) -> str:
+    match cycle:
+        case "monthly":
+            return f"{start:%B %Y}"
+        case "quarterly":
+            return f"{start:%B} to {start.replace(month=start.month + 2):%B %Y}"
+        case "termly":
+            return f"{AcademicYear.containing(start)} {TERMS[start.month]}"
+    return _label_year(start.year, is_split=start.month > 1)
 
 
 def _label_year(year: int, *, is_split: bool) -> str:

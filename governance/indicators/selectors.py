@@ -6,13 +6,14 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from django.db.models import Q
+from django.db.models import F, Q
 
-from governance.indicators.areas import ENGLAND, Area, get_council
-from governance.indicators.periods import Period
+from governance.indicators.areas import ENGLAND, Area, get_council, list_codes
+from governance.indicators.neighbours import Neighbours, Values, list_neighbours, select_comparable
+from governance.indicators.periods import PART_YEARS, Period, list_periods
 from governance.indicators.publication import as_published
 from governance.indicators.series import Line, Point, Series, project
-from governance.indicators.values import LOCAL_RELEASE, format_value, suppress
+from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, suppress
 from governance.models import Indicator, Reading
 
 Level = Reading.Level
@@ -44,7 +45,13 @@ def load_series(
         return {}
     ids = {pk for indicator in wanted for pk in (indicator.pk, indicator.compare_with_id) if pk}
     visible = (Indicator.objects.public() if public else Indicator.objects.all()).in_bulk(ids)
-    lines = _load_lines(visible, get_council(), as_at, public, published_by)
+    readings = Reading.objects.filter(indicator__in=list(visible), period_start__lte=as_at or date.max).order_by(
+        "period_start", "period", F("release_period_start").asc(nulls_first=True), "pk"
+    )
+    area, day = get_council(), published_by or date.max
+    lines = _load_lines(as_published(readings.filter(filter_own_areas(area)), day), visible, area, public)
+    names = list_neighbours(area.dfe_code if area else "")
+    neighbours = _load_neighbours(as_published(readings.filter(dfe_code__in=names), day), visible, names)
     found = {}
     for indicator in wanted:
         own = lines[indicator.pk]
@@ -57,8 +64,23 @@ def load_series(
             benchmarks=tuple(own[level] for level in (Level.REGIONAL, Level.NATIONAL) if level in own),
             comparison=Line(other.title, compared.points) if other and compared else None,
             projection=project(council, years=indicator.projection_years, unit=indicator.unit) if council else None,
+            neighbours=neighbours.get(indicator.pk),
         )
     return found
+
+
+def periods_due(indicator: Indicator, starts_on: date, ends_on: date) -> list[Period]:
+    """Return the indicator's periods that end between two dates and have no figure for the council, oldest first.
+
+    A yearly indicator keeps to the kind of year that it has, or else uses academic years.
+    """
+    line = get_series(indicator, public=False).council
+    last = indicator.readings.last()
+    cycle = indicator.frequency or (Period(last.period_start, last.period).kind if last else "academic years")
+    if cycle == PART_YEARS:
+        return []
+    known = line.known if line else {}
+    return [each for each in list_periods(cycle, starts_on, ends_on) if each.end <= ends_on and each not in known]
 
 
 def iter_public_readings(indicator: Indicator) -> Iterator[PublicReading]:
@@ -73,30 +95,40 @@ def filter_own_areas(council: Area | None) -> Q:
     areas = Q(level=Level.NATIONAL, area_code=ENGLAND.code)
     if council:
         # A reorganised council keeps its name but has another code in earlier years.
-        areas |= Q(level=Level.LOCAL_AUTHORITY) & (Q(area_code=council.code) | Q(area_name=council.name))
+        areas |= Q(level=Level.LOCAL_AUTHORITY) & (
+            Q(area_code__in=list_codes(council.code)) | Q(area_name=council.name)
+        )
         areas |= Q(level=Level.REGIONAL, area_code=council.region_code)
     return areas
 
 
 def _load_lines(
-    indicators: dict[int, Indicator], council: Area | None, as_at: date | None, public: bool, published_by: date | None
+    readings: Iterable[Reading], indicators: dict[int, Indicator], council: Area | None, public: bool
 ) -> dict[int, dict[str, Line]]:
     """Return lines by indicator and level."""
-    readings = Reading.objects.filter(filter_own_areas(council), indicator__in=list(indicators))
-    if as_at:
-        readings = readings.filter(period_start__lte=as_at)
     points: dict[tuple[int, str], dict[str, Point]] = defaultdict(dict)
     names = {area.level: area.name for area in (council, ENGLAND) if area}
-    for reading in as_published(readings, published_by or date.max):
+    for reading in readings:
         by_period = points[reading.indicator_id, reading.level]
         names.setdefault(reading.level, reading.area_name)
-        # Where a period has both the old and the new code, use the one with a figure.
+        # Where a period has both the old and the new code, use the latest release that has a figure.
         if reading.period not in by_period or reading.value is not None:
             by_period[reading.period] = _make_point(reading, indicators[reading.indicator_id], public)
     lines: dict[int, dict[str, Line]] = defaultdict(dict)
     for (pk, level), by_period in points.items():
         lines[pk][level] = Line(names[level], tuple(by_period.values()))
     return lines
+
+
+def _load_neighbours(
+    readings: Iterable[Reading], indicators: dict[int, Indicator], names: dict[str, str]
+) -> dict[int, Neighbours | None]:
+    """Return the comparable neighbours by indicator. A small count is left out, as an average could reveal it."""
+    figures: dict[int, dict[str, Values]] = defaultdict(lambda: {name: {} for name in names.values()})
+    for each in readings:
+        if each.value is not None and not is_small_count(each.value, indicators[each.indicator_id].unit):
+            figures[each.indicator_id][names[each.dfe_code]][Period(each.period_start, each.period)] = each.value
+    return {pk: select_comparable(each) for pk, each in figures.items()}
 
 
 def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:

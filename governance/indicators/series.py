@@ -1,11 +1,13 @@
-"""An indicator's readings for the council, its region and England, ready for a table or chart."""
+"""An indicator's readings for the council, its region, England and similar councils, ready for a table or chart."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from statistics import linear_regression
 
+from governance.indicators.neighbours import Neighbours, Values, average
 from governance.indicators.periods import PART_YEARS, Period
-from governance.indicators.values import NO_FIGURE, Unit, format_value, suppress
+from governance.indicators.values import NO_FIGURE, TOTAL_UNITS, Unit, format_value, round_estimate, suppress
 from governance.models import Indicator
 
 MIN_TREND_READINGS = 3
@@ -62,14 +64,31 @@ class Table:
 
 
 @dataclass(frozen=True, slots=True)
+class Growth:
+    """Areas' totals as an index, which is 100 in the base period."""
+
+    base: Period
+    lines: tuple[Line, ...]
+
+    @property
+    def title(self) -> str:
+        return f"Growth compared ({self.base.label} = 100)"
+
+    @property
+    def table(self) -> Table:
+        return _tabulate(self.lines)
+
+
+@dataclass(frozen=True, slots=True)
 class Series:
     indicator: Indicator
     council: Line | None
     # The region and England, where they have readings.
-    benchmarks: tuple[Line, ...]
+    benchmarks: tuple[Line, ...] = ()
     # The council's readings of `indicator.compare_with`, labelled with its title.
-    comparison: Line | None
-    projection: Projection | None
+    comparison: Line | None = None
+    projection: Projection | None = None
+    neighbours: Neighbours | None = None
 
     @property
     def latest(self) -> Point | None:
@@ -77,10 +96,33 @@ class Series:
         return self.council.latest if self.council else None
 
     @property
-    def lines(self) -> list[Line]:
+    def own_lines(self) -> list[Line]:
         if self.council and self.comparison:
-            return [Line(self.indicator.title, self.council.points), self.comparison, *self.benchmarks]
-        return [*([self.council] if self.council else []), *self.benchmarks]
+            return [Line(self.indicator.title, self.council.points), self.comparison]
+        return [self.council] if self.council else []
+
+    @property
+    def lines(self) -> list[Line]:
+        """Every line in the indicator's unit. Neighbours' rates are averaged, but never their totals."""
+        lines, unit = [*self.own_lines, *self.benchmarks], self.indicator.unit
+        if self.neighbours and unit not in TOTAL_UNITS:
+            lines.append(_average_line(self.neighbours.label, list(self.neighbours.included.values()), unit))
+        return lines
+
+    @property
+    def growth(self) -> Growth | None:
+        """The council's totals compared with other areas', if they have a period to start from."""
+        if self.indicator.unit not in TOTAL_UNITS or not self.council:
+            return None
+        areas = {line.label: [line.known] for line in (self.council, *self.benchmarks)}
+        similar = {self.neighbours.label: list(self.neighbours.included.values())} if self.neighbours else {}
+        return _compare_growth(areas | similar) or _compare_growth(areas)
+
+    @property
+    def neighbours_note(self) -> str:
+        """The councils in the neighbours' average, or "" if it is not shown."""
+        labels = [line.label for line in (self.growth or self).lines]
+        return self.neighbours.note if self.neighbours and self.neighbours.label in labels else ""
 
     @property
     def has_chart(self) -> bool:
@@ -107,6 +149,9 @@ class Series:
                     f"{point.marked_text} in {point.period.label}" for point in (points[0], points[-1])
                 )
                 trends.append(f"{line.label}: {' to '.join(ends)}.")
+        if growth := self.growth:
+            last = (f"{line.label} {line.points[-1].text} in {line.points[-1].period.label}" for line in growth.lines)
+            trends.append(f"{growth.title}: {', '.join(last)}.")
         return " ".join([f"Line chart: {self.indicator.title}.", *trends])
 
     @property
@@ -118,12 +163,35 @@ class Series:
             gaps = {period: own[period] - other[period] for period in own if period in other}
             points = (Point(period, gap, format_value(gap, self.indicator.unit)) for period, gap in gaps.items())
             lines.insert(2, Line("Difference", tuple(points)))
-        texts = [{point.period: point.marked_text for point in line.points} for line in lines]
-        periods = sorted({period for column in texts for period in column}, reverse=True)
-        return Table(
-            ["Period", *(line.label for line in lines)],
-            [[period.label, *(column.get(period, NO_FIGURE) for column in texts)] for period in periods],
-        )
+        return _tabulate(lines)
+
+
+def _tabulate(lines: Sequence[Line]) -> Table:
+    texts = [{point.period: point.marked_text for point in line.points} for line in lines]
+    periods = sorted({period for column in texts for period in column}, reverse=True)
+    return Table(
+        ["Period", *(line.label for line in lines)],
+        [[period.label, *(column.get(period, NO_FIGURE) for column in texts)] for period in periods],
+    )
+
+
+def _average_line(label: str, areas: list[Values], unit: str) -> Line:
+    rounded = ((period, round_estimate(value, unit)) for period, value in average(areas).items())
+    return Line(label, tuple(Point(period, value, format_value(value, unit)) for period, value in rounded))
+
+
+def _compare_growth(groups: dict[str, list[Values]]) -> Growth | None:
+    """Index every area to the first period that they all have, then average each group's indexes."""
+    areas = [values for group in groups.values() for values in group]
+    base = next((period for period in list(areas[0])[:-1] if all(each.get(period, 0) > 0 for each in areas)), None)
+    if base is None or len(groups) == 1:
+        return None
+
+    def index(values: Values) -> Values:
+        return {period: 100 * value / values[base] for period, value in values.items()}
+
+    lines = (_average_line(label, list(map(index, group)), Unit.NUMBER) for label, group in groups.items())
+    return Growth(base, tuple(lines))
 
 
 def project(line: Line, *, years: int, unit: str) -> Projection | None:
@@ -140,7 +208,7 @@ def project(line: Line, *, years: int, unit: str) -> Projection | None:
         estimate = slope * period.start.year + intercept
         if unit in (Unit.COUNT, Unit.PERCENT):
             estimate = max(0, min(estimate, 100) if unit == Unit.PERCENT else estimate)
-        value, symbol = suppress(round(Decimal(estimate), 0 if unit in (Unit.COUNT, Unit.POUNDS) else 1), "", unit)
+        value, symbol = suppress(round_estimate(Decimal(estimate), unit), "", unit)
         points.append(Point(period, value, format_value(value, unit, symbol)))
     method = (
         f"Straight-line trend (least squares) through the {len(recent)} readings from {recent[0][0].label} to "

@@ -1,13 +1,15 @@
 """Parse, check, suppress and format the values of readings."""
 
 import re
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 
 from governance.models import Indicator
 from signpost.errors import ErrorDetail
 
 Unit = Indicator.Unit
 
+# Units that grow with the size of an area, so areas can be compared only by growth.
+TOTAL_UNITS = (Unit.COUNT, Unit.POUNDS)
 SMALLEST_PUBLIC_COUNT = 5
 SUPPRESSED = "c"
 MAX_VALUE = 10**13
@@ -61,6 +63,10 @@ def is_small_count(value: Decimal | None, unit: str) -> bool:
 def suppress(value: Decimal | None, symbol: str, unit: str) -> tuple[Decimal | None, str]:
     """Return the value and symbol that the public may see."""
     return (None, SUPPRESSED) if is_small_count(value, unit) else (value, symbol)
+
+
+def round_estimate(value: Decimal, unit: str) -> Decimal:
+    return value.quantize(Decimal(1 if unit in TOTAL_UNITS else "0.1"), ROUND_HALF_UP)
 
 
 def to_number(value: Decimal) -> int | float:

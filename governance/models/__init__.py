@@ -39,6 +39,7 @@ from governance.models.delivery.evidence import (
     Judgement,
     NationalDocument,
 )
+from governance.models.delivery.figures import RoundFigures
 from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.models.delivery.plan_amendments import PlanAmendment
@@ -131,6 +132,7 @@ __all__ = [
     "Respondent",
     "RetentionRule",
     "Reviewer",
+    "RoundFigures",
     "Route",
     "RouteStage",
     "ScrutinyDetail",

@@ -1,49 +1,131 @@
-"""A priority's measures, with the latest figure from each indicator."""
+"""A plan's measures with their figures, verdicts and charts: as at a date, or as `actions.figures` froze them."""
 
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from django.urls import reverse
 from django.utils import timezone
 
+from governance.indicators import charts, frozen
 from governance.indicators.selectors import load_series
+from governance.indicators.series import Point, Series
 from governance.indicators.values import format_value, suppress
-from governance.models import Measure, Priority
-from governance.plan import selectors
+from governance.models import Indicator, Measure, PlanYear, Priority, ReportingRound, RoundFigures
+from governance.plan.trajectory import Target, Trajectory, Verdict
+
+# Shown for context, from before the plan began.
+EARLIER_READINGS = 3
 
 
 @dataclass(frozen=True, slots=True)
 class MeasureProgress:
-    """Formatted figures. `latest` and `period` are empty if the indicator has no reading to show."""
+    """A measure as at a date. Read `indicator`, not `measure.indicator`, which a closed round does not freeze."""
 
     measure: Measure
-    baseline: str
-    target: str
-    latest: str
-    period: str
+    indicator: Indicator
+    trajectory: Trajectory
+    # The council's readings, oldest first.
+    points: tuple[Point, ...]
+    verdict: Verdict
+
+    @property
+    def title(self) -> str:
+        return self.indicator.title
+
+    @property
+    def baseline(self) -> str:
+        return self.trajectory.baseline.text
+
+    @property
+    def targets(self) -> tuple[Target, ...]:
+        return self.trajectory.targets
+
+    @property
+    def target(self) -> str:
+        """The target for the end of the plan."""
+        return self.targets[-1].text
+
+    @property
+    def latest(self) -> str:
+        """The latest figure, or "" if there is none."""
+        return self.points[-1].marked_text if self.points else ""
+
+    @property
+    def period(self) -> str:
+        return self.points[-1].period.label if self.points else ""
+
+    @property
+    def description(self) -> str:
+        """Alternative text for the chart."""
+        targets = "; ".join(map(str, self.targets))
+        return f"Line chart: {self.title}. Baseline: {self.baseline}. Targets: {targets}. {self.verdict}"
+
+    @property
+    def chart_url(self) -> str:
+        """The URL of today's public chart. For a closed round, use `render_chart`."""
+        return reverse("governance:measure-chart", args=[self.measure.pk])
+
+    def render_chart(self, image_format: charts.Format = "png", *, wide: bool = False) -> bytes:
+        targets = [(each.due_on, each.value) for each in (self.trajectory.baseline, *self.targets)]
+        return charts.draw((charts.build_target_panel(self.indicator, self.points, targets),), image_format, wide=wide)
+
+
+ByPriority = dict[int, list[MeasureProgress]]
+
+
+def for_plan(year: PlanYear, as_at: date | None = None, *, public: bool = True) -> ByPriority:
+    """Return the measures by priority pk, main measure first. The public gets only those of public indicators."""
+    as_at = as_at or timezone.localdate()
+    measures = list_measures(year)
+    series = load_series([each.indicator for each in measures], as_at=as_at, published_by=as_at, public=public)
+    return _group(year, measures, series, as_at, public)
 
 
 def for_priority(priority: Priority, as_at: date | None = None, *, public: bool = True) -> list[MeasureProgress]:
-    """Read each measure as at a date, or at the end of the plan's year if that is earlier.
-
-    The public gets only the measures of public indicators.
-    """
-    measures = [each for each in selectors.measures(priority) if each.indicator.is_public or not public]
-    as_at = min(as_at or timezone.localdate(), priority.year.ends_on)
-    series = load_series([measure.indicator for measure in measures], as_at=as_at, public=public)
-    return [
-        MeasureProgress(
-            measure,
-            baseline=format_figure(measure.baseline, measure.indicator.unit, public=public),
-            target=format_figure(measure.target, measure.indicator.unit, public=public),
-            latest=latest.marked_text if (latest := series[measure.indicator_id].latest) else "",
-            period=latest.period.label if latest else "",
-        )
-        for measure in measures
-    ]
+    return for_plan(priority.year, as_at, public=public)[priority.pk]
 
 
-def format_figure(figure: float, unit: str, *, public: bool = True) -> str:
-    """Format a baseline or target. A small count is suppressed in public, as the indicator's own readings are."""
-    value, symbol = suppress(Decimal(str(figure)), "", unit) if public else (Decimal(str(figure)), "")
-    return format_value(value, unit, symbol)
+def for_round(round: ReportingRound, *, public: bool = True) -> ByPriority:
+    """Return the measures as they were frozen or, until then, with the readings up to the end of the round."""
+    measures = list_measures(round.year)
+    if stored := RoundFigures.objects.filter(round=round).first():
+        series = frozen.load_series(stored.figures, public=public)
+    else:
+        series = load_series([each.indicator for each in measures], as_at=round.ends_on, public=public)
+    return _group(round.year, measures, series, round.closed_on or timezone.localdate(), public)
+
+
+def list_measures(year: PlanYear) -> list[Measure]:
+    return list(Measure.objects.filter(priority__year=year, is_removed=False).select_related("indicator", "priority"))
+
+
+def build_trajectory(measure: Measure, year: PlanYear, unit: str, *, public: bool = True) -> Trajectory:
+    """Date and format the baseline and targets. A small count is suppressed in public, as readings are."""
+
+    def build(due_on: date, figure: float) -> Target:
+        value, symbol = suppress(Decimal(str(figure)), "", unit) if public else (Decimal(str(figure)), "")
+        return Target(due_on, value, format_value(value, unit, symbol))
+
+    targets = tuple(build(*each) for each in (*measure.dated_targets, (year.ends_on, measure.target)))
+    return Trajectory(build(year.starts_on, measure.baseline), targets, measure.direction, unit)
+
+
+def _group(
+    year: PlanYear, measures: Iterable[Measure], all_series: dict[int, Series], as_at: date, public: bool
+) -> ByPriority:
+    grouped = defaultdict(list)
+    for measure in measures:
+        series = all_series[measure.indicator_id]
+        if public and not (measure.indicator.is_public and series.indicator.is_public):
+            continue
+        readings = series.council.points if series.council else ()
+        earlier = [each for each in readings if each.period.midpoint < year.starts_on]
+        during = [each for each in readings if year.starts_on <= each.period.midpoint <= year.ends_on]
+        points = (*earlier[-EARLIER_READINGS:], *during)
+        trajectory = build_trajectory(measure, year, series.indicator.unit, public=public)
+        verdict = trajectory.judge(points[-1] if points else None, as_at)
+        grouped[measure.priority_id].append(MeasureProgress(measure, series.indicator, trajectory, points, verdict))
+    return grouped

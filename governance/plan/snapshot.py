@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.models import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority
 from governance.models.redaction.reader import unredacted
-from governance.plan.measures import format_figure
+from governance.plan.measures import build_trajectory, list_measures
 from signpost.errors import ErrorDetail
 
 Row = dict[str, Any]
@@ -54,15 +54,7 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
         *("pk", "number", *PlanAction.APPROVED_FIELDS),
         *(["details", "due_text"] if for_display else []),
     )
-    # An indicator can be renamed after approval, so only its slug is compared.
-    indicator_fields = ("indicator__title", "indicator__unit") if for_display else ("indicator__slug",)
-    measures = _group(
-        Measure.objects.filter(priority__year=year).select_related("indicator"),
-        "priority",
-        "baseline",
-        "target",
-        *indicator_fields,
-    )
+    measures = _read_measures(plan, for_display=for_display)
     priorities = _group(Priority.objects.filter(year=year), "year", "pk", "number", "title", "description", "origin")[
         year
     ]
@@ -71,12 +63,21 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
         priority["actions"], priority["measures"] = actions[pk], measures[pk]
         for action in actions[pk]:
             action["milestones"] = milestones[action.pop("pk")]
-        for measure in measures[pk] if for_display else ():
-            for name in ("baseline", "target"):
-                measure[name] = format_figure(measure[name], measure["indicator__unit"])
     ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
     fields = ("start_year", "title", "first_day", "last_day", "summary", "revision_reason")
     return {name: getattr(plan, name) for name in fields} | {"ambitions": ambitions, "priorities": priorities}
+
+
+def _read_measures(plan: PlanYear, *, for_display: bool) -> dict[int, list[Row]]:
+    if not for_display:
+        # An indicator can be renamed after approval, so only its slug is compared.
+        fields = ("baseline", "target", "interim_targets", "direction", "indicator__slug")
+        return _group(Measure.objects.filter(priority__year=plan).select_related("indicator"), "priority", *fields)
+    grouped = defaultdict(list)
+    for measure in list_measures(plan):
+        trajectory = build_trajectory(measure, plan, measure.indicator.unit)
+        grouped[measure.priority_id].append({"title": measure.indicator.title, "trajectory": trajectory})
+    return grouped
 
 
 def _group(queryset: QuerySet, parent: str, *fields: str) -> dict[int, list[Row]]:

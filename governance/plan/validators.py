@@ -1,6 +1,7 @@
 """Rules for single values, shared by the actions and by the forms that show them beside a field."""
 
 import re
+from collections import Counter
 from datetime import date
 from decimal import Decimal
 
@@ -10,7 +11,7 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.indicators.values import MAX_VALUE, validate_value
-from governance.models import Document, Indicator, PlanYear
+from governance.models import Document, Indicator, Measure, PlanYear
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -56,6 +57,31 @@ def validate_update_date(dated: date, year: PlanYear) -> list[str]:
         if dated < earliest
         else []
     )
+
+
+def validate_measure(measure: Measure, year: PlanYear) -> dict[str, list[str]]:
+    """Return the errors in a measure's figures and dates, by field."""
+    indicator = measure.indicator
+    interim = [error for _, value in measure.dated_targets for error in validate_measure_value(value, indicator)]
+    return {
+        "baseline": validate_measure_value(measure.baseline, indicator),
+        "target": validate_measure_value(measure.target, indicator),
+        "interim_targets": interim + validate_target_dates(measure, year),
+    }
+
+
+def validate_target_dates(measure: Measure, year: PlanYear) -> list[str]:
+    errors: list[str] = []
+    for due_on, count in Counter(due_on for due_on, _ in measure.dated_targets).items():
+        if not year.starts_on < due_on < year.ends_on:
+            message = (
+                f"The interim target for {format_date(due_on)} must be after the plan starts "
+                f"({format_date(year.starts_on)}) and before it ends ({format_date(year.ends_on)})."
+            )
+            errors.append(ErrorDetail(message, code="target_outside_plan"))
+        elif count > 1:
+            errors.append(ErrorDetail(f"Give only one target for {format_date(due_on)}.", code="duplicate_target"))
+    return errors
 
 
 def validate_measure_value(value: float, indicator: Indicator) -> list[str]:

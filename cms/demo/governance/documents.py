@@ -11,7 +11,7 @@ from typing import Any
 from django.utils import timezone
 
 from cms.demo.dates import as_of, weekday
-from cms.demo.governance import engagement, plan, text_changes, workshops
+from cms.demo.governance import engagement, indicators, plan, text_changes, workshops
 from cms.demo.governance.boards import COMMAND, INVENTED, LONDON, create_bodies, create_people, moment
 from cms.demo.governance.texts import (
     ACTION_PLAN,
@@ -61,6 +61,7 @@ LATE_PAPERS = "The young people’s forum needed more time to comment, and the c
 def load(today: date) -> None:
     """Load the governance data, from the March 2025 workshop to a meeting three weeks from now."""
     people = create_people()
+    indicators.assign_owners(people)
     bodies = create_bodies(people)
     documents = _create_documents(bodies)
     route = _create_route(bodies, name="Board, then Health and Wellbeing Board")

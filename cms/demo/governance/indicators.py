@@ -1,59 +1,103 @@
-"""Demo indicators: real Department for Education figures, and invented ones for places and spending."""
+"""Demo indicators: real Department for Education figures, and invented local ones."""
 
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
+from itertools import cycle
 from typing import Any
+
+from django.utils import timezone
 
 from governance.indicators import actions, dfe
 from governance.indicators.areas import Area
-from governance.indicators.periods import parse_period
+from governance.indicators.defaults import DEFAULT_INDICATORS
+from governance.indicators.periods import Period, list_periods, parse_period
 from governance.ledger.actors import Command
-from governance.models import Indicator
+from governance.models import Indicator, Person
 from signpost.resources import package_path
+
+Frequency, Unit = Indicator.Frequency, Indicator.Unit
 
 BY = Command("demo")
 COVENTRY = Area("E08000026", "Coventry", region_code="E12000005")
 FILES = package_path("cms.demo", "data") / "dfe"
 RELEASE = "Education, health and care plans, reporting year 2025"
 RELEASED_ON = date(2025, 6, 26)
-SOURCE = "Department for Education, Education, health and care plans (Open Government Licence v3.0)"
-SOURCE_URL = "https://explore-education-statistics.service.gov.uk/find-statistics/education-health-and-care-plans"
-SERIES_BREAK = (
-    "From the 2023 return, councils report each person instead of totals. Take care when comparing with earlier years."
-)
 INVENTED = "Invented for the demonstration"
 FIRST_INVENTED_YEAR = 2019
+# One for each priority, in order: its frequency, unit, and figures up to the last period that has ended.
+LOCAL = (
+    (
+        "speech-therapy-wait",
+        "Weeks that under-5s wait for speech and language therapy",
+        "The average wait from referral to a first appointment, for children seen in each quarter.",
+        (Frequency.QUARTERLY, Unit.NUMBER, [31, 32, 32, 31, 30.5, 29, 28.5]),
+    ),
+    (
+        "staff-trained",
+        "Schools and nurseries with staff trained in inclusive practice",
+        "The percentage of settings where at least two staff have completed the partnership’s training.",
+        (Frequency.TERMLY, Unit.PERCENT, [31, 34, 36, 43, 51, 58]),
+    ),
+    (
+        "send-attendance",
+        "School attendance of pupils with SEND in mainstream schools",
+        "The percentage of sessions attended each term by pupils with an EHC plan or SEN support.",
+        (Frequency.TERMLY, Unit.PERCENT, [88.4, 88.1, 88, 88.9, 89.2, 89.6]),
+    ),
+    (
+        "out-of-city-placements",
+        "Pupils placed in special schools outside the city",
+        "Pupils with an EHC plan who attend a special school outside the city, at the end of each quarter.",
+        (Frequency.QUARTERLY, Unit.COUNT, [188, 199, 210, 214, 217, 218, 220]),
+    ),
+    (
+        "inclusive-activities",
+        "Inclusive clubs and activities running each month",
+        "Clubs and activities that ran at least one session for children and young people with SEND in the month.",
+        (Frequency.MONTHLY, Unit.COUNT, [39, 41, 40, 42, 44, 43, 46, 48, 51, 52, 55, 57, 56, 59, 61, 63]),
+    ),
+    (
+        "internship-employers",
+        "Employers offering a supported internship",
+        "Employers with at least one supported internship place, at the end of each quarter.",
+        (Frequency.QUARTERLY, Unit.COUNT, [11, 12, 12, 14, 15, 18, 19]),
+    ),
+)
 
 
 def load() -> None:
-    _import(
-        "caseload.csv",
-        column="ehcplans",
-        breakdown="All EHC plans",
-        slug="ehc-plans",
-        title="Children and young people with an EHC plan",
-        definition="Education, health and care (EHC) plans that the council maintains for people aged 0 to 25, "
-        "counted in January of each academic year.",
-        projection_years=3,
-    )
-    _import(
-        "requests.csv",
-        column="requests_received_in_year",
-        breakdown="All requests for EHC needs assessments",
-        slug="ehc-requests",
-        title="Requests for an EHC needs assessment",
-        definition="Requests for an education, health and care (EHC) needs assessment received in each calendar year.",
-    )
-    _import(
-        "timeliness_20_week.csv",
-        column="PC_plans_issued_20_weeks_ex",
-        breakdown="All EHC plans issued",
-        slug="ehc-plans-within-20-weeks",
-        title="EHC plans issued within 20 weeks",
-        definition="The percentage of new education, health and care (EHC) plans issued within 20 weeks of the request, "
-        "in each calendar year. It excludes cases where the law allows an exception to the time limit.",
-        unit=Indicator.Unit.PERCENT,
-    )
+    for default in DEFAULT_INDICATORS:
+        indicator = Indicator.objects.filter(slug=default.slug).first() or default.build()
+        indicator.projection_years = 3 if default.slug == "ehc-plans" else 0
+        actions.save_indicator(indicator=indicator, by=BY)
+        # The neighbours' rows are in a second file, whose name starts the same.
+        for path in sorted(FILES.glob(default.file_name.replace(".", "*."))):
+            with path.open("rb") as file:
+                extract = dfe.read_extract(file, column=indicator.import_column, filters=indicator.import_filters)
+            actions.import_readings(
+                indicator=indicator, extract=extract, release=RELEASE, published_on=RELEASED_ON, by=BY
+            )
+    _load_yearly()
+    _load_local()
+
+
+def assign_owners(people: dict[str, Person]) -> None:
+    for (slug, *_), owner in zip(LOCAL, cycle(("owner", "member"))):
+        indicator = Indicator.objects.get(slug=slug)
+        indicator.owner = people[owner]
+        actions.save_indicator(indicator=indicator, by=BY)
+
+
+def _load_local() -> None:
+    today = timezone.localdate()
+    for slug, title, definition, (frequency, unit, values) in LOCAL:
+        ended = list_periods(frequency, date(today.year - 3, 1, 1), today)[:-1]
+        readings = zip(ended[-len(values) :], values, strict=True)
+        _create(readings, slug=slug, title=title, definition=definition, frequency=frequency, unit=unit)
+
+
+def _load_yearly() -> None:
     demand = _invent(
         [980, 1040, 1130, 1210, 1330, 1460],
         "Academic year",
@@ -83,7 +127,7 @@ def load() -> None:
         slug="high-needs-budget",
         title="High needs budget",
         definition="The money available each financial year for children and young people with high needs.",
-        unit=Indicator.Unit.POUNDS,
+        unit=Unit.POUNDS,
     )
     _invent(
         [37_200_000, 42_100_000, 48_600_000, 56_400_000, 64_300_000, 70_200_000],
@@ -91,21 +135,22 @@ def load() -> None:
         slug="high-needs-spending",
         title="High needs spending",
         definition="Spending each financial year on children and young people with high needs, compared with the budget.",
-        unit=Indicator.Unit.POUNDS,
+        unit=Unit.POUNDS,
         compare_with=budget,
     )
 
 
-def _import(name: str, *, column: str, breakdown: str, **fields: Any) -> None:
-    with (FILES / name).open("rb") as file:
-        extract = dfe.read_extract(file, column=column, filters={"breakdown_topic": breakdown, "breakdown": breakdown})
-    indicator = Indicator(source=SOURCE, source_url=SOURCE_URL, caveats=SERIES_BREAK, **fields)
-    actions.import_readings(indicator=indicator, extract=extract, release=RELEASE, published_on=RELEASED_ON, by=BY)
-
-
 def _invent(values: list[int], year_type: str, **fields: Any) -> Indicator:
+    years = enumerate(values, start=FIRST_INVENTED_YEAR)
+    return _create(((parse_period(f"{year}/{year + 1}", year_type), value) for year, value in years), **fields)
+
+
+def _create(readings: Iterable[tuple[Period, float]], **fields: Any) -> Indicator:
     indicator = actions.save_indicator(indicator=Indicator(source=INVENTED, is_invented=True, **fields), by=BY)
-    for year, value in enumerate(values, start=FIRST_INVENTED_YEAR):
-        period = parse_period(f"{year}/{year + 1}", year_type)
-        actions.add_reading(indicator=indicator, area=COVENTRY, period=period, value=Decimal(value), by=BY)
+    for period, value in readings:
+        reading = actions.add_reading(
+            indicator=indicator, area=COVENTRY, period=period, value=Decimal(str(value)), by=BY
+        )
+        reading.published_on = period.end
+        reading.save(update_fields=["published_on"])
     return indicator

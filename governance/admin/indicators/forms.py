@@ -1,15 +1,17 @@
 """Forms for indicators, readings and imports."""
 
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import DayInput, set_choices
+from governance.admin.forms.fields import DayInput, selectable_people, set_choices, set_queryset
 from governance.indicators import actions, dfe, values
 from governance.indicators.areas import Area, list_own_areas
-from governance.indicators.periods import Period, parse_period
+from governance.indicators.periods import Period, list_periods, parse_period
 from governance.models import Indicator, Reading
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
@@ -17,6 +19,7 @@ from signpost.inputs.uploads import FileSizeValidator
 
 YEAR_TYPES = ("Academic year", "Financial year", "Calendar year")
 MAX_PROJECTION_YEARS = 5
+PAST_YEARS_OFFERED = 6
 ANY = ""
 
 
@@ -37,6 +40,8 @@ class IndicatorForm(ActionModelForm):
             "slug",
             "definition",
             "unit",
+            "frequency",
+            "owner",
             "source",
             "source_url",
             "caveats",
@@ -48,11 +53,14 @@ class IndicatorForm(ActionModelForm):
         help_texts = {
             "slug": "Used in the URL, for example ehc-plans. It cannot be changed later.",
             "unit": "Counts of 1 to 4 are suppressed in public. Other units are never suppressed.",
+            "frequency": "How often the council has a new figure.",
+            "owner": "Asked for the figures in each reporting round of a plan that uses this indicator.",
             "caveats": "Shown to the public, for example a change in how the data is collected.",
             "compare_with": "Shown on the same chart, for example demand beside places.",
         }
 
     def configure(self, about: Indicator) -> None:
+        set_queryset(self, "owner", selectable_people())
         if about.pk:
             del self.fields["slug"]
 
@@ -64,6 +72,8 @@ class IndicatorForm(ActionModelForm):
                 self.add_error("unit", error)
             for error in actions.validate_comparison(proposed):
                 self.add_error("compare_with", error)
+        for error in actions.validate_frequency(Indicator(pk=self.about.pk, frequency=data.get("frequency", ""))):
+            self.add_error("frequency", error)
         return super().clean()
 
 
@@ -102,7 +112,14 @@ class ReadingForm(ValueForm):
         self.set_indicator(about)
         self.areas = {area.code: area for area in list_own_areas()}
         set_choices(self, "area", ((code, area.name) for code, area in self.areas.items()))
-        if last := self.indicator.readings.last():
+        if about.frequency:
+            today = timezone.localdate()
+            periods = list_periods(about.frequency, date(today.year - PAST_YEARS_OFFERED, 1, 1), today)
+            by_label = {period.label: period for period in reversed(periods)}
+            choices = [("", "Choose a period"), *((label, label) for label in by_label)]
+            self.fields["period"] = forms.TypedChoiceField(choices=choices, coerce=by_label.get)
+            del self.fields["year_type"]
+        elif last := self.indicator.readings.last():
             self.initial["year_type"] = Period(last.period_start, last.period).kind.capitalize().removesuffix("s")
 
     def clean_area(self) -> Area:
@@ -110,9 +127,10 @@ class ReadingForm(ValueForm):
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
-        if {"area", "year_type", "period"} <= data.keys():
+        if not {"area", "year_type", "period"} & self.errors.keys():
             try:
-                data["period"] = parse_period(data["period"], data.pop("year_type"))
+                if "year_type" in data:
+                    data["period"] = parse_period(data["period"], data.pop("year_type"))
                 errors = actions.validate_new_period(indicator=self.indicator, area=data["area"], period=data["period"])
             except ValueError as error:
                 errors = [str(error)]

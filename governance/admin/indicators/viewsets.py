@@ -11,19 +11,14 @@ from governance.admin.form_pages import apply_changes
 from governance.admin.indicators import forms, import_views
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.audit import timeline
-from governance.indicators import actions, areas, selectors
+from governance.indicators import actions, areas, defaults, selectors
 from governance.indicators.values import format_value
 from governance.models import Indicator, Person, Reading
 from governance.permissions import validate_partnership_officer
 
-NO_COUNCIL = (
-    "The council’s area code is not set, so local figures cannot be shown or entered. "
-    "Ask an administrator to add it under Settings."
-)
-
 
 def _validate_new_reading(indicator: Indicator, by: Person) -> list[str]:
-    return validate_partnership_officer(by) or ([] if areas.get_council() else [NO_COUNCIL])
+    return validate_partnership_officer(by) or ([] if areas.get_council() else [areas.NO_COUNCIL])
 
 
 class IndicatorViewSet(LedgerViewSet):
@@ -90,7 +85,8 @@ class IndicatorViewSet(LedgerViewSet):
             indicator=indicator,
             readings=[(reading, format_value(reading.value, indicator.unit, reading.symbol)) for reading in readings],
             other_readings=indicator.readings.count() - len(readings),
-            warning="" if council else NO_COUNCIL,
+            warning="" if council else areas.NO_COUNCIL,
+            file_name=defaults.get_file_name(indicator),
             can_edit=self.can_edit(indicator, get_current_person(request)),
             history=timeline.of_record(indicator),
         )

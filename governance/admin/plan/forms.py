@@ -10,7 +10,6 @@ from governance.admin.forms.fields import DayInput, selectable_people, set_choic
 from governance.models import (
     Ambition,
     Document,
-    Measure,
     Milestone,
     Person,
     PlanAction,
@@ -141,24 +140,6 @@ class MilestoneForm(ItemForm):
     class Meta(ActionModelForm.Meta):
         model = Milestone
         fields = content.EDITABLE_FIELDS[Milestone]
-
-
-class MeasureForm(ItemForm):
-    class Meta(ActionModelForm.Meta):
-        model = Measure
-        fields = content.EDITABLE_FIELDS[Measure]
-        help_texts = {
-            "indicator": "The plan shows this indicator’s latest figure beside the target.",
-            "baseline": "The figure at the start of the year.",
-            "target": "The figure to reach by the end of the year.",
-        }
-
-    def clean(self) -> dict[str, Any]:
-        indicator = self.cleaned_data.get("indicator")
-        for name in ("baseline", "target"):
-            if indicator and (value := self.cleaned_data.get(name)) is not None:
-                _add_errors(self, name, validators.validate_measure_value(value, indicator), "out_of_range")
-        return super().clean()
 
 
 class MilestoneChoiceField(forms.ModelMultipleChoiceField):

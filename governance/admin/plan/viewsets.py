@@ -12,6 +12,7 @@ from governance.admin.base import Crumb, form_view, get_blocking_errors
 from governance.admin.forms.base import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.plan import forms, owner_views, views
+from governance.admin.plan.measure_forms import MeasureForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
 from governance.documents.actions import editions
 from governance.models import Ambition, Document, Measure, Milestone, Person, PlanAction, PlanYear, Priority
@@ -181,7 +182,7 @@ ITEM_VIEWSETS = {
         ("priority", Priority, "year", forms.PriorityForm, content.add_priority),
         ("action", PlanAction, "priority", forms.ActionForm, content.add_action),
         ("milestone", Milestone, "action", forms.MilestoneForm, content.add_milestone),
-        ("measure", Measure, "priority", forms.MeasureForm, content.add_measure),
+        ("measure", Measure, "priority", MeasureForm, content.add_measure),
     ]
 }
 

@@ -4,7 +4,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import CommandParser
+from django.core.management.base import CommandError, CommandParser
 from tqdm import tqdm
 
 from governance.exceptions import ActionError
@@ -22,7 +22,11 @@ class Command(QuickStartCommand):
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("file", type=Path, help="a CSV file or Excel workbook")
         parser.add_argument("--indicator", required=True, metavar="SLUG")
-        parser.add_argument("--column", required=True, metavar="NAME", help="the column that holds the figures")
+        parser.add_argument(
+            "--column",
+            metavar="NAME",
+            help="the column of figures; by default, the indicator's saved column and filters",
+        )
         parser.add_argument(
             "--where",
             action="extend",
@@ -39,11 +43,17 @@ class Command(QuickStartCommand):
 
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:
+            column, filters = options["column"], dfe.parse_filters(options["where"])
+            if not column:
+                saved = Indicator.objects.filter(slug=options["indicator"]).exclude(import_column="").first()
+                if saved is None:
+                    raise CommandError("This indicator has no saved column. Give --column.", returncode=2)
+                column, filters = saved.import_column, saved.import_filters | filters
             with file.open("rb") as source:
                 extract = dfe.read_extract(
                     source,
-                    column=options["column"],
-                    filters=dfe.parse_filters(options["where"]),
+                    column=column,
+                    filters=filters,
                     progress=partial(tqdm, unit=" rows", delay=1, disable=None, leave=False),
                 )
             indicator = self._get_indicator(extract, options["indicator"], options["title"], options["unit"])

@@ -5,6 +5,7 @@ from django.urls import reverse
 from simple_history.models import HistoricalRecords
 
 from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.bodies import Person
 
 
 class IndicatorQuerySet(GovernedQuerySet):
@@ -21,10 +22,18 @@ class Indicator(Ledgered):
         POUNDS = "pounds", "Pounds (£)"
         NUMBER = "number", "Other number, such as an average or rate"
 
+    class Frequency(models.TextChoices):
+        YEARLY = "", "Yearly"
+        TERMLY = "termly", "Termly"
+        QUARTERLY = "quarterly", "Quarterly"
+        MONTHLY = "monthly", "Monthly"
+
     slug = models.SlugField(max_length=80, unique=True)
     title = models.CharField(max_length=200)
     definition = models.TextField(blank=True)
     unit = models.CharField(max_length=10, choices=Unit, default=Unit.COUNT)
+    frequency = models.CharField(max_length=10, choices=Frequency, blank=True)
+    owner = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="indicators")
     source = models.CharField(max_length=255, blank=True)
     source_url = models.URLField("link to source", max_length=500, blank=True)
     caveats = models.TextField(blank=True)
@@ -68,6 +77,8 @@ class Reading(models.Model):
     area_name = models.CharField(max_length=200)
     # For a local authority, the region to compare it with.
     region_code = models.CharField(max_length=20, blank=True)
+    # For a local authority, the DfE's three-digit code (`old_la_code`), by which its neighbours are listed.
+    dfe_code = models.CharField(max_length=3, blank=True)
     # As displayed: "2024" or "2024/25".
     period = models.CharField(max_length=50)
     period_start = models.DateField()

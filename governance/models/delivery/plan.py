@@ -1,5 +1,6 @@
 """Action plans: their ambitions, priorities, actions, milestones, measures and progress updates."""
 
+from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
@@ -245,12 +246,20 @@ class ProgressUpdate(Ledgered):
 
 
 class Measure(Ledgered):
-    """A baseline and target for a priority. The latest value is read from the indicator."""
+    """A baseline and targets for a priority. The latest value is read from the indicator."""
+
+    class Direction(models.TextChoices):
+        HIGHER = "higher", "Higher is better"
+        LOWER = "lower", "Lower is better"
 
     priority = models.ForeignKey(Priority, on_delete=models.PROTECT, related_name="measures")
     indicator = models.ForeignKey(Indicator, on_delete=models.PROTECT, related_name="measures")
     baseline = models.FloatField()
+    # Due at the end of the plan.
     target = models.FloatField()
+    interim_targets = models.JSONField(default=list, blank=True)
+    # Never inferred when blank: a target above the baseline may only slow a rise.
+    direction = models.CharField(max_length=10, choices=Direction, blank=True)
     is_removed = models.BooleanField("removed", default=False)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
@@ -260,3 +269,13 @@ class Measure(Ledgered):
 
     def __str__(self) -> str:
         return str(self.indicator)
+
+    @property
+    def dated_targets(self) -> list[tuple[date, float]]:
+        """The due date and figure of each interim target, earliest first."""
+        return sorted((date.fromisoformat(each["due_on"]), each["value"]) for each in self.interim_targets)
+
+    @staticmethod
+    def serialize_targets(targets: Iterable[tuple[date, float]]) -> list[dict[str, Any]]:
+        """Return due dates and figures as a value for `interim_targets`."""
+        return [{"due_on": due_on.isoformat(), "value": value} for due_on, value in sorted(targets)]

@@ -1,6 +1,6 @@
 """Add, edit and remove the items that the boards approve: ambitions, priorities, actions, milestones and measures."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, TypeVar
 
@@ -22,7 +22,7 @@ EDITABLE_FIELDS: dict[type, tuple[str, ...]] = {
     Priority: ("number", "title", "description", "origin"),
     PlanAction: (*PlanAction.APPROVED_FIELDS, "owner"),
     Milestone: ("title", "due_on"),
-    Measure: ("indicator", "baseline", "target"),
+    Measure: ("indicator", "direction", "baseline", "target", "interim_targets"),
 }
 
 
@@ -71,8 +71,26 @@ def add_milestone(*, action: PlanAction, title: str, due_on: date, by: Actor) ->
     return _save(Milestone(action=action, title=title, due_on=due_on), "created", by)
 
 
-def add_measure(*, priority: Priority, indicator: Indicator, baseline: float, target: float, by: Actor) -> Measure:
-    return _save(Measure(priority=priority, indicator=indicator, baseline=baseline, target=target), "created", by)
+def add_measure(
+    *,
+    priority: Priority,
+    indicator: Indicator,
+    baseline: float,
+    target: float,
+    by: Actor,
+    direction: str = "",
+    interim_targets: Sequence[dict[str, Any]] = (),
+) -> Measure:
+    """Add a measure. It gets a verdict only if it has a `direction`. See `Measure.serialize_targets`."""
+    measure = Measure(
+        priority=priority,
+        indicator=indicator,
+        baseline=baseline,
+        target=target,
+        direction=direction,
+        interim_targets=list(interim_targets),
+    )
+    return _save(measure, "created", by)
 
 
 def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
@@ -121,8 +139,7 @@ def validate_values(item: PlanItem) -> list[str]:
         case PlanAction() | Milestone():
             return validators.validate_due_date(item.due_on, year_of(item))
         case Measure():
-            baseline = validators.validate_measure_value(item.baseline, item.indicator)
-            return baseline or validators.validate_measure_value(item.target, item.indicator)
+            return [error for errors in validators.validate_measure(item, year_of(item)).values() for error in errors]
     return []
 
 

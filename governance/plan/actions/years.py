@@ -9,7 +9,7 @@ from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Body, Document, Edition, Person, PlanAction, PlanYear
+from governance.models import Body, Document, Edition, Measure, Person, PlanAction, PlanYear
 from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_editor
@@ -131,9 +131,10 @@ def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
         )
         priority_copied.send(type(priority), source=old, copy=priority, by=by)
         for measure in selectors.measures(old):
-            content.add_measure(
-                priority=priority, indicator=measure.indicator, baseline=measure.baseline, target=measure.target, by=by
-            )
+            values = {name: getattr(measure, name) for name in content.EDITABLE_FIELDS[Measure]}
+            moved = {_same_day_in(year, due_on): value for due_on, value in measure.dated_targets}
+            values["interim_targets"] = Measure.serialize_targets(moved.items())
+            content.add_measure(priority=priority, by=by, **values)
         for progress in source.actions:
             if progress.is_complete:
                 continue

@@ -1,14 +1,16 @@
 """Public indicator pages, with their charts and downloads."""
 
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import render
+from django.shortcuts import get_object_or_404, render
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
 from governance.indicators import charts, selectors
 from governance.indicators.values import LOCAL_RELEASE, to_number
 from governance.lib import csv_export
-from governance.models import Indicator
+from governance.models import Indicator, Priority
+from governance.plan import measures
+from governance.plan.selectors import revisions_of
 from governance.public.slugs import get_by_slug
 
 CSV_COLUMNS = ["area_code", "area_name", "period", "value", "symbol", "unit", "source", "release"]
@@ -17,7 +19,9 @@ CSV_COLUMNS = ["area_code", "area_name", "period", "value", "symbol", "unit", "s
 @require_safe
 def index(request: HttpRequest) -> HttpResponse:
     all_series = selectors.load_series(Indicator.objects.public()).values()
-    return render(request, "governance/indicators/index.html", {"all_series": list(all_series)})
+    return render(
+        request, "governance/indicators/index.html", {"all_series": [each for each in all_series if each.lines]}
+    )
 
 
 @require_safe
@@ -33,7 +37,18 @@ def chart(request: HttpRequest, slug: str) -> HttpResponse:
     series = selectors.get_series(_get_indicator(slug))
     if not series.has_chart:
         raise Http404
-    return HttpResponse(charts.render_chart(series), content_type="image/svg+xml")
+    return HttpResponse(charts.render_chart(series, wide="wide" in request.GET), content_type="image/svg+xml")
+
+
+@require_safe
+@cache_control(no_cache=True)
+def measure_chart(request: HttpRequest, pk: int) -> HttpResponse:
+    priority = get_object_or_404(Priority, measures=pk)
+    if priority.year in revisions_of(priority.year):
+        for each in measures.for_priority(priority):
+            if each.measure.pk == pk:
+                return HttpResponse(each.render_chart("svg", wide="wide" in request.GET), content_type="image/svg+xml")
+    raise Http404
 
 
 @require_safe

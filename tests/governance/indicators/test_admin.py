@@ -114,3 +114,15 @@ def test_only_partnership_officers_make_changes(cast):
 
     assert client.post(delete).status_code == 403
     assert indicator.readings.exists()
+
+
+def test_a_quarterly_reading_is_chosen_from_a_list(lead):
+    load(row(2024, 50))
+    indicator = actions.save_indicator(indicator=Indicator(slug="waits", title="Waits", frequency="quarterly"), by=BY)
+    url = f"/admin/indicators/{indicator.pk}/readings/add/"
+    data = {"area": "E08000026", "period": lead.get(url).context["form"].fields["period"].choices[2][0], "value": "12"}
+
+    lead.post(url, data)
+
+    assert indicator.readings.get().period == data["period"]
+    assert set(lead.post(url, data).context["form"].errors) == {"period"}

@@ -81,7 +81,9 @@ def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate):
     pin = approval_rounds.submit(cast, plan.year.edition).pin
 
     [priority] = json.loads(pin.content)["plan"]["priorities"]
-    assert priority["measures"] == [{"baseline": 35.7, "target": 60, "indicator__slug": "rate"}]
+    assert priority["measures"] == [
+        {"baseline": 35.7, "target": 60, "interim_targets": [], "direction": "", "indicator__slug": "rate"}
+    ]
     assert priority["actions"][0]["milestones"] == [{"title": "Sign up employers", "due_on": str(plan.year.ends_on)}]
     assert "Action 1.1: Grow supported internships" in pin.html
     assert "baseline 35.7%, target 60%" in pin.html
@@ -182,8 +184,10 @@ def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
     lead.post(reverse("plan_admin:add-item", args=["ambition", year.pk]), {"text": "Inclusive city"})
     lead.post(reverse("plan_admin:add-item", args=["priority", year.pk]), {"number": 1, "title": "Transport"})
     add_measure = reverse("plan_admin:add-item", args=["measure", year.priorities.get().pk])
-    refused = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 140})
-    added = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 70}, follow=True)
+    refused = lead.post(add_measure, {"indicator": rate.pk, "direction": "higher", "baseline": 50, "target": 140})
+    added = lead.post(
+        add_measure, {"indicator": rate.pk, "direction": "higher", "baseline": 50, "target": 70}, follow=True
+    )
 
     assert refused.context["form"].has_error("target", "out_of_range")
     assert "Baseline 50%, target 70%" in officers.text(added)

@@ -1,0 +1,103 @@
+"""The usual SEND indicators, each set up to import from the DfE's “Education, health and care plans” release."""
+
+from dataclasses import dataclass
+
+from governance.indicators.values import Unit
+from governance.models import Indicator
+
+SOURCE = "Department for Education, Education, health and care plans (Open Government Licence v3.0)"
+SOURCE_URL = "https://explore-education-statistics.service.gov.uk/find-statistics/education-health-and-care-plans"
+SERIES_BREAK = (
+    "From the 2023 return, councils report each person instead of totals. Take care when comparing with earlier years."
+)
+# The `breakdown` of each file's total rows.
+TOTALS = {
+    "caseload.csv": "All EHC plans",
+    "requests.csv": "All requests for EHC needs assessments",
+    "timeliness_20_week.csv": "All EHC plans issued",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class DefaultIndicator:
+    slug: str
+    title: str
+    definition: str
+    unit: str
+    file_name: str
+    column: str
+
+    def build(self) -> Indicator:
+        return Indicator(
+            slug=self.slug,
+            title=self.title,
+            definition=self.definition,
+            unit=self.unit,
+            source=SOURCE,
+            source_url=SOURCE_URL,
+            caveats=SERIES_BREAK,
+            import_column=self.column,
+            import_filters=dict.fromkeys(("breakdown_topic", "breakdown"), TOTALS[self.file_name]),
+        )
+
+
+DEFAULT_INDICATORS = (
+    DefaultIndicator(
+        "ehc-plans",
+        "Children and young people with an EHC plan",
+        "Education, health and care (EHC) plans that the council maintains for people aged 0 to 25, "
+        "counted in January of each academic year.",
+        Unit.COUNT,
+        "caseload.csv",
+        "ehcplans",
+    ),
+    DefaultIndicator(
+        "ehc-plans-mainstream",
+        "EHC plans in mainstream schools",
+        "The percentage of children and young people with an education, health and care (EHC) plan who attend a "
+        "mainstream school, in January of each academic year.",
+        Unit.PERCENT,
+        "caseload.csv",
+        "mainstream_total_pc",
+    ),
+    DefaultIndicator(
+        "ehc-plans-special",
+        "EHC plans in special schools",
+        "The percentage of children and young people with an education, health and care (EHC) plan who attend a "
+        "special school, in January of each academic year.",
+        Unit.PERCENT,
+        "caseload.csv",
+        "special_total_pc",
+    ),
+    DefaultIndicator(
+        "ehc-requests",
+        "Requests for an EHC needs assessment",
+        "Requests for an education, health and care (EHC) needs assessment received in each calendar year.",
+        Unit.COUNT,
+        "requests.csv",
+        "requests_received_in_year",
+    ),
+    DefaultIndicator(
+        "ehc-requests-refused",
+        "Requests for assessment that were refused",
+        "The percentage of each calendar year’s requests for an education, health and care (EHC) needs assessment "
+        "where the council decided not to assess.",
+        Unit.PERCENT,
+        "requests.csv",
+        "request_not_assess_pc",
+    ),
+    DefaultIndicator(
+        "ehc-plans-within-20-weeks",
+        "EHC plans issued within 20 weeks",
+        "The percentage of new education, health and care (EHC) plans issued within 20 weeks of the request, "
+        "in each calendar year. It excludes cases where the law allows an exception to the time limit.",
+        Unit.PERCENT,
+        "timeliness_20_week.csv",
+        "PC_plans_issued_20_weeks_ex",
+    ),
+)
+
+
+def get_file_name(indicator: Indicator) -> str:
+    """Return the name of the DfE file that has the indicator's column, or "" if it is not known."""
+    return next((each.file_name for each in DEFAULT_INDICATORS if each.column == indicator.import_column), "")

@@ -1,0 +1,58 @@
+"""Copy the council's readings to JSON, and read them back as they were.
+
+The copy points at a version in each indicator's history instead of holding its text, so redaction and erasure apply.
+"""
+
+from collections.abc import Collection
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import Max
+
+from governance.indicators import selectors
+from governance.indicators.periods import Period
+from governance.indicators.series import Line, Point, Series
+from governance.indicators.values import SUPPRESSED, SYMBOLS, is_small_count
+from governance.models import Indicator
+from governance.models.redaction.reader import redact_for_reader
+
+
+def dump_series(indicators: Collection[Indicator], as_at: date) -> dict[str, Any]:
+    """Return the readings by the ID of each indicator's current version."""
+    all_series = selectors.load_series(indicators, as_at=as_at, public=False)
+    versions = (
+        Indicator.history.filter(id__in=list(all_series)).order_by().values_list("id").annotate(Max("history_id"))
+    )
+    return {
+        str(version): [_dump_point(point) for point in line.points] if (line := all_series[pk].council) else []
+        for pk, version in versions
+    }
+
+
+def load_series(stored: dict[str, Any], *, public: bool) -> dict[int, Series]:
+    """Return the council's series by indicator pk."""
+    found = {}
+    for version in Indicator.history.filter(history_id__in=list(stored)):
+        indicator = redact_for_reader(version.instance)
+        points = (_load_point(each, indicator.unit, public) for each in stored[str(version.history_id)])
+        found[indicator.pk] = Series(indicator, Line(indicator.title, tuple(points)))
+    return found
+
+
+def _dump_point(point: Point) -> dict[str, Any]:
+    return {
+        "start": point.period.start.isoformat(),
+        "period": point.period.label,
+        "value": None if point.value is None else str(point.value),
+        "text": point.text,
+        "is_local": point.is_local,
+    }
+
+
+def _load_point(stored: dict[str, Any], unit: str, public: bool) -> Point:
+    value, text = None if stored["value"] is None else Decimal(stored["value"]), stored["text"]
+    if public and is_small_count(value, unit):
+        value, text = None, SYMBOLS[SUPPRESSED]
+    period = Period(date.fromisoformat(stored["start"]), stored["period"])
+    return Point(period, value, text, is_local=stored["is_local"])

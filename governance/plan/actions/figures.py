@@ -1,0 +1,24 @@
+"""Freeze the figures of a plan's measures when a reporting round closes."""
+
+from governance.exceptions import raise_if_errors
+from governance.indicators import frozen
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import ReportingRound, RoundFigures
+from governance.permissions import validate_partnership_officer
+from governance.plan.measures import list_measures
+from signpost.errors import ErrorDetail
+
+
+def validate_freeze(*, round: ReportingRound, by: Actor) -> list[str]:
+    if RoundFigures.objects.filter(round=round).exists():
+        return [ErrorDetail("This round’s figures are already frozen.", code="figures_frozen")]
+    return validate_partnership_officer(by)
+
+
+def freeze_figures(*, round: ReportingRound, by: Actor) -> RoundFigures:
+    """Store the readings up to the end of the round. `round.year` must already be the version in force."""
+    with chain.write_transaction():
+        raise_if_errors(validate_freeze(round=round, by=by))
+        figures = frozen.dump_series([each.indicator for each in list_measures(round.year)], round.ends_on)
+        return chain.save_with_entry(RoundFigures(round=round, figures=figures), action="roundfigures.created", by=by)

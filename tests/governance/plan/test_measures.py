@@ -1,0 +1,179 @@
+"""A measure's targets in forms, snapshots and copies, and its figures in a closed round."""
+
+from datetime import timedelta
+from decimal import Decimal
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+
+from governance.admin.plan.measure_forms import MeasureForm
+from governance.audit import integrity
+from governance.data_protection.actions import erase
+from governance.exceptions import ActionError
+from governance.indicators import actions
+from governance.indicators.periods import list_periods
+from governance.ledger import chain
+from governance.models import LedgerPayload, Measure, Post, ReportingRound
+from governance.models.redaction.reader import as_the_public
+from governance.plan import measures, snapshot
+from governance.plan.actions import content, figures, years
+from governance.redaction.actions import withhold
+from tests.errors import raises_code
+from tests.factories.governance import council_officer
+from tests.governance.indicators.tables import BY, load, row
+from tests.governance.support import approval_rounds, officers, plans
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    cast = approval_rounds.boards()
+    plan = plans.draft_plan(cast)
+    indicator, _ = load(row(plan.year.start_year, 30, identifier="September"), slug="interns", frequency="monthly")
+    targets = [{"due_on": f"{plan.year.start_year}-12-31", "value": 40}]
+    measure = content.add_measure(
+        priority=plan.priority,
+        indicator=indicator,
+        baseline=20,
+        target=60,
+        direction="higher",
+        interim_targets=targets,
+        by=BY,
+    )
+    return {"cast": cast, "measure": measure}
+
+
+@pytest.fixture
+def measure(initial_data):
+    return initial_data["measure"]
+
+
+@pytest.fixture
+def year(measure):
+    return measure.priority.year
+
+
+def form_data(measure, targets):
+    return {
+        "indicator": measure.indicator_id,
+        "direction": "lower",
+        "baseline": 20,
+        "target": 60,
+        "interim_targets": targets,
+    }
+
+
+def report(measure, value):
+    day = measure.priority.year.starts_on
+    actions.save_figure(
+        indicator=measure.indicator, period=list_periods("monthly", day, day)[0], value=Decimal(value), by=BY
+    )
+
+
+def freeze(year):
+    end = year.starts_on + timedelta(days=29)
+    round = ReportingRound(
+        year=year, name="September", starts_on=year.starts_on, ends_on=end, due_on=end, closed_on=end
+    )
+    with chain.write_transaction():
+        chain.save_with_entry(round, action="reportinground.created", by=BY)
+    figures.freeze_figures(round=round, by=BY)
+    return round
+
+
+def test_targets_and_direction_go_from_the_form_to_the_snapshot(cast, measure, year):
+    first, second = year.start_year, year.start_year + 1
+    data = form_data(measure, f"Spring term {second}\t1,050\n\nNov {first}: 3")
+
+    officers.signed_in(cast.lead).post(reverse("plan_admin:edit-item", args=["measure", measure.pk]), data)
+
+    [stored] = snapshot.plan_content(year.edition.page_id)["priorities"][0]["measures"]
+    assert (stored["direction"], stored["interim_targets"][0]) == ("lower", {"due_on": f"{first}-11-30", "value": 3})
+    assert (
+        f"Suppressed by 30 November {first}, then 1,050 by 31 March {second}, then 60 by 31 August {second}. Lower is"
+    ) in snapshot.plan_html(year.edition.page_id)
+
+
+@pytest.mark.parametrize("text", ["March 2001: 5", "Dec {0}: 5\n31/12/{0}: 6", "Dec {0}: 5.5", "Dec {0}", "Soon: 5"])
+def test_a_bad_target_is_refused_beside_its_field(measure, year, text):
+    assert set(MeasureForm(form_data(measure, text.format(year.start_year)), about=measure).errors) == {
+        "interim_targets"
+    }
+
+
+def test_a_target_after_the_plan_is_refused(measure, year):
+    late = Measure.serialize_targets([(year.ends_on + timedelta(days=1), 70)])
+
+    with raises_code(ActionError, "target_outside_plan"):
+        content.edit_item(item=measure, changes={"interim_targets": late}, by=BY)
+
+
+def test_next_years_copy_moves_the_targets(cast, year):
+    later = years.start_year(document=year.edition.document, start_year=year.start_year + 1, by=cast.lead)
+
+    [copy] = measures.list_measures(later)
+    assert (copy.direction, copy.interim_targets) == ("higher", [{"due_on": f"{later.start_year}-12-31", "value": 40}])
+
+
+def test_frozen_figures_survive_edits_until_the_indicator_is_made_private(measure, year):
+    round, indicator = freeze(year), measure.indicator
+    report(measure, 10)
+    indicator.title, indicator.unit = "Renamed", "percent"
+    actions.save_indicator(indicator=indicator, by=BY)
+
+    [frozen] = measures.for_round(round)[measure.priority_id]
+    assert (frozen.title, frozen.latest, frozen.target, frozen.verdict.label) == ("Interns", "30", "60", "On course")
+    assert measures.for_priority(measure.priority)[0].latest == "10% (local figure)"
+
+    indicator.is_public = False
+    actions.save_indicator(indicator=indicator, by=BY)
+    assert measures.for_round(round) == {}
+
+
+def test_redaction_and_erasure_reach_a_frozen_title_after_a_rename(measure, year):
+    round, indicator = freeze(year), measure.indicator
+    monitoring, protection = map(council_officer, (Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER))
+    indicator.title = "Renamed"
+    actions.save_indicator(indicator=indicator, by=BY)
+
+    withhold(subject=indicator, part="title", ground="personal", by=monitoring)
+    with as_the_public():
+        assert "Interns" not in measures.for_round(round)[measure.priority_id][0].description
+
+    request = erase.request_erasure(subject=indicator, part="title", basis="court", reason="Ordered.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
+    assert "Interns" not in measures.for_round(round, public=False)[measure.priority_id][0].description
+    assert integrity.verify().problems == ()
+
+
+def test_a_frozen_small_count_is_not_public_or_in_the_ledger(measure, year):
+    report(measure, 3)
+    round = freeze(year)
+
+    shown = [measures.for_round(round, public=public)[measure.priority_id][0].latest for public in (True, False)]
+    assert shown == ["Suppressed (local figure)", "3 (local figure)"]
+    assert "September" not in LedgerPayload.objects.get(entry__action="roundfigures.created").canonical
+
+
+def test_more_measures_need_no_more_queries(measure, year, django_assert_max_num_queries):
+    with CaptureQueriesContext(connection) as before:
+        measures.for_plan(year, public=False)
+    other, _ = load(row(2024, 10))
+    content.add_measure(priority=measure.priority, indicator=other, baseline=5, target=9, by=BY)
+
+    with django_assert_max_num_queries(len(before)):
+        assert len(measures.for_plan(year, public=False)[measure.priority_id]) == 2
+
+
+def test_the_chart_is_public_only_while_the_plan_and_indicator_are(client, cast, measure, year):
+    url = measures.for_priority(measure.priority)[0].chart_url
+    assert client.get(url).status_code == 404
+
+    approval_rounds.adopt(cast, year.edition)
+    assert b'width="360pt"' in client.get(url).content
+    assert b'width="576pt"' in client.get(f"{url}?wide").content
+
+    measure.indicator.is_public = False
+    actions.save_indicator(indicator=measure.indicator, by=BY)
+    assert client.get(url).status_code == 404

@@ -1,0 +1,74 @@
+"""The verdict on a measure, for a plan that runs through 2021 and 2022."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from governance.indicators.periods import list_periods
+from governance.indicators.series import Point
+from governance.models import Measure, PlanYear
+from governance.plan.measures import build_trajectory
+
+PLAN = PlanYear(first_day=date(2021, 1, 1), last_day=date(2022, 12, 31))
+
+
+def trajectory(baseline=100, interim=200, target=220, direction="higher"):
+    targets = [{"due_on": "2021-12-31", "value": interim}]
+    measure = Measure(baseline=baseline, target=target, interim_targets=targets, direction=direction)
+    return build_trajectory(measure, PLAN, "count")
+
+
+def judge(value, month, as_at, cycle="quarterly", **measure):
+    day = date.fromisoformat(f"{month}-01")
+    point = Point(list_periods(cycle, day, day)[0], value and Decimal(value), str(value))
+    return trajectory(**measure).judge(point, date.fromisoformat(f"{as_at}-15"))
+
+
+@pytest.mark.parametrize(
+    ("value", "month", "as_at", "label", "is_on_course"),
+    [
+        # 30 June is day 180 of 364, so the line is at 149.
+        (149, "2021-06", "2021-07", "On course", True),
+        (148, "2021-06", "2021-07", "Not on course", False),
+        (199, "2021-12", "2022-01", "Not on course", False),
+        (209, "2022-06", "2022-07", "Not on course", False),
+        (230, "2022-06", "2022-07", "On course", True),
+        (220, "2022-12", "2025-01", "Target met", True),
+        (219, "2022-12", "2023-01", "Target missed", False),
+        (220, "2022-12", "2022-11", "On course (provisional)", True),
+        (300, "2020-12", "2021-01", "Too early to say", None),
+        (300, "2021-03", "2021-10", "No recent figure", None),
+        (300, "2022-09", "2023-01", "No final figure", None),
+        (None, "2021-06", "2021-07", "Not assessed", None),
+    ],
+)
+def test_a_figure_is_judged_at_the_end_of_its_own_period(value, month, as_at, label, is_on_course):
+    verdict = judge(value, month, as_at)
+
+    assert (verdict.label, verdict.is_on_course) == (label, is_on_course)
+
+
+def test_there_is_no_verdict_without_a_figure_or_a_direction():
+    assert trajectory().judge(None, date(2021, 7, 1)).is_on_course is None
+    assert judge(300, "2021-06", "2021-07", direction="").is_on_course is None
+
+
+def test_a_target_that_passed_without_a_figure_is_mentioned():
+    assert "no figure yet for the target due on 31 December 2021" in judge(180, "2021-09", "2022-01").reason
+
+
+def test_years_that_straddle_the_plan_count_where_most_of_them_falls():
+    assert judge(300, "2021-02", "2021-04", "financial years").label == "Too early to say"
+    assert judge(219, "2022-08", "2023-01", "academic years").label == "Target missed"
+
+
+def test_a_target_can_limit_a_rise():
+    assert judge(140, "2021-06", "2021-07", direction="lower").is_on_course is True
+    assert judge(160, "2021-06", "2021-07", direction="lower").is_on_course is False
+    assert "limit the rise from 100" in trajectory(direction="lower").aim
+
+
+def test_a_verdict_does_not_reveal_a_suppressed_baseline():
+    assert judge(150, "2021-06", "2021-07", baseline=3).is_on_course is None
+    assert judge(200, "2021-12", "2022-01", baseline=3).is_on_course is True
