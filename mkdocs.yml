@@ -27,6 +27,7 @@ nav:
       - guides/providers-and-moderators.md
       - guides/lead-officers.md
       - guides/delivery.md
+      - guides/indicators.md
       - guides/clerks-and-chairs.md
       - guides/agenda-packs.md
       - guides/information-governance.md
