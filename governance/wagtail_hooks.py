@@ -23,6 +23,7 @@ from governance.admin.evidence import viewsets as evidence
 from governance.admin.indicators import viewsets as indicators
 from governance.admin.plan import owner_views
 from governance.admin.plan import viewsets as plan
+from governance.admin.plan.amendments import AmendmentViewSet
 from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.views import dashboard, editions
@@ -83,6 +84,7 @@ def governance_viewsets() -> list[ViewSet]:
         coproduction.ThemeViewSet(),
         coproduction.StakeholderGroupViewSet(),
         plan.YearViewSet(),
+        AmendmentViewSet(),
         plan.ActionViewSet(),
         evidence.EvidenceViewSet(),
         evidence.CriterionViewSet(),

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from wagtail import blocks
 
 from governance.models import Priority
@@ -17,7 +17,7 @@ def _public_priorities() -> QuerySet[Priority]:
 
 def _priority_choices() -> list[tuple[str, str]]:
     priorities = _public_priorities().order_by("-year__start_year", "number")
-    return [(str(priority.pk), f"{priority.year.label}, {priority}") for priority in priorities]
+    return [(str(priority.key), f"{priority.year}, {priority}") for priority in priorities]
 
 
 class PlanPriorityBlock(LiveBlock):
@@ -25,7 +25,8 @@ class PlanPriorityBlock(LiveBlock):
 
     def snapshot_value(self, value: Any) -> dict[str, Any]:
         with as_the_public():
-            priority = _public_priorities().filter(pk=value["priority"] or 0).first()
+            key = value["priority"] or 0
+            priority = _public_priorities().filter(Q(pk=key) | Q(original=key)).first()
             if priority is None:
                 return {}
             progress = selectors.priority_progress(priority)

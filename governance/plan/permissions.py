@@ -54,7 +54,7 @@ def validate_unlocked(edition: Edition) -> list[str]:
         case EditionState.WITHDRAWN | EditionState.REJECTED:
             return [
                 ErrorDetail(
-                    f"This plan was {edition.state}. Start the same year again to continue with it in a new edition.",
+                    f"This plan was {edition.state}. It can only be changed in a new edition.",
                     code="plan_abandoned",
                 )
             ]

@@ -27,6 +27,7 @@ from governance.models import (
     ProgressUpdate,
     ReportingRound,
 )
+from governance.states import EditionState
 from signpost.dates import AcademicYear
 
 Status = ProgressUpdate.Status
@@ -55,14 +56,16 @@ class ActionProgress:
 
     @property
     def due(self) -> Due:
-        """The due date that this edition approved, or the one that it has been rescheduled to since."""
-        for amendment in reversed(self.amendments):
-            if (
-                amendment.kind == amendment.Kind.RESCHEDULED
-                and amendment.pk > self.action.priority.year.last_amendment_id
-            ):
-                return Due(amendment.due_on, amendment.due_period)
-        return Due(self.action.due_on, self.action.due_period)
+        """The due date that this edition approved, or the one that it has been rescheduled to since.
+
+        A revised edition's own change of date outranks an amendment that was made while it was being drafted.
+        """
+        due = Due(self.action.due_on, self.action.due_period)
+        for amendment in self.amendments:
+            is_new = amendment.pk > self.action.priority.year.last_amendment_id
+            if is_new and due == (amendment.previous_due_on, amendment.previous_due_period):
+                due = Due(amendment.due_on, amendment.due_period)
+        return due
 
     @property
     def due_on(self) -> date:
@@ -196,6 +199,12 @@ def version_in_force(year: PlanYear) -> PlanYear:
     return next((each for each in reversed(revised) if approval_status.has_begun(each.edition)), first)
 
 
+def pending_revision(year: PlanYear) -> PlanYear | None:
+    """Return a later edition of the plan that is still on its way into force."""
+    states = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
+    return year.versions().filter(pk__gt=year.pk, edition__state__in=states).first()
+
+
 def ambitions(year: PlanYear) -> QuerySet[Ambition]:
     return year.ambitions.filter(is_removed=False)
 
@@ -211,6 +220,16 @@ def measures(priority: Priority) -> QuerySet[Measure]:
 def actions() -> QuerySet[PlanAction]:
     """Return the actions of every plan, approved or not."""
     return PlanAction.objects.filter(is_removed=False)
+
+
+def public_actions(ids: Collection[int]) -> dict[int, PlanAction]:
+    """Map each ID to the version of that action that is on the public plan, if there is one."""
+    if not ids:
+        return {}
+    keys = {action.pk: action.key for action in PlanAction.objects.filter(pk__in=ids)}
+    public = actions_in(approved_years()).filter(Q(pk__in=keys.values()) | Q(original__in=keys.values()))
+    by_key = {action.key: action for action in public}
+    return {pk: by_key[key] for pk, key in keys.items() if key in by_key}
 
 
 def priorities_with_progress(year: PlanYear, as_at: date | None = None) -> list[PriorityProgress]:

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from governance.models import Meeting, MeetingAction, PlanAction
-from governance.plan.selectors import approved_years
+from governance.plan.selectors import public_actions
 
 FROM_SCRUTINY = Q(asked_of__isnull=False) | Q(scrutiny__is_question=True)
 
@@ -54,9 +54,9 @@ def list_meeting_items(meeting: Meeting) -> list[ScrutinyItem]:
 def build_items(actions: Iterable[MeetingAction], *, public: bool) -> list[ScrutinyItem]:
     """Pair each action with its plan action. `public` leaves out a plan action whose plan is not public."""
     pairs = [(action, _get_plan_action(action)) for action in actions]
-    if public and any(linked for _, linked in pairs):
-        years = {year.pk for year in approved_years()}
-        pairs = [(action, linked if linked and linked.priority.year_id in years else None) for action, linked in pairs]
+    if public:
+        shown = public_actions([linked.pk for _, linked in pairs if linked])
+        pairs = [(action, shown.get(linked.pk) if linked else None) for action, linked in pairs]
     return [ScrutinyItem(action, linked) for action, linked in pairs]
 
 

@@ -8,10 +8,9 @@ from django.db.models import Q
 from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import raise_errors, set_queryset, textarea
+from governance.admin.forms.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.coproduction import actions, selectors
-from governance.models import Engagement, FeedbackTheme, PlanAction, StakeholderGroup
-from governance.plan import selectors as plan_selectors
+from governance.models import Engagement, FeedbackTheme, StakeholderGroup
 from governance.redaction.permissions import private_pages
 
 PUBLIC_TEXT = "The public can read this once the draft is public. Do not name anyone."
@@ -79,17 +78,12 @@ class ThemeForm(ActionModelForm):
             self.initial["engagements"] = sorted(sources)
 
 
-class PlanActionField(forms.ModelChoiceField):
-    def label_from_instance(self, action: PlanAction) -> str:
-        return f"{action.priority.year.label}, action {action.reference}: {action.title}"
-
-
 class ResponseForm(ActionModelForm):
     response_type = forms.ChoiceField(
         choices=FeedbackTheme.ResponseType, widget=forms.RadioSelect, label="Type of response"
     )
     response = forms.CharField(max_length=2000, widget=textarea(4), help_text=PUBLIC_TEXT)
-    action = PlanActionField(PlanAction.objects.none(), required=False, label="Plan action", empty_label="None")
+    action = PlanActionField()
 
     class Meta(ActionModelForm.Meta):
         model = FeedbackTheme
@@ -103,12 +97,8 @@ class ResponseForm(ActionModelForm):
             # The saved section stays on offer even if its heading has since been reworded.
             sections = dict.fromkeys(filter(None, (*headings, about.section, WHOLE_DOCUMENT)))
             self.fields["section"].widget = forms.Select(choices=[("", "None"), *((each, each) for each in sections)])
-        plan_actions = (
-            plan_selectors.actions()
-            .exclude(priority__year__edition__page__in=private_pages(self.request.user))
-            .select_related("priority__year")
-        )
-        set_queryset(self, "action", plan_actions.order_by("-priority__year__start_year", "priority__number", "number"))
+        private = private_pages(self.request.user)
+        set_queryset(self, "action", PlanActionField.ACTIONS.exclude(priority__year__edition__page__in=private))
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()

@@ -46,7 +46,7 @@ class EvidenceViewSet(LedgerViewSet):
     menu_label = "Evidence"
     add_path = edit_path = None
     list_display = list_export = ["priority", "year", "cited", "status"]
-    export_headings = {"cited": "Items of evidence"}
+    export_headings = {"cited": "Items of evidence", "year": "Plan"}
     search_fields = ["title"]
     index_template_name = "governance/admin/evidence/index.html"
     screens = [
@@ -55,15 +55,15 @@ class EvidenceViewSet(LedgerViewSet):
             "priorities/<int:pk>/",
             forms.CitationsForm,
             actions.set_citations,
-            title="Evidence for {row} ({row.year.label})",
+            title="Evidence for {row} ({row.year.edition})",
             success="Evidence saved.",
         )
     ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Priority]:
-        priorities = Priority.objects.filter(is_removed=False).select_related("year")
+        priorities = Priority.objects.filter(is_removed=False).select_related("year__edition")
         cited = Count("citations", filter=Q(citations__is_removed=False))
-        return priorities.annotate(cited=cited).order_by("-year__start_year", "number")
+        return priorities.annotate(cited=cited).order_by("-year__start_year", "-year_id", "number")
 
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         evidence = selectors.get_evidence_by_priority(context["object_list"])
@@ -71,6 +71,9 @@ class EvidenceViewSet(LedgerViewSet):
             is_superseded = any(item.is_superseded for item in evidence[row.pk])
             row.status = "Cites superseded evidence" if is_superseded else ""
         return {"editions": _get_editions().order_by("document__kind", "-pk")}
+
+    def year_column(self, row: Priority) -> str:
+        return str(row.year.edition if row.year.original_id else row.year)
 
     def priority_column(self, row: Priority) -> str:
         return str(row)

@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 
-from governance.models import Decision, Meeting, Person
+from governance.models import Decision, Meeting, Person, PlanAction
 from governance.models.redaction.columns import ERASED
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
@@ -72,6 +72,22 @@ class DecisionChoiceField(forms.ModelChoiceField):
         number = f"item {decision.agenda_item.display_number}" if decision.agenda_item else ""
         where = ", ".join(filter(None, (day, number)))
         return f"{where}: {decision.get_outcome_display().lower()}, {decision.title}"
+
+
+class PlanActionField(forms.ModelChoiceField):
+    """A choice of plan action. Each is listed once, however many editions its plan has had."""
+
+    ACTIONS = (
+        PlanAction.objects.filter(is_removed=False, original=None)
+        .select_related("priority__year")
+        .order_by("-priority__year__start_year", "priority__year_id", "priority__number", "number")
+    )
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(self.ACTIONS, required=False, label="Plan action", empty_label="None", **options)
+
+    def label_from_instance(self, action: PlanAction) -> str:
+        return f"{action.priority.year}, action {action.reference}: {action.title}"
 
 
 def raise_errors(errors: list[str], *, code: str) -> None:

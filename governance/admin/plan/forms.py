@@ -1,81 +1,31 @@
-"""Forms for the action plan. They only collect input: `governance.plan.actions` saves it."""
+"""Forms for the items of a plan. They only collect input: `governance.plan.actions` saves it."""
 
+from datetime import date
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
+from governance.admin.forms.fields import DayInput, raise_errors, selectable_people, set_queryset, textarea
+from governance.lib.due_dates import EXAMPLES, format_due, parse_due
 from governance.models import (
     Ambition,
-    Document,
     Milestone,
     Person,
     PlanAction,
-    PlanYear,
     Priority,
     ProgressUpdate,
 )
 from governance.plan import listings, selectors, validators
-from governance.plan.actions import content, years
+from governance.plan.actions import content
 from governance.plan.permissions import has_active_account
-from signpost.dates import AcademicYear, format_date
+from signpost.dates import format_date
 
 
 def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
     for error in errors:
         form.add_error(field, forms.ValidationError(error, code=code))
-
-
-class StartYearForm(BaseActionForm):
-    intro = "This creates a draft edition. The public sees the plan once the boards have approved it."
-
-    document = forms.ModelChoiceField(
-        Document.objects.filter(kind=Document.Kind.ACTION_PLAN),
-        empty_label="Select a document",
-        help_text="The document that holds the SEND action plan. Each later year is an edition of it.",
-    )
-    start_year = forms.TypedChoiceField(label="Academic year", coerce=int)
-    copy_previous = forms.TypedChoiceField(
-        label="How to start",
-        choices=[("yes", "Copy this document’s previous plan"), ("no", "Start with an empty plan")],
-        coerce=lambda answer: answer == "yes",
-        widget=forms.RadioSelect,
-        help_text="A copy has the ambitions, priorities, measures and unfinished actions. Due dates move to the new year.",
-        error_messages={"required": "Select whether to copy the previous plan."},
-    )
-
-    def configure(self, about: PlanYear) -> None:
-        this_year = AcademicYear.containing(timezone.localdate()).begins
-        offered = range(this_year - 1, this_year + 4)
-        set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
-        self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)
-        plans = PlanYear.objects.exclude(edition__state__in=years.ABANDONED)
-        if latest := plans.select_related("edition").first():
-            set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
-            self.initial["document"] = latest.edition.document_id
-        else:
-            del self.fields["copy_previous"]
-
-    def clean(self) -> dict[str, Any]:
-        if start_year := self.cleaned_data.get("start_year"):
-            _add_errors(self, "start_year", years.validate_start_year(start_year), "duplicate_year")
-        return self.cleaned_data
-
-
-class YearForm(ActionModelForm):
-    update_interval_days = forms.IntegerField(
-        label="Days between progress updates",
-        min_value=7,
-        max_value=366,
-        help_text="Owners are reminded when an update is due.",
-    )
-
-    class Meta(ActionModelForm.Meta):
-        model = PlanYear
-        fields = ["summary", "update_interval_days"]
-        help_texts = {"summary": "Shown at the top of the public plan page."}
 
 
 class ItemForm(ActionModelForm):
@@ -129,11 +79,31 @@ class OwnerForm(ActionModelForm):
         set_queryset(self, "owner", selectable_people().select_related("user"))
 
 
-class ActionForm(ItemForm, OwnerForm):
-    field_order = ["title", "description", "owner"]
+class DueForm(BaseActionForm):
+    """Read one typed answer into an action's `due_on` and `due_period`."""
+
+    due_on = forms.CharField(label="Due date", max_length=60, help_text=f"For example, {EXAMPLES}.")
+
+    def clean_due_on(self) -> date:
+        year = self.about.priority.year
+        try:
+            due_on, self.cleaned_data["due_period"] = parse_due(self.cleaned_data["due_on"], year.ends_on)
+        except ValueError as error:
+            raise forms.ValidationError(str(error), code="invalid") from error
+        raise_errors(validators.validate_due_date(due_on, year), code="outside_year")
+        return due_on
+
+
+class ActionForm(DueForm, OwnerForm):
+    field_order = ["title", "description", "success_measure", "due_on", "organisation", "owner_title", "owner"]
 
     class Meta(OwnerForm.Meta):
-        fields = content.EDITABLE_FIELDS[PlanAction]
+        fields = tuple(name for name in content.EDITABLE_FIELDS[PlanAction] if name != "due_period")
+
+    def configure(self, about: PlanAction) -> None:
+        super().configure(about)
+        if about.pk:
+            self.initial["due_on"] = format_due(about.due_on, about.due_period)
 
 
 class MilestoneForm(ItemForm):
@@ -199,6 +169,8 @@ class RemoveItemForm(BaseActionForm):
     def configure(self, about: content.PlanItem) -> None:
         children = {Priority: ", with its actions and measures", PlanAction: ", with its milestones"}
         self.intro = f"“{about}” will be removed from the plan{children.get(type(about), '')}."
+        if isinstance(about, Priority) and about.original_id:
+            self.intro += " Its progress will stay in the earlier edition and in the reports on closed rounds."
 
 
 class RemoveUpdateForm(BaseActionForm):

@@ -24,6 +24,6 @@ def crumbs_to(row: PlanYear | Priority | PlanAction | None = None) -> list[Crumb
     if row is None:
         return [("Action plan", reverse("plan_admin:index"))]
     if isinstance(row, PlanYear):
-        return [*crumbs_to(), (row.label, detail_url(row))]
+        return [*crumbs_to(), (row.title or row.label, detail_url(row))]
     label = f"Priority {row.number}" if isinstance(row, Priority) else f"Action {row.reference}"
     return [*crumbs_to(content.parent_of(row)), (label, detail_url(row))]

@@ -1,4 +1,4 @@
-"""The pages that show a plan year, a priority and an action."""
+"""The pages that show a plan, a priority and an action."""
 
 from typing import Any
 
@@ -12,13 +12,14 @@ from governance.models import Person, PlanYear, Priority
 from governance.permissions import validate_partnership_officer
 from governance.plan import listings, measures, selectors
 from governance.plan.actions import progress as progress_actions
-from governance.plan.permissions import validate_plan_editor, validate_unlocked
+from governance.plan.actions import revisions, years
+from governance.plan.permissions import validate_plan_amender, validate_plan_editor, validate_unlocked
 
 
 @read_only_view
 def year(request: HttpRequest, pk: int) -> HttpResponse:
     plan_year = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
-    plan = selectors.priorities_with_progress(plan_year)
+    plan, by = selectors.priorities_with_progress(plan_year), get_current_person(request)
     return render_admin(
         request,
         "plan/year",
@@ -27,9 +28,13 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
         ambitions=selectors.ambitions(plan_year),
         plan=plan,
         overdue=selectors.overdue_actions(plan),
+        amendments=selectors.amendments_in(plan),
+        pending_revision=selectors.pending_revision(plan_year),
+        may_revise=not get_blocking_errors(revisions.validate_revision, by=by, year=plan_year),
+        may_restart=not get_blocking_errors(years.validate_restart, by=by, year=plan_year),
         is_public=plan_year in selectors.approved_years(),
         history=timeline.of_rows(plan_year, *plan_year.ambitions.all(), *plan_year.priorities.all()),
-        **_year_context(plan_year, get_current_person(request)),
+        **_year_context(plan_year, by),
     )
 
 
@@ -67,7 +72,9 @@ def action(request: HttpRequest, pk: int) -> HttpResponse:
         listings=listings.find_by_ids(plan_action.listing_ids).values(),
         may_update=not get_blocking_errors(progress_actions.validate_update, by=by, action=plan_action),
         is_officer=not get_blocking_errors(validate_partnership_officer, by=by),
-        history=timeline.of_rows(plan_action, *plan_action.milestones.all(), *plan_action.updates.all()),
+        history=timeline.of_rows(
+            plan_action, *plan_action.milestones.all(), *plan_action.updates.all(), *plan_action.amendments.all()
+        ),
         **_year_context(plan_action.priority.year, by),
     )
 
@@ -76,5 +83,7 @@ def _year_context(year: PlanYear, by: Person | None) -> dict[str, Any]:
     return {
         "year": year,
         "locked_because": validate_unlocked(year.edition),
+        "in_force": selectors.version_in_force(year),
+        "may_amend": not get_blocking_errors(validate_plan_amender, by=by, year=year),
         "may_edit": not get_blocking_errors(validate_plan_editor, by=by, edition=year.edition),
     }

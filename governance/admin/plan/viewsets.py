@@ -1,4 +1,4 @@
-"""List the plan's years, and add, edit and remove what is in them."""
+"""List the plans, and add, edit and remove what is in them."""
 
 from collections.abc import Callable
 from typing import Any
@@ -8,19 +8,18 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import URLPattern, path
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, form_view, get_blocking_errors
+from governance.admin.base import Crumb, form_view, get_current_person
 from governance.admin.forms.base import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
-from governance.admin.plan import forms, owner_views, views
+from governance.admin.plan import forms, owner_views, plan_forms, views
 from governance.admin.plan.measure_forms import MeasureForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
 from governance.documents.actions import editions
-from governance.models import Ambition, Document, Measure, Milestone, Person, PlanAction, PlanYear, Priority
+from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors
-from governance.plan.actions import content, progress, years
+from governance.plan.actions import content, progress, revisions, years
 from governance.plan.permissions import has_active_account, validate_plan_editor
 
-NO_DOCUMENT = "There is no action plan document yet. Add one under Governance, then Strategies and plans."
 NO_ACCOUNT = (
     "{name} has no active account, so they cannot update this action or be reminded. "
     "Ask an administrator to give them one, or choose another owner."
@@ -54,26 +53,55 @@ class YearViewSet(PlanViewSet):
     model = PlanYear
     name = "plan_admin"
     menu_label = "Action plan"
-    intro = "Each academic year has its own plan of priorities, actions and targets."
+    index_template_name = "governance/admin/plan/index.html"
     noun = "draft plan"
     row_argument = "year"
     add_title = "Start a new year"
     edit_path = None
-    form_class = forms.StartYearForm
-    list_display = ["plan", "edition", "status"]
+    form_class = plan_forms.StartYearForm
+    list_display = ["plan", "period", "edition", "status"]
     list_export = [*list_display, "summary"]
     search_fields = ["edition__title", "summary"]
     screens = [
         FormScreen(
             "edit-year",
             "<int:pk>/edit/",
-            forms.YearForm,
+            plan_forms.YearForm,
             years.edit_year,
             validate=lambda year, by: validate_plan_editor(edition=year.edition, by=by),
             title="Edit plan details",
             button="Save details",
             success="Details saved.",
-        )
+        ),
+        FormScreen(
+            "start-plan",
+            "new/other-dates/",
+            plan_forms.StartPlanForm,
+            lambda year, **values: years.start_plan(**values),
+            title="Start a plan with other dates",
+            button="Save draft plan",
+            success="Draft plan saved.",
+        ),
+        FormScreen(
+            "revise",
+            "<int:pk>/revise/",
+            plan_forms.RevisionForm,
+            revisions.start_revision,
+            validate=revisions.validate_revision,
+            title="Start a revised edition",
+            button="Start revised edition",
+            success="Revised edition started. Make your changes, then submit it for approval.",
+        ),
+        FormScreen(
+            "restart",
+            "<int:pk>/restart/",
+            plan_forms.RestartForm,
+            years.restart_plan,
+            validate=years.validate_restart,
+            title="Continue in a new edition",
+            button="Create draft",
+            success="Draft created.",
+        ),
     ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[PlanYear]:
@@ -82,22 +110,23 @@ class YearViewSet(PlanViewSet):
     def plan_column(self, row: PlanYear) -> str:
         return str(row)
 
+    def period_column(self, row: PlanYear) -> str:
+        return row.label
+
     def status_column(self, row: PlanYear) -> str:
         return row.edition.get_state_display()
 
     def get_row_url(self, row: PlanYear, by: Person | None) -> str:
         return detail_url(row)
 
-    def can_add(self, by: Person | None) -> bool:
-        """Offer the form even with no document, because it says how to add one."""
-        return not get_blocking_errors(editions.validate_begin_edition, by=by)
+    def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
+        return {"can_add": self.can_add(get_current_person(request))}
 
     def validate(self, row: PlanYear, by: Person) -> list[str]:
-        has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
-        return editions.validate_begin_edition(by=by) or ([] if has_document else [NO_DOCUMENT])
+        return editions.validate_begin_edition(by=by)
 
     def save(self, row: None, **values: Any) -> PlanYear:
-        return years.start_year(**values)
+        return years.start_year(**values) if "document" in values else years.start_first_year(**values)
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
@@ -170,7 +199,14 @@ class ItemViewSet(PlanViewSet):
     def remove(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         title, success = f"Remove {self.noun}", f"{self.noun.capitalize()} removed."
         screen = FormScreen(
-            "", "", forms.RemoveItemForm, content.remove_item, title=title, button=title, success=success
+            "",
+            "",
+            forms.RemoveItemForm,
+            content.remove_item,
+            title=title,
+            button=title,
+            success=success,
+            validate=content.validate_removal,
         )
         return self.run_screen(request, by, screen, pk=pk)
 

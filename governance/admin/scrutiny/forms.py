@@ -1,13 +1,12 @@
 """Forms for scrutiny questions, responses and follow-up."""
 
 from datetime import date
-from typing import Any
 
 from django import forms
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import DayInput, raise_errors, set_queryset, textarea
-from governance.models import MeetingAction, PlanAction
+from governance.admin.forms.fields import DayInput, PlanActionField, raise_errors, textarea
+from governance.models import MeetingAction
 from governance.scrutiny.actions import questions
 
 
@@ -42,20 +41,10 @@ class ResponseForm(PrefilledForm):
         return answered_on
 
 
-class PlanActionField(forms.ModelChoiceField):
-    def label_from_instance(self, action: Any) -> str:
-        return f"{action.priority.year.label}, {action.reference}: {action.title}"
-
-
 class PlanActionForm(BaseActionForm):
     plan_action = PlanActionField(
-        PlanAction.objects.none(),
-        required=False,
-        empty_label="None",
         help_text="An action in a draft plan appears on the public page once the plan is approved.",
     )
 
     def configure(self, about: MeetingAction) -> None:
         self.initial["plan_action"] = about.scrutiny.plan_action_id if hasattr(about, "scrutiny") else None
-        choices = PlanAction.objects.filter(is_removed=False).select_related("priority__year")
-        set_queryset(self, "plan_action", choices.order_by("-priority__year__start_year", "priority__number", "number"))

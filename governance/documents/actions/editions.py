@@ -11,7 +11,7 @@ from wagtail.models import Page
 from governance import permissions
 from governance.documents import approval_status
 from governance.documents.pages import GovernedPage
-from governance.exceptions import raise_if_errors
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Pin, Post, Submission
@@ -243,6 +243,18 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
         chain.save_with_entry(edition, action="edition.amended", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
+
+
+def rename_first_draft(*, edition: Edition, title: str, by: Actor) -> None:
+    """Give a document, its first draft and the draft's page one new title. The caller checks who `by` is."""
+    with chain.write_transaction():
+        if edition.page is None or edition.predecessor_id or edition.passages.exists():
+            raise ActionError([ErrorDetail("The title cannot be changed after submission.", code="title_locked")])
+        page = edition.page.specific.get_latest_revision_as_object()
+        page.title = edition.title = edition.document.title = title
+        page.save_revision(user=by.user if isinstance(by, Person) else None)
+        chain.save_with_entry(edition.document, action="document.amended", by=by)
+        chain.save_with_entry(edition, action="edition.amended", by=by)
 
 
 def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:

@@ -1,6 +1,6 @@
 """Add, edit and remove the items that the boards approve: ambitions, priorities, actions, milestones and measures."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, TypeVar
 
@@ -109,11 +109,19 @@ def remove_item(*, item: Item, by: Actor) -> Item:
     """Remove an item, and the items under it, from the plan. They stay in the audit trail."""
     with chain.write_transaction():
         item = _reload(item)
-        raise_if_errors(validate_change(item=item, by=by))
-        for child in _children(item):
-            remove_item(item=child, by=by)
-        item.is_removed = True
-        return chain.save_with_entry(item, action=f"{item._meta.model_name}.removed", by=by)
+        raise_if_errors(validate_removal(item=item, by=by))
+        for each in (*descendants(item), item):
+            each.is_removed = True
+            chain.save_with_entry(each, action=f"{each._meta.model_name}.removed", by=by)
+        return item
+
+
+def validate_removal(*, item: PlanItem, by: Actor) -> list[str]:
+    errors = validate_change(item=item, by=by)
+    if not errors and isinstance(item, PlanAction) and item.original_id:
+        message = "This action is in the current plan. Withdraw it there, so that its progress is kept."
+        return [ErrorDetail(message, code="withdraw_instead")]
+    return errors
 
 
 def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
@@ -122,7 +130,11 @@ def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
     parent = parent_of(item)
     if item.is_removed or (not isinstance(parent, PlanYear) and parent.is_removed):
         return [ErrorDetail("This has been removed from the plan.", code="item_removed")]
-    return validate_plan_editor(edition=edition, by=by)
+    errors = validate_plan_editor(edition=edition, by=by)
+    if not errors and any(isinstance(each, PlanAction) and not each.in_snapshot for each in (item, parent)):
+        message = "This action was added or withdrawn by an amendment, so it is not part of this revised edition."
+        return [ErrorDetail(message, code="not_in_edition")]
+    return errors
 
 
 def validate_item(*, item: PlanItem, by: Actor) -> list[str]:
@@ -151,6 +163,13 @@ def parent_of(item: PlanItem) -> PlanYear | Priority | PlanAction:
 
 def year_of(item: PlanItem | PlanYear) -> PlanYear:
     return item if isinstance(item, PlanYear) else year_of(parent_of(item))
+
+
+def descendants(item: PlanItem | PlanYear) -> Iterator[PlanItem]:
+    """Yield the items under a plan's priorities, or under an item. Each follows its own children."""
+    for child in item.priorities.filter(is_removed=False) if isinstance(item, PlanYear) else _children(item):
+        yield from descendants(child)
+        yield child
 
 
 def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:

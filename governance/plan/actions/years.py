@@ -1,6 +1,8 @@
 """Start a plan, for an academic year or for dates of its own, and edit its details."""
 
 from datetime import date
+from itertools import count
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.text import slugify
@@ -9,10 +11,11 @@ from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
+from governance.lib.due_dates import format_due, parse_due
 from governance.models import Body, Document, Edition, Measure, Person, PlanAction, PlanYear
 from governance.plan import selectors, validators
 from governance.plan.actions import content
-from governance.plan.permissions import validate_plan_editor
+from governance.plan.permissions import validate_plan_editor, validate_plan_lead
 from governance.plan.validators import START_YEARS
 from governance.signals import priority_copied
 from governance.states import EditionState
@@ -40,6 +43,20 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
         if copy_previous and (previous := earlier.filter(edition__document=document).first()):
             _copy_plan(selectors.version_in_force(previous), year, by)
         return year
+
+
+def start_first_year(*, overseen_by: Body, by: Person, **values: Any) -> PlanYear:
+    """Create the document that holds the annual plans, and pass it to `start_year` with `values`."""
+    with chain.write_transaction():
+        slugs = (f"annual-action-plan{f'-{number}' if number > 1 else ''}" for number in count(1))
+        document = editions.create_document(
+            title="SEND action plan",
+            slug=next(slug for slug in slugs if not editions.validate_create_document(slug=slug)),
+            kind=Document.Kind.ACTION_PLAN,
+            overseen_by=overseen_by,
+            by=by,
+        )
+        return start_year(document=document, by=by, **values)
 
 
 def start_plan(
@@ -82,12 +99,61 @@ def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = 
         return chain.save_with_entry(year, action="planyear.created", by=by)
 
 
-def edit_year(*, year: PlanYear, summary: str, update_interval_days: int, by: Actor) -> PlanYear:
+def restart_plan(*, year: PlanYear, by: Person) -> PlanYear:
+    """Move a plan whose edition was withdrawn or rejected to a new draft edition."""
+    with chain.write_transaction():
+        year = PlanYear.objects.get(pk=year.pk)
+        raise_if_errors(validate_restart(year=year, by=by))
+        old = year.edition
+        year.edition = editions.begin_edition(
+            document=old.document,
+            title=old.title,
+            period=old.period,
+            period_ends=year.ends_on,
+            copy_current=bool(year.original_id),
+            by=by,
+        )
+        return chain.save_with_entry(year, action="planyear.changed", by=by)
+
+
+def validate_restart(*, year: PlanYear, by: Actor) -> list[str]:
+    if year.edition.state not in ABANDONED or year.versions().last() != year:
+        return [ErrorDetail("This plan already has a current edition.", code="plan_not_abandoned")]
+    return validate_plan_lead(edition=year.edition, by=by)
+
+
+def edit_year(
+    *,
+    year: PlanYear,
+    summary: str,
+    update_interval_days: int,
+    by: Actor,
+    revision_reason: str = "",
+    title: str = "",
+    first_day: date | None = None,
+    last_day: date | None = None,
+) -> PlanYear:
+    """Edit a draft's details. The optional ones stay as they are unless given, and an annual plan keeps its dates."""
     with chain.write_transaction():
         year = PlanYear.objects.get(pk=year.pk)
         raise_if_errors(validate_plan_editor(edition=year.edition, by=by))
+        old_title, old_dates, old_label = year.title, (year.starts_on, year.ends_on), year.label
         year.summary, year.update_interval_days = summary, update_interval_days
-        return chain.save_with_entry(year, action="planyear.changed", by=by)
+        year.revision_reason = revision_reason or year.revision_reason
+        if not year.is_annual:
+            year.title = title or year.title
+            year.first_day, year.last_day = first_day or year.first_day, last_day or year.last_day
+            raise_if_errors(validators.validate_plan_dates(year.starts_on, year.ends_on))
+            year.start_year = AcademicYear.containing(year.starts_on).begins
+        chain.save_with_entry(year, action="planyear.changed", by=by)
+        if year.title != old_title:
+            editions.rename_first_draft(edition=year.edition, title=year.title, by=by)
+        if (year.starts_on, year.ends_on) != old_dates:
+            _fit_to_dates(year, by)
+            year.edition.period = year.edition.period.replace(old_label, year.label)
+            year.edition.period_ends = year.ends_on
+            chain.save_with_entry(year.edition, action="edition.amended", by=by)
+        return year
 
 
 def validate_year(*, edition: Edition, start_year: int, by: Actor) -> list[str]:
@@ -106,6 +172,19 @@ def validate_start_year(start_year: int) -> list[str]:
         ]
     existing = annual_plans().filter(start_year=start_year).exclude(edition__state__in=ABANDONED).first()
     return [ErrorDetail(f"There is already a plan for {existing.label}.", code="year_taken")] if existing else []
+
+
+def _fit_to_dates(year: PlanYear, by: Actor) -> None:
+    """Move the due dates that follow the plan's end. Raise `ActionError` if any other item no longer fits."""
+    errors: list[str] = []
+    for item in content.descendants(year):
+        if isinstance(item, PlanAction):
+            due_on = parse_due(format_due(item.due_on, item.due_period), year.ends_on).due_on
+            if due_on != item.due_on:
+                item.due_on = due_on
+                chain.save_with_entry(item, action="planaction.changed", by=by)
+        errors += [ErrorDetail(f"{item}: {error}", code="outside_plan") for error in content.validate_values(item)]
+    raise_if_errors(errors)
 
 
 def _draft_edition(document: Document, year: PlanYear, by: Person) -> Edition:

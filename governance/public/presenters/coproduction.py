@@ -25,7 +25,7 @@ def get_responses(edition: Edition, themes: Iterable[FeedbackTheme] | None = Non
     """Return the answered themes among `themes`, which defaults to all of the edition's."""
     answered = [each for each in (selectors.get_themes(edition) if themes is None else themes) if each.response_type]
     text_url = _get_text_url(edition) if any(theme.section for theme in answered) else ""
-    public_actions = _get_public_actions({theme.action_id for theme in answered if theme.action_id})
+    public_actions = plan_selectors.public_actions({theme.action_id for theme in answered if theme.action_id})
     return [
         Response(theme, _get_section_url(text_url, theme.section), public_actions.get(theme.action_id or 0))
         for theme in answered
@@ -43,10 +43,3 @@ def _get_text_url(edition: Edition) -> str:
 def _get_section_url(text_url: str, section: str) -> str:
     # A snapshot's headings have no IDs and cannot be changed, so the link uses a text fragment, in which "-" is reserved.
     return f"{text_url}#:~:text={quote(section, safe='').replace('-', '%2D')}" if text_url and section else ""
-
-
-def _get_public_actions(ids: set[int]) -> dict[int, PlanAction]:
-    if not ids:
-        return {}
-    actions = plan_selectors.actions().filter(priority__year__in=plan_selectors.approved_years())
-    return actions.select_related("priority__year").in_bulk(ids)

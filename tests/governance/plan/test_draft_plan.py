@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
-from governance.admin.plan import forms
+from governance.admin.plan import forms, plan_forms
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.documents import draft_diff
@@ -207,11 +207,11 @@ def travel_plan(cast):
 
 
 def test_a_new_year_offers_only_the_plans_document_and_asks_whether_to_copy(plan, travel_plan):
-    form = forms.StartYearForm(about=None)
+    form = plan_forms.StartYearForm(about=None)
 
     assert list(form.fields["document"].queryset) == [plan.year.edition.document]
-    assert forms.StartYearForm(form.initial, about=None).has_error("copy_previous", "required")
-    copying = forms.StartYearForm(form.initial | {"copy_previous": "yes"}, about=None)
+    assert plan_forms.StartYearForm(form.initial, about=None).has_error("copy_previous", "required")
+    copying = plan_forms.StartYearForm(form.initial | {"copy_previous": "yes"}, about=None)
     assert copying.is_valid()
     assert copying.cleaned_data["copy_previous"] is True
 

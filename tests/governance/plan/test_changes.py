@@ -1,0 +1,162 @@
+"""Amendments and revised editions of an approved plan."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from cms.demo.dates import as_of
+from governance.audit import integrity
+from governance.documents import approval_status
+from governance.exceptions import ActionError
+from governance.models import Decision, PlanAmendment
+from governance.plan import selectors
+from governance.plan.actions import amendments, content, progress, revisions
+from governance.plan.blocks import PlanPriorityBlock
+from tests.errors import raises_code
+from tests.governance.support import approval_rounds, plans
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    cast = approval_rounds.boards()
+    plan = plans.draft_plan(cast)
+    approval_rounds.adopt(cast, plan.year.edition)
+    return {"cast": cast, "plan": plan}
+
+
+@pytest.fixture
+def plan(initial_data):
+    return initial_data["plan"]
+
+
+@pytest.fixture
+def why(cast):
+    return {"reason": "The board asked for it.", "by": cast.lead}
+
+
+def add(plan, why, title="Travel training"):
+    return amendments.add_action(priority=plan.priority, title=title, due_on=plan.year.ends_on, **why).action
+
+
+def days_in(plan, days):
+    return plan.year.starts_on + timedelta(days=days)
+
+
+def current():
+    return selectors.priorities_with_progress(selectors.current_year())[0]
+
+
+def test_amendments_leave_the_approved_snapshot_intact(plan, why):
+    add(plan, why)
+    for days in (10, 20):
+        amendments.reschedule_action(action=plan.action, due_on=days_in(plan, days), **why)
+    dropped = amendments.withdraw_action(action=add(plan, why, "Open a café"), **why).action
+
+    moved, added = current().actions
+
+    assert (moved.action.due_on, moved.due_on) == (plan.year.ends_on, days_in(plan, 20))
+    assert (added.is_added, added.action.reference) == (True, "1.2")
+    assert [each.action for each in current().withdrawn] == [dropped]
+    assert not integrity.verify().problems
+
+
+def test_an_earlier_date_does_not_show_a_later_amendment(plan, why):
+    with as_of(timezone.now() + timedelta(days=2)):
+        add(plan, why)
+        amendments.withdraw_action(action=plan.action, **why)
+
+    assert [each.action for each in current().actions] == [plan.action]
+
+
+def test_an_amendment_needs_the_lead_a_reason_and_a_new_date_within_the_plan(cast, plan, why):
+    for code, values in {
+        "not_lead_officer": {"by": cast.clerk},
+        "invalid_field": {"reason": " "},
+        "due_date_unchanged": {"due_on": plan.action.due_on},
+        "due_date_outside_year": {"due_on": days_in(plan, 400)},
+    }.items():
+        with raises_code(ActionError, code):
+            amendments.reschedule_action(action=plan.action, **why | {"due_on": days_in(plan, 1)} | values)
+
+
+def test_a_withdrawn_action_leaves_its_owners_list_until_it_is_reinstated(plan, why):
+    amendments.withdraw_action(action=plan.action, **why)
+    assert selectors.actions_owned_by(plan.owner) == []
+    with raises_code(ActionError, "action_withdrawn"):
+        amendments.reschedule_action(action=plan.action, due_on=days_in(plan, 1), **why)
+
+    amendments.reinstate_action(action=plan.action, **why)
+
+    assert len(selectors.actions_owned_by(plan.owner)) == 1
+
+
+def test_the_lead_amends_the_plan_from_its_pages(lead, plan):
+    url, decision = reverse("plan_amendments_admin:add", args=[plan.priority.pk]), Decision.objects.first()
+    assert url in lead.get(reverse("plan_admin:year", args=[plan.year.pk])).text
+
+    page = lead.post(
+        url, {"title": "Buses", "due_on": "Ongoing", "reason": "Asked", "decision": decision.pk}, follow=True
+    )
+    for verb in ("reschedule", "withdraw", "reinstate"):
+        url = reverse(f"plan_amendments_admin:{verb}", args=[page.context["action"].pk])
+        assert url in page.text
+        page = lead.post(url, {"reason": "Funding", "due_on": f"Dec {plan.year.start_year}"}, follow=True)
+
+    assert f"Rescheduled from Ongoing to December {plan.year.start_year}" in page.text
+    assert [each.decision for each in PlanAmendment.objects.all()] == [decision, None, None, None]
+
+
+def test_a_revised_edition_takes_over_on_approval_and_keeps_progress_and_links(cast, client, plan, why):
+    progress.add_update(action=plan.action, status="amber", text="Four employers so far.", by=cast.lead)
+    revised = revisions.start_revision(year=plan.year, **why)
+    content.edit_item(item=revised.priorities.get(), changes={"title": "Work and independence"}, by=cast.lead)
+    url = plan.priority.get_absolute_url()
+    assert "Work and independence" not in client.get(url).text
+    with raises_code(ActionError, "revision_exists"):
+        revisions.start_revision(year=plan.year, **why)
+
+    approval_rounds.adopt(cast, revised.edition)
+
+    assert all(text in client.get(url).text for text in ("Work and independence", "Four employers so far."))
+    assert selectors.public_actions([plan.action.pk])[plan.action.pk].priority.year == revised
+    assert "Work and independence" in PlanPriorityBlock().snapshot_value({"priority": plan.priority.pk})["title"]
+    assert not integrity.verify().problems
+    with raises_code(ActionError, "plan_not_in_force"):
+        add(plan, why)
+
+
+def test_a_revised_edition_puts_earlier_amendments_to_the_boards(cast, plan, why):
+    amendments.reschedule_action(action=add(plan, why), due_on=days_in(plan, 9), **why)
+    amendments.withdraw_action(action=plan.action, **why)
+
+    edition = approval_rounds.adopt(cast, revisions.start_revision(year=plan.year, **why).edition)
+
+    html = approval_status.adopted_pin(edition).html
+    assert "Due 10 September" in html
+    assert plan.action.title not in html
+    assert [(each.is_added, each.is_rescheduled) for each in current().actions] == [(False, False)]
+    assert len(selectors.amendments_in([current()])) == 3
+
+
+def test_amendments_made_while_a_revision_is_drafted_carry_over(cast, plan, why):
+    second = add(plan, why)
+    revised = revisions.start_revision(year=plan.year, **why)
+    add(plan, why, "Open a café")
+    for action in (plan.action, second):
+        amendments.reschedule_action(action=action, due_on=days_in(plan, 5), **why)
+    _, copied, added = revised.priorities.get().actions.all()
+    content.edit_item(item=copied, changes={"due_on": days_in(plan, 50)}, by=cast.lead)
+    with raises_code(ActionError, "not_in_edition"):
+        content.edit_item(item=added, changes={"title": "Unseen by any board"}, by=cast.lead)
+    with raises_code(ActionError, "withdraw_instead"):
+        content.remove_item(item=copied, by=cast.lead)
+
+    approval_rounds.adopt(cast, revised.edition)
+
+    assert [(each.due_on, each.is_added) for each in current().actions] == [
+        (days_in(plan, 5), False),
+        (days_in(plan, 50), False),
+        (plan.year.ends_on, True),
+    ]

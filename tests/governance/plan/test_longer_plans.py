@@ -1,0 +1,94 @@
+"""Starting a council's first plan, and plans with their own dates."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.approvals.actions import submit
+from governance.documents import approval_status
+from governance.exceptions import ActionError
+from governance.plan import selectors
+from governance.plan.actions import content, years
+from tests.errors import raises_code
+from tests.governance.support import approval_rounds, officers, plans
+
+
+def start(cast, **values):
+    approval_rounds.strategies_page()
+    today = timezone.localdate()
+    values = {"title": "SEND reform plan", "starts_on": today, "ends_on": today + timedelta(days=1095)} | values
+    year = years.start_plan(overseen_by=cast.board, by=cast.lead, **values)
+    content.add_priority(year=year, title="Inclusion", by=cast.lead)
+    return year
+
+
+def test_the_first_year_creates_its_document(cast, lead):
+    approval_rounds.strategies_page()
+    url = reverse("plan_admin:add")
+    values = lead.get(url).context["form"].initial | {"overseen_by": cast.board.pk}
+
+    year = lead.post(url, values, follow=True).context["year"]
+
+    assert (year.is_annual, year.edition.document.overseen_by) == (True, cast.board)
+
+
+def test_a_longer_plan_runs_beside_the_annual_one(cast, client, lead):
+    annual, reform = plans.draft_plan(cast).year, start(cast)
+    term = f"Spring term {reform.starts_on.year + 2}"
+    url = reverse("plan_admin:add-item", args=["action", reform.priorities.get().pk])
+    lead.post(url, {"title": "Open a hub", "due_on": term, "organisation": "The NHS trust"})
+
+    approval_rounds.adopt(cast, annual.edition)
+    pin = approval_status.adopted_pin(approval_rounds.adopt(cast, reform.edition))
+
+    assert [year.edition.state for year in selectors.approved_years()] == ["in_force"] * 2
+    assert selectors.current_year() == annual
+    assert all(text in pin.html for text in (f"Due {term}", "The NHS trust"))
+    assert "Open a hub" in client.get("/plan/send-reform-plan/1/").text
+    tracker = officers.text(lead.get("/admin/tracker/"))
+    assert all(text in tracker for text in ("Priority 1: Inclusion", "Priority 1: Adulthood"))
+
+
+@pytest.mark.parametrize(
+    ("title", "days", "code"),
+    [
+        ("Indicators", 1, "slug_taken"),
+        ("2027-28", 1, "slug_taken"),
+        ("?", 1, "invalid_slug"),
+        ("A", -1, "ends_before_start"),
+    ],
+)
+def test_a_plan_needs_a_free_slug_and_dates_in_order(cast, title, days, code):
+    with raises_code(ActionError, code):
+        start(cast, title=title, ends_on=timezone.localdate() + timedelta(days=days))
+
+
+def test_a_drafts_title_and_dates_can_be_corrected(cast):
+    year = start(cast)
+    action = {"priority": year.priorities.get(), "due_on": year.ends_on, "by": cast.lead}
+    ongoing = content.add_action(title="Listen", due_period="ongoing", **action)
+    content.add_action(title="Open a hub", **action)
+    details = {"year": year, "summary": "", "update_interval_days": 90, "by": cast.lead}
+
+    with raises_code(ActionError, "outside_plan"):
+        years.edit_year(last_day=year.ends_on - timedelta(days=1), **details)
+    year = years.edit_year(title="Better start", last_day=year.ends_on + timedelta(days=365), **details)
+
+    ongoing.refresh_from_db()
+    assert ongoing.due_on == year.edition.period_ends == year.ends_on
+    assert year.edition.period == year.label
+    assert approval_rounds.submit(cast, year.edition).pin.title == year.edition.document.title == "Better start"
+
+
+def test_a_withdrawn_plan_continues_in_a_new_edition(cast):
+    year = start(cast)
+    with raises_code(ActionError, "plan_not_abandoned"):
+        years.restart_plan(year=year, by=cast.lead)
+    approval_rounds.submit(cast, year.edition)
+    submit.withdraw_edition(edition=year.edition, reason="Starting again.", by=cast.lead)
+
+    approval_rounds.adopt(cast, years.restart_plan(year=year, by=cast.lead).edition)
+
+    assert selectors.current_year().slug == "send-reform-plan"
