@@ -167,7 +167,7 @@ class ListingsForm(BaseActionForm):
 
 class RemoveItemForm(BaseActionForm):
     def configure(self, about: content.PlanItem) -> None:
-        children = {Priority: ", with its actions and measures", PlanAction: ", with its milestones"}
+        children: dict[type, str] = {Priority: ", with its actions and measures", PlanAction: ", with its milestones"}
         self.intro = f"“{about}” will be removed from the plan{children.get(type(about), '')}."
         if isinstance(about, Priority) and about.original_id:
             self.intro += " Its progress will stay in the earlier edition and in the reports on closed rounds."

@@ -22,6 +22,7 @@ class Versioned(Ledgered):
     """A row that a revised edition copies. Progress belongs to all the versions of a row."""
 
     original = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    original_id: int | None
 
     class Meta:
         abstract = True

@@ -34,7 +34,7 @@ def start_revision(*, year: PlanYear, reason: str, by: Person) -> PlanYear:
         suffix = f"(revision {number})"
         edition = editions.begin_edition(
             document=year.edition.document,
-            title=f"{(year.original or year).edition.title[:240]} {suffix}",
+            title=f"{year.versions()[0].edition.title[:240]} {suffix}",
             period=f"{year.label} {suffix}",
             period_ends=year.ends_on,
             copy_current=True,
