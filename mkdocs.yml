@@ -27,6 +27,7 @@ nav:
       - guides/providers-and-moderators.md
       - guides/lead-officers.md
       - guides/delivery.md
+      - guides/reporting-rounds.md
       - guides/indicators.md
       - guides/clerks-and-chairs.md
       - guides/agenda-packs.md

@@ -15,6 +15,7 @@ from governance.public.views import (
     meetings,
     packs,
     plan,
+    rounds,
     scrutiny,
     workshops,
 )
@@ -63,6 +64,8 @@ urlpatterns = [
     path("workshops/<int:pk>/", workshops.workshop, name="workshop"),
     path("scrutiny/", scrutiny.index, name="scrutiny"),
     path("plan/", plan.current, name="plan"),
+    path("plan/updates/send/<slug:token>/", rounds.task_list, name="report"),
+    path("plan/updates/send/<slug:token>/<slug:item_key>/", rounds.update, name="report-update"),
     path("plan/indicators/", indicators.index, name="indicators"),
     path("plan/indicators/<slug:slug>/", indicators.detail, name="indicator"),
     path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),

@@ -103,6 +103,7 @@ def governance_viewsets() -> list[ViewSet]:
 def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
+        path("rounds/", include("governance.admin.rounds.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
     ]

@@ -28,6 +28,7 @@ GOVERNANCE = (
 DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Tracker", "tracker_admin:index", "list-ol"),
     ("Action plan", "plan_admin:index", "tasks"),
+    ("Reporting rounds", "rounds_admin:index", "mail"),
     ("Evidence", "evidence_admin:index", "doc-full"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Board reports", "governance_reports:index", "doc-full"),
@@ -68,6 +69,11 @@ class MyPlanActionsMenuItem(MenuItem):
         return owner_views.can_own_actions(request.user)
 
 
+class PrivateNotesMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return request.user.has_perm(my_papers.PAPERS)
+
+
 def governance_menu() -> SubmenuMenuItem:
     items = _items(GOVERNANCE)
     own = reverse("governance_admin:own-papers")
@@ -77,8 +83,9 @@ def governance_menu() -> SubmenuMenuItem:
 
 def delivery_menu() -> SubmenuMenuItem:
     mine = MyPlanActionsMenuItem(owner_views.TITLE, reverse("plan_admin:my-actions"), icon_name="user")
+    notes = PrivateNotesMenuItem("Private notes", reverse("rounds_admin:notes"), icon_name="lock")
     return SubmenuMenuItem(
-        "Delivery", Menu(items=[*_items(DELIVERY), mine]), name="delivery", icon_name="tasks", order=151
+        "Delivery", Menu(items=[*_items(DELIVERY), mine, notes]), name="delivery", icon_name="tasks", order=151
     )
 
 

@@ -22,6 +22,7 @@ from governance.models import (
     Membership,
     Person,
     Reviewer,
+    SubmittedUpdate,
 )
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import redaction_notice
@@ -98,7 +99,7 @@ def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
         name, _, pk = entry.subject.partition(":")
         if pk.isdecimal():
             pks_by_model[name].add(int(pk))
-    subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment, Reviewer]
+    subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment, Reviewer, SubmittedUpdate]
     models = {str(model._meta.model_name): model for model in subjects}
     return {
         f"{name}:{row.pk}": row

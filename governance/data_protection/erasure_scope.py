@@ -37,6 +37,7 @@ from governance.models import (
     PinnedFile,
     Reviewer,
     Submission,
+    SubmittedUpdate,
 )
 from governance.models.redaction import indicators
 from governance.models.redaction.columns import ERASED, SLUG_COLUMN, text_columns
@@ -142,7 +143,8 @@ def disposed_with(row: Model) -> list[Model]:
     coproduction += row.consultations.all()
     coproduction += Reviewer.objects.filter(consultation__edition=row)
     coproduction += ConsultationComment.objects.for_officers().filter(reviewer__consultation__edition=row)
-    return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction]
+    updates = SubmittedUpdate.objects.filter(year__edition=row)
+    return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction, *updates]
 
 
 def files(rows: Sequence[Model], *, is_retention: bool) -> list[Model]:
@@ -355,6 +357,7 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     sources: list[tuple[type[Model], Any]] = [
         (ConsultationComment, ConsultationComment.objects.exclude(status=ConsultationComment.Status.HELD)),
         (Reviewer, Reviewer.objects.all()),
+        (SubmittedUpdate, SubmittedUpdate.objects.all()),
     ]
     for model in ledger_registry.recorded_models():
         history = getattr(model, "history", None)

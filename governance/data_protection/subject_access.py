@@ -30,6 +30,7 @@ from governance.models import (
     PinnedFile,
     Post,
     Reviewer,
+    SubmittedUpdate,
 )
 from governance.models.redaction.columns import ERASED, text_columns
 from governance.models.redaction.kinds import KINDS
@@ -106,6 +107,7 @@ def search_by_name(
                 matches.append(line)
     period = (since or date.min, until or date.max)
     matches += _consultation_matches(numbers, body, period)
+    matches += _submitted_update_matches(numbers.get("submittedupdate", ()), persons, body, period)
     matches += _page_comment_matches(names, persons, body, period)
     return matches
 
@@ -135,6 +137,18 @@ def _consultation_matches(
     for row in comments.exclude(status=ConsultationComment.Status.HELD).exclude(text=""):
         says = f"text: {row.text}" + (f"; published as: {row.public_text}" if row.public_text else "")
         yield SearchMatch(subject_of(row), "consultation comment", row.received_on.isoformat(), says)
+
+
+def _submitted_update_matches(
+    pks: Collection[int], persons: Collection[int], body: Body | None, period: tuple[date, date]
+) -> Iterator[SearchMatch]:
+    """Yield the updates that mention the name or that the person sent. A private note is searched but not quoted."""
+    updates = _rows_for_body(SubmittedUpdate, body).filter(Q(pk__in=pks) | Q(author__in=persons), dated__range=period)
+    for row in updates.select_related("author"):
+        note = row.private_note and "ask the plan’s lead officer for it"
+        parts = {"sent by": row.author, "progress": row.text, "returned": row.return_reason, "private note": note}
+        says = "; ".join(f"{label}: {text}" for label, text in parts.items() if text)
+        yield SearchMatch(subject_of(row), "submitted update", row.dated.isoformat(), says)
 
 
 def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:

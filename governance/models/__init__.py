@@ -46,6 +46,7 @@ from governance.models.delivery.plan_amendments import PlanAmendment
 from governance.models.delivery.reports import BoardReport
 from governance.models.delivery.rounds import ReportingRound
 from governance.models.delivery.scrutiny import ScrutinyDetail
+from governance.models.delivery.submitted_updates import ReportingLink, SubmittedUpdate
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
@@ -128,6 +129,7 @@ __all__ = [
     "ProgressUpdate",
     "Reading",
     "Rectification",
+    "ReportingLink",
     "ReportingRound",
     "Respondent",
     "RetentionRule",
@@ -139,6 +141,7 @@ __all__ = [
     "Seat",
     "StakeholderGroup",
     "Submission",
+    "SubmittedUpdate",
     "Terms",
     "ThemeSource",
     "Withholding",

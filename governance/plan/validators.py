@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.indicators.values import MAX_VALUE, validate_value
-from governance.models import Document, Indicator, Measure, PlanYear
+from governance.models import Document, Indicator, Measure, PlanYear, ReportingRound
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -46,10 +46,21 @@ def validate_due_date(due_on: date, year: PlanYear) -> list[str]:
     ]
 
 
-def validate_update_date(dated: date, year: PlanYear) -> list[str]:
+def validate_round_open(round: ReportingRound | None) -> list[str]:
+    if round and round.closed_on:
+        message = f"The round “{round}” closed on {format_date(round.closed_on)}, so it cannot be changed."
+        return [ErrorDetail(message, code="round_closed")]
+    return []
+
+
+def get_earliest_update_date(year: PlanYear) -> date:
+    """Allow for a plan that is approved, and whose work starts, before its first day."""
     today = timezone.localdate()
-    # A plan can be approved, and work can start, before its year begins.
-    earliest = min(year.starts_on, year.edition.effective_on or today, today)
+    return min(year.starts_on, year.edition.effective_on or today, today)
+
+
+def validate_update_date(dated: date, year: PlanYear) -> list[str]:
+    today, earliest = timezone.localdate(), get_earliest_update_date(year)
     if dated > today:
         return [ErrorDetail("The date must be today or in the past.", code="date_in_future")]
     return (

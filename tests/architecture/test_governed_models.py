@@ -96,6 +96,8 @@ UNPROTECTED |= {"Reading"}
 UNPROTECTED |= {"ConsultationComment", "ConsultationResponse"}
 # Names and secret links: giving and revoking a link is recorded against the consultation.
 UNPROTECTED |= {"Reviewer"}
+# Secret links, unreviewed text and private notes: each step is recorded against the round, action or indicator.
+UNPROTECTED |= {"ReportingLink", "SubmittedUpdate"}
 
 
 def test_every_governance_table_has_triggers():

@@ -189,6 +189,7 @@ def test_no_log_holds_a_query_or_a_token(site, visitor):
     token_routes = (
         "account_confirm_email",
         "governance:consultation-own-comment",
+        "governance:report",
         "governance:review",
         "localoffer:own-comment",
         "localoffer:withdraw-comment",

@@ -5,7 +5,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.dashboard import committees, conditions, data_protection, decisions, documents, meetings
+from governance.admin.dashboard import committees, conditions, data_protection, decisions, documents, meetings, rounds
 from governance.admin.dashboard.tasks import Task, TaskSource, collect_tasks
 from governance.data_protection.actions import erase
 from governance.models import (
@@ -76,4 +76,6 @@ def _lead_officer_sources(bodies: list[Body], lead: Person, on: date) -> list[Ta
         documents.implication_tasks(bodies),
         documents.implication_review_tasks(bodies),
         documents.review_tasks(bodies, lead, on),
+        rounds.review_tasks(bodies, on),
+        rounds.open_round_tasks(bodies),
     ]

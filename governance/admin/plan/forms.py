@@ -4,10 +4,9 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import DayInput, raise_errors, selectable_people, set_queryset, textarea
+from governance.admin.forms.fields import raise_errors, selectable_people, set_queryset, textarea
 from governance.lib.due_dates import EXAMPLES, format_due, parse_due
 from governance.models import (
     Ambition,
@@ -17,10 +16,8 @@ from governance.models import (
     Priority,
     ProgressUpdate,
 )
-from governance.plan import listings, selectors, validators
+from governance.plan import listings, validators
 from governance.plan.actions import content
-from governance.plan.permissions import has_active_account
-from signpost.dates import format_date
 
 
 def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
@@ -65,14 +62,14 @@ class PriorityForm(ItemForm):
 
 class OwnerChoiceField(forms.ModelChoiceField):
     def label_from_instance(self, person: Person) -> str:
-        return person.name if has_active_account(person) else f"{person.name} (no account)"
+        return person.name if person.contact_email else f"{person.name} (no email address)"
 
 
 class OwnerForm(ActionModelForm):
     class Meta(ActionModelForm.Meta):
         model = PlanAction
         fields: tuple[str, ...] = ("owner",)
-        help_texts = {"owner": "Reports progress. They need an account, such as one with the Action owner role."}
+        help_texts = {"owner": "Reports progress. They need an email address, but no account."}
         field_classes = {"owner": OwnerChoiceField}
 
     def configure(self, about: PlanAction) -> None:
@@ -110,40 +107,6 @@ class MilestoneForm(ItemForm):
     class Meta(ActionModelForm.Meta):
         model = Milestone
         fields = content.EDITABLE_FIELDS[Milestone]
-
-
-class MilestoneChoiceField(forms.ModelMultipleChoiceField):
-    widget = forms.CheckboxSelectMultiple
-
-    def label_from_instance(self, milestone: Milestone) -> str:
-        return f"{milestone.title} (due {format_date(milestone.due_on)})"
-
-
-class ProgressUpdateForm(forms.Form):
-    status = forms.ChoiceField(choices=ProgressUpdate.Status.choices, widget=forms.RadioSelect)
-    text = forms.CharField(
-        label="Progress since the last update",
-        widget=textarea(4),
-        max_length=2000,
-        help_text="This is published straight away. Do not name or describe a child or family.",
-    )
-    completed_milestones = MilestoneChoiceField(Milestone.objects.none(), required=False)
-    dated = forms.DateField(label="Date", widget=DayInput(), initial=timezone.localdate)
-
-    def __init__(self, *args: Any, progress: selectors.ActionProgress, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.year = progress.action.priority.year
-        self.initial["status"] = progress.status
-        if progress.milestones:
-            set_queryset(self, "completed_milestones", progress.action.milestones.filter(is_removed=False))
-            self.initial["completed_milestones"] = [each for each in progress.milestones if each.completed_on]
-        else:
-            del self.fields["completed_milestones"]
-
-    def clean(self) -> dict[str, Any]:
-        if dated := self.cleaned_data.get("dated"):
-            _add_errors(self, "dated", validators.validate_update_date(dated, self.year), "out_of_range")
-        return self.cleaned_data
 
 
 class ListingsForm(BaseActionForm):

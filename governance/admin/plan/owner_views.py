@@ -4,7 +4,7 @@ from functools import partial
 from typing import Any, cast
 
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
@@ -21,11 +21,17 @@ from governance.admin.base import (
 )
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
-from governance.admin.plan.navigation import crumbs_to, detail_url
+from governance.admin.plan.navigation import crumbs_to
+from governance.admin.rounds import navigation as round_navigation
+from governance.admin.rounds.forms import SignedInUpdateForm
 from governance.admin.views.my_papers import ACTIONS
-from governance.models import Person, PlanAction, ProgressUpdate
+from governance.models import Person, PlanAction, ProgressUpdate, ReportingRound
 from governance.plan import selectors
 from governance.plan.actions import progress as progress_actions
+from governance.rounds import permissions
+from governance.rounds import selectors as rounds
+from governance.rounds.actions.updates import validate_submit
+from governance.rounds.items import Item, Subject
 
 TITLE = "My plan actions"
 
@@ -41,7 +47,7 @@ class MyActionsPanel(Component):
     order = 51
     template_name = "governance/admin/plan/my_actions_panel.html"
 
-    def __init__(self, actions: list[selectors.ActionProgress]) -> None:
+    def __init__(self, actions: list[Item]) -> None:
         self.actions = actions
 
     def get_context_data(self, parent_context: dict | None) -> dict:
@@ -49,7 +55,7 @@ class MyActionsPanel(Component):
 
 
 def add_my_actions_panel(request: HttpRequest, panels: list[Component]) -> None:
-    if can_own_actions(request.user) and (unfinished := [each for each in _owned(request) if not each.is_complete]):
+    if can_own_actions(request.user) and (unfinished := [each for each in _owned(request) if each.is_requested]):
         panels.append(MyActionsPanel(unfinished))
 
 
@@ -63,21 +69,44 @@ def my_actions(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def update(request: HttpRequest, pk: int) -> HttpResponse:
     action = get_object_or_404(selectors.actions(), pk=pk)
-    by, progress = _reporter(request, action), selectors.action_progress(action)
-    crumbs, next_url = _navigation(action, by)
+    year, by = action.priority.year, _reporter(request, action)
+    item = rounds.get_item(year, action, rounds.get_open_round(year))
+    return process_update(request, item, by, _crumbs(action, by))
+
+
+@user_passes_test(can_own_actions)
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer(request: HttpRequest, pk: int, item_key: str) -> HttpResponse:
+    """Report on an action or an indicator in one particular round."""
+    round = get_object_or_404(ReportingRound, pk=pk)
+    listed = next((item for item in rounds.list_items(round.year, round) if item.key == item_key), None)
+    if listed is None:
+        raise Http404
+    by = _reporter(request, listed.subject)
+    crumbs = round_navigation.crumbs_to(round) if can_view_governance(request.user) else _own_crumbs()
+    return process_update(request, rounds.get_item(round.year, listed.subject, round), by, crumbs)
+
+
+def process_update(
+    request: HttpRequest, item: Item, by: Person | None, crumbs: list[Crumb], initial: dict[str, Any] | None = None
+) -> HttpResponse:
+    form = SignedInUpdateForm(post_data(request), item=item, initial=initial)
+    needs_review = by is None or permissions.needs_review(item, by)
     return process_form(
         request,
-        forms.ProgressUpdateForm(post_data(request), progress=progress),
-        partial(progress_actions.add_update, action=action, by=cast(Person, by)),
+        form,
+        partial(form.submit, by=by),
         title="Update progress",
         crumbs=crumbs,
-        button="Publish update",
-        success="Progress update published.",
-        next_url=next_url,
-        blocking_errors=get_blocking_errors(progress_actions.validate_update, by=by, action=action),
+        button="Send for review" if needs_review else "Publish update",
+        success="Update sent for review." if needs_review else "Progress update published.",
+        blocking_errors=get_blocking_errors(validate_submit, by=by, item=item),
         template="plan/update",
-        action=action,
-        progress=progress,
+        item=item,
+        progress=item.progress,
+        needs_review=needs_review,
+        is_lead=not get_blocking_errors(permissions.validate_lead, by=by, year=item.year),
+        unpublished=[(each, item.describe(each)) for each in item.updates[::-1] if each.state != each.State.PUBLISHED],
     )
 
 
@@ -86,41 +115,40 @@ def update(request: HttpRequest, pk: int) -> HttpResponse:
 def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     progress_update = get_object_or_404(ProgressUpdate, pk=pk, is_removed=False)
     by = _reporter(request, progress_update.action)
-    crumbs, next_url = _navigation(progress_update.action, by)
     return process_form(
         request,
         forms.RemoveUpdateForm(post_data(request), about=progress_update),
         partial(progress_actions.remove_update, update=progress_update, by=cast(Person, by)),
         title="Remove update",
-        crumbs=crumbs,
+        crumbs=_crumbs(progress_update.action, by),
         button="Remove update",
         success="Progress update removed.",
-        next_url=next_url,
-        blocking_errors=get_blocking_errors(progress_actions.validate_update, by=by, action=progress_update.action),
+        blocking_errors=get_blocking_errors(progress_actions.validate_removal, by=by, update=progress_update),
     )
 
 
-def _owned(request: HttpRequest) -> list[selectors.ActionProgress]:
+def _owned(request: HttpRequest) -> list[Item]:
     person = get_current_person(request)
-    return selectors.actions_owned_by(person) if person else []
+    return rounds.list_owned(person) if person else []
 
 
-def _reporter(request: HttpRequest, action: PlanAction) -> Person | None:
-    """Return the signed-in person. Raises PermissionDenied unless they own the action or may read governance.
+def _reporter(request: HttpRequest, subject: Subject) -> Person | None:
+    """Return the signed-in person. Raises PermissionDenied unless they own the subject or may read governance.
 
     The result is never None for a POST, which is the only time that an action function is called.
     """
     by = get_current_person(request)
-    if not can_view_governance(request.user) and (by is None or action.owner_id != by.pk):
+    if not can_view_governance(request.user) and (by is None or subject.owner_id != by.pk):
         raise PermissionDenied
     if by is None and request.method == "POST":
         raise PermissionDenied(READ_ONLY_MESSAGE)
     return by
 
 
-def _navigation(action: PlanAction, by: Person | None) -> tuple[list[Crumb], str]:
-    """Return the breadcrumbs and the page to go back to."""
-    if by and action.owner_id == by.pk:
-        url = reverse("plan_admin:my-actions")
-        return [(TITLE, url)], url
-    return crumbs_to(action), detail_url(action)
+def _crumbs(action: PlanAction, by: Person | None) -> list[Crumb]:
+    """Return breadcrumbs that end with the page to go back to."""
+    return _own_crumbs() if by and action.owner_id == by.pk else crumbs_to(action)
+
+
+def _own_crumbs() -> list[Crumb]:
+    return [(TITLE, reverse("plan_admin:my-actions"))]

@@ -18,12 +18,9 @@ from governance.documents.actions import editions
 from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors
 from governance.plan.actions import content, progress, revisions, years
-from governance.plan.permissions import has_active_account, validate_plan_editor
+from governance.plan.permissions import validate_plan_editor
 
-NO_ACCOUNT = (
-    "{name} has no active account, so they cannot update this action or be reminded. "
-    "Ask an administrator to give them one, or choose another owner."
-)
+NO_EMAIL = "{name} has no email address, so a reporting round cannot reach them. Add one under Governance, then People."
 
 
 class PlanViewSet(LedgerViewSet):
@@ -42,8 +39,8 @@ class PlanViewSet(LedgerViewSet):
     ) -> HttpResponse:
         def save_and_warn(**values: Any) -> Any:
             saved = run(**values)
-            if (owner := values.get("owner")) and not has_active_account(owner):
-                messages.warning(request, NO_ACCOUNT.format(name=owner.name))
+            if (owner := values.get("owner")) and not owner.contact_email:
+                messages.warning(request, NO_EMAIL.format(name=owner.name))
             return saved
 
         return super().handle_form(request, row, form_class, save_and_warn, **page)

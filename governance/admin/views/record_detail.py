@@ -21,7 +21,9 @@ from governance.models import (
     KeptFile,
     Person,
     PinnedFile,
+    ReportingLink,
     Reviewer,
+    SubmittedUpdate,
     Withholding,
 )
 from governance.models.base import Ledgered
@@ -42,7 +44,8 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     # Only the safeguarding team reads a held comment, and other officers must not read a withdrawn one.
     if isinstance(row, ConsultationComment) and (row.status == row.Status.HELD or not is_information_officer(request)):
         raise Http404
-    if isinstance(row, Reviewer | ConsultationResponse) and not is_information_officer(request):
+    is_restricted = isinstance(row, Reviewer | ConsultationResponse | ReportingLink | SubmittedUpdate)
+    if is_restricted and not is_information_officer(request):
         raise Http404
     return render_admin(
         request,

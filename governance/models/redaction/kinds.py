@@ -409,6 +409,16 @@ _DELIVERY = (
         "PlanAmendment", "reason", parent=("planaction", "action"), year="action__priority__year", policy=_APPEND_ONLY
     ),
     _of_plan("ReportingRound", "name", parent=("planyear", "year"), year="year", labels=("name",)),
+    Kind(
+        "SubmittedUpdate",
+        # Information officers can open the record's page, so it shows only a digest of the note.
+        ModelPolicy(Mutability.FREE, by_digest=frozenset({"private_note"})),
+        never_public=dict.fromkeys(("text", "private_note", "return_reason"), "the public reads the published copy"),
+        containers=_edition_at("year__edition"),
+        depends_on=(("planaction", "action"), ("reportinground", "round"), ("progressupdate", "published_as")),
+        read_by=("year__edition__document__overseen_by",),
+        slug="submitted-update",
+    ),
     _of_plan("Milestone", "title", parent=("planaction", "action"), year="action__priority__year"),
     _of_plan("ProgressUpdate", "text", parent=("planaction", "action"), year="action__priority__year"),
     _of_plan("Measure", parent=("priority", "priority"), year="priority__year"),
@@ -506,6 +516,8 @@ _WITHOUT_ENTRIES = (
     Kind("Reading", _FREE),
     # Anonymous answers with no text, which are only ever counted.
     Kind("ConsultationResponse", _FREE),
+    # Secret tokens. Sending them is recorded against the round.
+    Kind("ReportingLink", ModelPolicy(Mutability.FREE, by_digest=frozenset({"token"}))),
     # Page counts only.
     Kind("PackLayout", _FREE),
     # A Wagtail workflow task, recreated whenever it is missing.

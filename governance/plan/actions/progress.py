@@ -9,9 +9,9 @@ from governance.documents import approval_status
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Milestone, Person, PlanAction, ProgressUpdate
+from governance.models import Milestone, Person, PlanAction, ProgressUpdate, ReportingRound
 from governance.permissions import validate_partnership_officer
-from governance.plan import validators
+from governance.plan import selectors, validators
 from governance.plan.permissions import validate_progress_reporter
 from signpost.errors import ErrorDetail
 
@@ -24,16 +24,20 @@ def add_update(
     by: Actor,
     dated: date | None = None,
     completed_milestones: Collection[Milestone] | None = None,
+    round: ReportingRound | None = None,
 ) -> ProgressUpdate:
-    """Record progress, dated today by default.
+    """Publish progress without review, dated today by default.
 
     `completed_milestones`, if given, lists all of the action's milestones that are now complete. Any other is reopened.
     """
     with chain.write_transaction():
         action = _reload(action)
-        update = ProgressUpdate(action=action, dated=dated or timezone.localdate(), status=status, text=text.strip())
+        update = ProgressUpdate(
+            action=action, round=round, dated=dated or timezone.localdate(), status=status, text=text.strip()
+        )
         raise_if_errors(
             validate_update(action=action, by=by)
+            or validators.validate_round_open(ReportingRound.objects.get(pk=round.pk) if round else None)
             or validators.validate_fields(update)
             or validators.validate_update_date(update.dated, action.priority.year)
         )
@@ -41,10 +45,8 @@ def add_update(
             for milestone in action.milestones.filter(is_removed=False):
                 is_complete = milestone in completed_milestones
                 if is_complete != (milestone.completed_on is not None):
-                    milestone.completed_on = update.dated if is_complete else None
-                    chain.save_with_entry(
-                        milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by
-                    )
+                    event = "milestone.completed" if is_complete else "milestone.reopened"
+                    _change_versions(milestone, event, by, completed_on=update.dated if is_complete else None)
         return chain.save_with_entry(update, action="progressupdate.created", by=by)
 
 
@@ -52,9 +54,18 @@ def remove_update(*, update: ProgressUpdate, by: Actor) -> ProgressUpdate:
     """Remove an update that was made in error. It stays in the audit trail."""
     with chain.write_transaction():
         update = ProgressUpdate.objects.get(pk=update.pk)
-        raise_if_errors(validate_update(action=update.action, by=by))
+        raise_if_errors(validate_removal(update=update, by=by))
         update.is_removed = True
         return chain.save_with_entry(update, action="progressupdate.removed", by=by)
+
+
+def validate_removal(*, update: ProgressUpdate, by: Actor) -> list[str]:
+    if errors := validate_progress_reporter(action=update.action, by=by):
+        return errors
+    if any(update.pk <= each.last_update_id for each in selectors.closed_rounds(update.action.priority.year)):
+        message = "This update is part of a closed round. Add a new one, or ask the monitoring officer to redact it."
+        return [ErrorDetail(message, code="round_closed")]
+    return []
 
 
 def validate_update(*, action: PlanAction, by: Actor) -> list[str]:
@@ -64,6 +75,8 @@ def validate_update(*, action: PlanAction, by: Actor) -> list[str]:
         return [ErrorDetail("This action has been removed from the plan.", code="action_removed")]
     if action.priority.year.edition.state not in approval_status.BEGUN:
         return [ErrorDetail("Progress can be recorded once the plan has been approved.", code="plan_not_approved")]
+    if selectors.action_progress(action).is_withdrawn:
+        return [ErrorDetail("This action has been withdrawn from the plan.", code="action_withdrawn")]
     return []
 
 
@@ -71,18 +84,24 @@ def assign_owner(*, action: PlanAction, owner: Person | None, by: Actor) -> Plan
     """Change who reports on an action. The boards approve the responsible post, not the person."""
     with chain.write_transaction():
         raise_if_errors(validate_partnership_officer(by))
-        action = _reload(action)
-        action.owner, action.reminded_on = owner, None
-        return chain.save_with_entry(action, action="planaction.reassigned", by=by)
+        _change_versions(action, "planaction.reassigned", by, owner=owner, reminded_on=None)
+        return _reload(action)
 
 
 def link_listings(*, action: PlanAction, listing_ids: Iterable[str], by: Actor) -> PlanAction:
     """Replace the Local Offer listings that the action is shown to have produced."""
     with chain.write_transaction():
         raise_if_errors(validate_partnership_officer(by))
-        action = _reload(action)
-        action.listing_ids = list(dict.fromkeys(listing_ids))
-        return chain.save_with_entry(action, action="planaction.listings_linked", by=by)
+        _change_versions(action, "planaction.listings_linked", by, listing_ids=list(dict.fromkeys(listing_ids)))
+        return _reload(action)
+
+
+def _change_versions(row: PlanAction | Milestone, event: str, by: Actor, **values: object) -> None:
+    """Change every edition's copy of the row, so that a revision being drafted does not undo the change."""
+    for version in row.versions():
+        for name, value in values.items():
+            setattr(version, name, value)
+        chain.save_with_entry(version, action=event, by=by)
 
 
 def _reload(action: PlanAction) -> PlanAction:

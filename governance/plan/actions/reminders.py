@@ -1,4 +1,4 @@
-"""Email action owners when a progress update is due."""
+"""Email action owners when a progress update is due outside a reporting round."""
 
 from collections import defaultdict
 from datetime import date, timedelta
@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance import emails
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Person, PlanAction
+from governance.models import Person, PlanAction, ReportingRound, SubmittedUpdate
 from governance.plan import selectors
 from signpost.errors import ErrorDetail
 
@@ -21,8 +21,13 @@ def remind_owners(*, by: Actor) -> int:
     today = timezone.localdate()
     with chain.write_transaction():
         by_owner: dict[Person, list[PlanAction]] = defaultdict(list)
+        in_round = {each.year.key for each in ReportingRound.objects.filter(closed_on=None).select_related("year")}
+        waiting = SubmittedUpdate.objects.filter(state=SubmittedUpdate.State.WAITING)
+        answered = set(waiting.values_list("action", flat=True))
         for progress in selectors.updates_due():
             action = progress.action
+            if action.priority.year.key in in_round or action.key in answered:
+                continue
             if action.owner and not validate_reminder(action=action, on=today):
                 action.reminded_on = today
                 by_owner[action.owner].append(chain.save_with_entry(action, action="planaction.reminded", by=by))
@@ -46,4 +51,4 @@ def _message(actions: list[PlanAction]) -> str:
         f"Action {action.reference}: {emails.absolute_url(reverse('plan_admin:update', args=[action.pk]))}"
         for action in actions
     )
-    return f"Please update the progress of your actions in the {actions[0].priority.year.label} action plan.\n\n{links}"
+    return f"Please update the progress of these plan actions.\n\n{links}"

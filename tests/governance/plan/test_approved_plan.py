@@ -15,6 +15,7 @@ from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.plan import selectors
 from governance.plan.actions import content, progress, reminders, years
+from governance.rounds.actions import review
 from localoffer.models import Service
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers, plans
@@ -180,7 +181,8 @@ def test_the_public_pages_show_progress_in_words_without_the_owners_name(client,
 
 
 @pytest.mark.slow
-def test_an_owner_updates_their_own_action_from_the_dashboard(plan, second):
+def test_an_owner_updates_their_own_action_from_the_dashboard(cast, plan, second):
+    review.set_review(year=plan.year, review_updates=False, by=cast.lead)
     owner = officers.signed_in(plan.owner, role="Action owner")
     url = reverse("plan_admin:update", args=[plan.action.pk])
     dashboard = officers.text(owner.get("/admin/"))

@@ -222,13 +222,13 @@ def test_a_new_year_does_not_copy_another_documents_plan(cast, plan, travel_plan
     assert not year.priorities.exists()
 
 
-def test_an_owner_with_no_account_is_marked_and_saved_with_a_warning(lead, plan):
+def test_an_owner_with_no_email_address_is_marked_and_saved_with_a_warning(lead, plan):
     person = registers.save_record(row=Person(name="Nia Noaccount"), by=approval_rounds.BY)
     for form in (forms.OwnerForm(about=plan.action), forms.ActionForm(about=plan.action)):
-        assert {"Nia Noaccount (no account)", "Olu Owner"} <= {label for _, label in form.fields["owner"].choices}
+        assert {"Nia Noaccount (no email address)", "Olu Owner"} <= {label for _, label in form.fields["owner"].choices}
 
     url = reverse("plan_admin:edit-item", args=["action", plan.action.pk])
     fields = {"title": "Internships", "due_on": plan.year.ends_on}
-    assert "no active account" not in lead.post(url, fields | {"owner": plan.owner.pk}, follow=True).text
-    assert "Nia Noaccount has no active account" in lead.post(url, fields | {"owner": person.pk}, follow=True).text
+    assert "no email address" not in lead.post(url, fields | {"owner": plan.owner.pk}, follow=True).text
+    assert "Nia Noaccount has no email address" in lead.post(url, fields | {"owner": person.pk}, follow=True).text
     assert selectors.actions().get().owner == person

@@ -39,6 +39,7 @@ def test_each_request_gets_one_access_line(client, log):
         "/local-offer/providers/sign-in/s3cret/extra/",
         "/have-your-say/your-comment/s3cret/",
         "/have-your-say/review/s3cret/",
+        "/plan/updates/send/s3cret/action-1/",
     ],
 )
 def test_tokens_are_not_logged(client, log, url):

@@ -1,0 +1,37 @@
+"""The lead officer's tasks in reporting on a plan."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from django.template.defaultfilters import pluralize
+from django.urls import reverse
+
+from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.documents.approval_status import BEGUN
+from governance.models import Body, PlanYear, ReportingRound, SubmittedUpdate
+from governance.rounds import selectors
+
+
+def review_tasks(bodies: list[Body], on: date) -> TaskSource:
+    waiting = SubmittedUpdate.objects.filter(state=SubmittedUpdate.State.WAITING).values("year")
+    years = PlanYear.objects.filter(pk__in=waiting, edition__state__in=BEGUN, edition__document__overseen_by__in=bodies)
+
+    def build() -> Iterator[Task]:
+        for year in {each.key: each for each in years.select_related("edition")}.values():
+            if count := len(selectors.list_waiting(year)):
+                sentence = f"Review {count} progress update{pluralize(count)}: {year}"
+                yield Task(on, sentence, "Review updates", year.edition, reverse("rounds_admin:review", args=[year.pk]))
+
+    return TaskSource(years, build)
+
+
+def open_round_tasks(bodies: list[Body]) -> TaskSource:
+    rounds = ReportingRound.objects.filter(closed_on=None, year__edition__document__overseen_by__in=bodies)
+
+    def build() -> Iterator[Task]:
+        for each in rounds.select_related("year__edition"):
+            sentence = f"Chase owners and close the reporting round: {each} ({each.year})"
+            url = reverse("rounds_admin:round", args=[each.pk])
+            yield Task(each.due_on, sentence, "View round", each.year.edition, url)
+
+    return TaskSource(rounds, build)

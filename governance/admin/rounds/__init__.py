@@ -1,0 +1,1 @@
+"""Admin screens for reporting rounds, the review of updates and private notes."""

@@ -1,0 +1,129 @@
+"""Open a round, see who has answered, chase the rest and close it."""
+
+from collections import Counter
+from functools import partial
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.template.defaultfilters import pluralize
+from django.utils import timezone
+from wagtail.admin import messages
+
+from governance.admin.base import (
+    action_view,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
+from governance.admin.form_pages import post_data, process_form
+from governance.admin.rounds.forms import CloseForm, RoundForm
+from governance.admin.rounds.navigation import TITLE, crumbs_to
+from governance.emails import absolute_url
+from governance.exceptions import ActionError
+from governance.models import Person, PlanYear, ReportingRound
+from governance.plan import selectors as plans
+from governance.rounds import defaults, permissions, selectors
+from governance.rounds.actions import rounds
+
+
+@read_only_view
+def index(request: HttpRequest) -> HttpResponse:
+    rows = [
+        _plan_context(request, year) | {"rounds": list(selectors.list_rounds(year).reverse())}
+        for year in plans.plans_in_force()
+    ]
+    return render_admin(request, "rounds/index", TITLE, plans=rows)
+
+
+@read_only_view
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    round = get_object_or_404(ReportingRound, pk=pk)
+    context = _plan_context(request, round.year) | {"round": round}
+    if round.closed_on:
+        context["plan"] = plans.progress_in_round(round)
+    else:
+        groups = selectors.group_by_owner(round)
+        states = Counter(item.answer.state if item.answer else "none" for group in groups for item in group.items)
+        to_chase = sum(group.can_be_emailed for group in groups if group.outstanding)
+        context |= {"groups": groups, "states": dict(states), "to_chase": to_chase, "site_url": absolute_url("")}
+    return render_admin(request, "rounds/round", str(round), *crumbs_to(), **context)
+
+
+@form_view
+def open_round(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    year = plans.version_in_force(get_object_or_404(PlanYear, pk=pk))
+    round = defaults.build_next_round(year)
+    groups = selectors.group_by_owner(round)
+    return process_form(
+        request,
+        RoundForm(post_data(request), about=round),
+        partial(rounds.open_round, year=year, by=by),
+        title="Open a round",
+        crumbs=crumbs_to(),
+        button="Open round and email owners",
+        success="Round opened.",
+        next_url=lambda opened: crumbs_to(opened)[-1][1],
+        blocking_errors=get_blocking_errors(rounds.validate_open, by=by, year=year),
+        template="rounds/open",
+        year=year,
+        is_early=round.starts_on > timezone.localdate(),
+        emailed=[group for group in groups if group.can_be_emailed],
+        unreachable=[group for group in groups if not group.can_be_emailed],
+    )
+
+
+@form_view
+def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    round = get_object_or_404(ReportingRound, pk=pk)
+    return process_form(
+        request,
+        RoundForm(post_data(request), about=round),
+        partial(rounds.edit_round, round=round, by=by),
+        title="Change deadline or period",
+        crumbs=crumbs_to(round),
+        button="Save round",
+        success="Round saved. Owners will see the deadline on their page and in your next reminder.",
+        blocking_errors=get_blocking_errors(rounds.validate_change, by=by, round=round),
+    )
+
+
+@action_view
+def email_owners(request: HttpRequest, by: Person, pk: int, owner_pk: int | None = None) -> HttpResponse:
+    round = get_object_or_404(ReportingRound, pk=pk)
+    owner = None if owner_pk is None else get_object_or_404(Person, pk=owner_pk)
+    try:
+        sent = rounds.email_owners(round=round, owner=owner, by=by)
+    except ActionError as error:
+        messages.error(request, str(error))
+    else:
+        is_link_only = owner and not owner.contact_email
+        messages.success(request, "Link created." if is_link_only else f"Emailed {sent} owner{pluralize(sent)}.")
+    return redirect("rounds_admin:round", pk)
+
+
+@form_view
+def close(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    round = get_object_or_404(ReportingRound, pk=pk)
+    waiting = selectors.list_waiting(round.year)
+    return process_form(
+        request,
+        CloseForm(post_data(request), about=waiting),
+        partial(rounds.close_round, round=round, by=by),
+        title="Close round",
+        crumbs=crumbs_to(round),
+        button="Close round",
+        success="Round closed.",
+        blocking_errors=get_blocking_errors(rounds.validate_change, by=by, round=round),
+        template="rounds/close",
+        round=round,
+        waiting=waiting,
+        outstanding=[item for item in selectors.list_requested(round) if item.is_outstanding],
+    )
+
+
+def _plan_context(request: HttpRequest, year: PlanYear) -> dict[str, Any]:
+    is_lead = not get_blocking_errors(permissions.validate_lead, by=get_current_person(request), year=year)
+    return {"year": year, "is_lead": is_lead, "waiting": len(selectors.list_waiting(year)) if is_lead else 0}

@@ -1,0 +1,127 @@
+"""Send an update on an action or an indicator."""
+
+from collections.abc import Collection, Mapping
+from datetime import date
+from decimal import Decimal
+
+from django.utils import timezone
+
+from governance.exceptions import raise_if_errors
+from governance.indicators.actions import validate_reporter
+from governance.indicators.periods import Period
+from governance.indicators.values import validate_value
+from governance.ledger import chain
+from governance.ledger.actors import Actor, person_of
+from governance.models import Indicator, Milestone, PlanAction, PlanYear, ReportingRound, SubmittedUpdate
+from governance.plan import validators
+from governance.plan.actions import progress
+from governance.rounds import permissions, selectors
+from governance.rounds.actions import review
+from governance.rounds.items import Item, State, Subject, dump_figures, load_figures
+from signpost.errors import ErrorDetail
+
+Source = SubmittedUpdate.Source
+IMPORTED_STATUS = "This status comes from the partnership’s earlier tracker."
+CONCURRENT_EDIT = ErrorDetail(
+    "Someone else changed this update after you opened it. Read their version, then send yours again to replace it.",
+    code="concurrent_edit",
+)
+
+
+def submit_update(
+    *,
+    year: PlanYear,
+    subject: Subject,
+    by: Actor,
+    round: ReportingRound | None = None,
+    status: str = "",
+    text: str = "",
+    completed_milestones: Collection[Milestone] | None = None,
+    figures: Mapping[Period, Decimal] | None = None,
+    private_note: str = "",
+    dated: date | None = None,
+    by_link: bool = False,
+    version: int | None = None,
+) -> SubmittedUpdate:
+    """Send an action's status and text, or an indicator's figures. It is published at once unless it needs review.
+
+    `version` is the `Item.version` that the sender saw.
+    """
+    with chain.write_transaction():
+        item = selectors.get_item(year, subject, ReportingRound.objects.get(pk=round.pk) if round else None)
+        update = SubmittedUpdate(
+            source=Source.LINK if by_link else Source.ADMIN,
+            dated=dated or timezone.localdate(),
+            status=status,
+            text=text.strip(),
+            figures=dump_figures(figures or {}),
+            private_note=private_note.strip(),
+        )
+        if completed_milestones is not None:
+            update.completed_milestones = sorted(each.key for each in completed_milestones)
+        raise_if_errors(validate_submit(item=item, by=by) or _validate_content(item, update))
+        if item.answer and not item.is_outstanding and _repeats(update, item.answer):
+            update = item.answer
+        else:
+            raise_if_errors([] if version in (None, item.version) else [CONCURRENT_EDIT])
+            _save(item, update, by)
+        if update.state == State.WAITING and not (by_link or permissions.needs_review(item, by)):
+            review.publish_item(item=item, update=update, by=by)
+        return update
+
+
+def hold_for_review(*, action: PlanAction, status: str, text: str, by: Actor) -> SubmittedUpdate | None:
+    """Keep an imported status and text for the lead to review. Return None if both are empty or were imported before."""
+    if not (status or text.strip()):
+        return None
+    with chain.write_transaction():
+        year = action.priority.year
+        item = Item(year, None, action, updates=list(selectors.list_updates(year).filter(action=action.key)))
+        update = SubmittedUpdate(
+            source=Source.IMPORT, dated=timezone.localdate(), status=status, text=text.strip() or IMPORTED_STATUS
+        )
+        raise_if_errors(permissions.validate_lead(year=year, by=by) or validators.validate_fields(update))
+        if any((each.status, each.text) == (update.status, update.text) for each in item.updates):
+            return None
+        item.subject = PlanAction.objects.get(pk=action.pk)
+        _save(item, update, by)
+        return update
+
+
+def validate_submit(*, item: Item, by: Actor) -> list[str]:
+    if errors := validators.validate_round_open(item.round):
+        return errors
+    if isinstance(item.subject, Indicator):
+        return validate_reporter(item.subject, by)
+    return progress.validate_update(action=item.subject, by=by)
+
+
+def _validate_content(item: Item, update: SubmittedUpdate) -> list[str]:
+    if isinstance(item.subject, Indicator):
+        values = load_figures(update).values()
+        if not (values or update.private_note):
+            return [ErrorDetail("Enter a figure, or say why there is none in the private note.", code="no_figures")]
+        return [error for value in values for error in validate_value(value, item.subject.unit)]
+    if not (update.status and update.text):
+        return [ErrorDetail("Give a status and describe the progress.", code="incomplete")]
+    return validators.validate_fields(update) or validators.validate_update_date(update.dated, item.year)
+
+
+def _repeats(update: SubmittedUpdate, earlier: SubmittedUpdate) -> bool:
+    """Return whether the update adds nothing, as after a double click."""
+    names = ("dated", "status", "text", "figures", "completed_milestones")
+    is_same = all(getattr(update, name) == getattr(earlier, name) for name in names)
+    return is_same and update.private_note in ("", earlier.private_note)
+
+
+def _save(item: Item, update: SubmittedUpdate, by: Actor) -> None:
+    if replaced := item.pending:
+        replaced.state = State.REPLACED
+        replaced.save()
+    update.year, update.round, update.author = item.year, item.round, person_of(by)
+    if isinstance(item.subject, Indicator):
+        update.indicator = item.subject
+    else:
+        update.action_id = item.subject.key
+    update.save()
+    chain.save_with_entry(item.subject, action="update.submitted", by=by, why=update.get_source_display())

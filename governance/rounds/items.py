@@ -1,0 +1,122 @@
+"""An action or indicator to report on, with the updates that have been sent for it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from governance.indicators.periods import Period
+from governance.indicators.selectors import periods_due
+from governance.indicators.values import format_value
+from governance.models import Indicator, Person, PlanAction, PlanYear, ReportingRound, SubmittedUpdate
+from governance.plan.selectors import ActionProgress
+
+State = SubmittedUpdate.State
+Subject = PlanAction | Indicator
+
+
+@dataclass
+class Item:
+    """`round` is the open round, or None outside one. Only an action has `progress`. `updates` are oldest first."""
+
+    year: PlanYear
+    round: ReportingRound | None
+    subject: Subject
+    progress: ActionProgress | None = None
+    updates: list[SubmittedUpdate] = field(default_factory=list)
+
+    def __str__(self) -> str:
+        return f"{self.progress.action.reference} {self.subject}" if self.progress else f"Figures: {self.subject}"
+
+    @property
+    def key(self) -> str:
+        return get_key(self.subject)
+
+    @property
+    def owner(self) -> Person | None:
+        return self.subject.owner
+
+    @property
+    def version(self) -> int:
+        """The ID of the last update, for the concurrent-edit check."""
+        return self.updates[-1].pk if self.updates else 0
+
+    @property
+    def pending(self) -> SubmittedUpdate | None:
+        """The update that is waiting for review or was returned, from this round or before it."""
+        return next((each for each in self.updates if each.state in each.PENDING), None)
+
+    @property
+    def published(self) -> SubmittedUpdate | None:
+        """The update that is published for this round."""
+        for each in reversed(self.updates):
+            if self.round and each.round_id == self.round.pk and each.state == State.PUBLISHED:
+                return None if each.published_as and each.published_as.is_removed else each
+        return None
+
+    @property
+    def answer(self) -> SubmittedUpdate | None:
+        """The update that a new one would correct."""
+        pending = self.pending
+        return pending if pending and pending.open_round == self.round else self.published
+
+    @property
+    def is_outstanding(self) -> bool:
+        return self.answer is None or self.answer.state == State.RETURNED
+
+    @property
+    def is_requested(self) -> bool:
+        """Whether the round asks for it. It skips complete actions, and imported indicators that nobody owns."""
+        if self.answer:
+            return True
+        if isinstance(self.subject, Indicator):
+            return bool((self.owner or not self.subject.import_column) and self.periods)
+        return not (self.progress and self.progress.is_complete)
+
+    @property
+    def notes(self) -> list[SubmittedUpdate]:
+        """The answer's versions that have a private note. Correcting an answer leaves its notes in place."""
+        answer = self.answer
+        return [each for each in self.updates if each.private_note and answer and each.round_id == answer.round_id]
+
+    @property
+    def figures(self) -> dict[Period, Decimal]:
+        """The figures sent so far, including any from an earlier round that have not been reviewed."""
+        return load_figures(self.published) | load_figures(self.pending)
+
+    @cached_property
+    def periods(self) -> list[Period]:
+        """The periods for which a figure can be sent or corrected."""
+        due = []
+        if self.round and isinstance(self.subject, Indicator):
+            due = periods_due(self.subject, self.round.starts_on, self.round.ends_on)
+        return sorted({*due, *self.figures})
+
+    def describe(self, update: SubmittedUpdate) -> list[tuple[str, str]]:
+        """Return the label and text of everything that publishing the update would make public."""
+        if isinstance(self.subject, Indicator):
+            return [
+                (each.label, format_value(value, self.subject.unit)) for each, value in load_figures(update).items()
+            ]
+        lines = [("Status", update.get_status_display() or "Not given"), ("Progress", update.display_text)]
+        if self.progress and update.completed_milestones is not None:
+            lines += [
+                ("Milestone reopened" if each.completed_on else "Milestone completed", each.title)
+                for each in self.progress.milestones
+                if (each.key in update.completed_milestones) != bool(each.completed_on)
+            ]
+        return lines
+
+
+def get_key(subject: Subject) -> str:
+    return f"action-{subject.key}" if isinstance(subject, PlanAction) else f"indicator-{subject.pk}"
+
+
+def dump_figures(figures: Mapping[Period, Decimal]) -> list[list[str]]:
+    return [[period.start.isoformat(), period.label, str(value)] for period, value in sorted(figures.items())]
+
+
+def load_figures(update: SubmittedUpdate | None) -> dict[Period, Decimal]:
+    figures = update.figures if update else ()
+    return {Period(date.fromisoformat(start), label): Decimal(value) for start, label, value in figures}
