@@ -10,7 +10,6 @@ from typing import Any
 from django.db.models import Model
 from django.utils.html import strip_tags
 
-from cms.templating.filters import long_date
 from governance.models import Decision, Edition
 from governance.models.decisions import DecisionQuerySet
 from governance.models.redaction import reader
@@ -83,4 +82,4 @@ def build_document(decision: Decision) -> SearchDocument:
 def _describe_date(decision: Decision) -> str:
     """Return the date and status, so that a draft or withdrawn decision is not mistaken for a final one."""
     status = decision.taken_back or ("" if decision.is_settled else "draft, not yet confirmed")
-    return ", ".join(filter(None, (long_date(decision.decided_on) or decision.date_stated, status)))
+    return ", ".join(filter(None, (decision.date_text, status)))

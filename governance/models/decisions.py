@@ -19,6 +19,7 @@ from governance.models.meetings import AgendaItem
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Basis, Submission
 from governance.states import GRANTING, CallInState, Outcome
+from signpost.dates import format_date
 
 # The bases of decisions made between meetings.
 OUTSIDE_A_MEETING = (Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE, Basis.INDIVIDUAL_EXECUTIVE)
@@ -28,6 +29,9 @@ RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.impor
 
 # Replaces text that was public before the decision became private.
 NOT_PUBLIC = "Not open to the public."
+
+# Stored in place of a fact that a historical source does not give.
+NOT_STATED = "not stated"
 
 
 class LaterStatus(models.TextChoices):
@@ -271,6 +275,13 @@ class Decision(AppendOnly):
     def body_name(self) -> str:
         """The body's name on the decision date, or on the recording date if that is unknown."""
         return self.body.name_on(self.decided_on or timezone.localdate(self.recorded_at))
+
+    @property
+    def date_text(self) -> str:
+        """The date as precisely as it is known, such as “4 June 2024” or “June 2024”, or "" if it is not."""
+        if self.decided_on:
+            return format_date(self.decided_on)
+        return "" if self.date_stated == NOT_STATED else self.date_stated
 
     def __str__(self) -> str:
         return f"{self.body_name}: {self.get_outcome_display().lower()}, {self.title}"

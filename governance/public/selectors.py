@@ -15,7 +15,6 @@ from governance.decisions import follow_up
 from governance.documents import approval_status, snapshot_format
 from governance.documents import selectors as document_selectors
 from governance.documents.approval_status import PublicAccess
-from governance.imports.actions.historic import NOT_STATED
 from governance.meetings import papers
 from governance.models import (
     CLOSED,
@@ -33,7 +32,7 @@ from governance.models import (
     Terms,
     Workshop,
 )
-from governance.models.decisions import RECORDING_ACTIONS, DecisionQuerySet
+from governance.models.decisions import NOT_STATED, RECORDING_ACTIONS, DecisionQuerySet
 from governance.rules import approval_routes, attendance, exempt_information
 from governance.states import (
     HAS_MET,
@@ -324,7 +323,7 @@ def _step(
     return Step(
         body.name_on(decision.decided_on or timezone.localdate(decision.recorded_at)),
         state,
-        decision.decided_on or decision.date_stated,
+        decision.decided_on or decision.date_text,
         detail if decision.is_settled else f"{detail}, not yet confirmed",
         decision.get_absolute_url() if _is_open(decision) else "",
     )
@@ -426,7 +425,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )
     events.extend(
-        f"{each.body_name}: {each.get_outcome_display().lower()}, {_format_decision_date(each)}."
+        f"{each.body_name}: {', '.join(filter(None, (each.get_outcome_display().lower(), each.date_text)))}."
         for each in later.select_related("body").order_by("submission__stage")
     )
     edition = reading.edition
@@ -455,7 +454,3 @@ def describe_source(decision: Decision) -> list[str]:
 
 def _on_date(decision: Decision | None) -> str:
     return f" on {format_date(decision.decided_on)}" if decision and decision.decided_on else ""
-
-
-def _format_decision_date(decision: Decision) -> str:
-    return format_date(decision.decided_on) if decision.decided_on else f"date {decision.date_stated or NOT_STATED}"

@@ -13,13 +13,13 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Post, Submission
+from governance.models.decisions import NOT_STATED
 from governance.models.redaction.hidden import withheld
 from governance.signals import record_changed
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-NOT_STATED = "not stated"
 # An earlier date is assumed to be a typing error.
 EARLIEST = date(1900, 1, 1)
 # URL schemes that run code.
