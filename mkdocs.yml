@@ -29,6 +29,7 @@ nav:
       - guides/delivery.md
       - guides/reporting-rounds.md
       - guides/indicators.md
+      - guides/board-reports.md
       - guides/clerks-and-chairs.md
       - guides/agenda-packs.md
       - guides/information-governance.md

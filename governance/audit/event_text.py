@@ -157,6 +157,7 @@ _MEETINGS = {
     "report.created": "created {what}",
     "report.changed": "edited {what}",
     "report.attached": "attached {what} to an agenda item",
+    "reportparagraph.changed": "edited a briefing note: {what}",
     "report.removed": "removed {what}",
     "work.planned": "added an item to the work programme of the {body}: {what}",
     "work.referred": "referred an item to the {body}: {what}",

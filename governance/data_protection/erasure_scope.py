@@ -19,6 +19,7 @@ from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
 from governance.models import (
     Appointment,
+    BoardReport,
     CallIn,
     ConsultationComment,
     Decision,
@@ -35,6 +36,7 @@ from governance.models import (
     Person,
     Pin,
     PinnedFile,
+    ReportParagraph,
     Reviewer,
     Submission,
     SubmittedUpdate,
@@ -74,6 +76,8 @@ def target_for(row: Model, part: str = "") -> ErasureTarget:
     history = getattr(model, "history", None)
     if columns and history is not None:
         lines += history.model._base_manager.filter(**{model._meta.pk.attname: row.pk}).values_list(*columns)
+    if isinstance(row, BoardReport) and not part:  # its reworded paragraphs are part of its text
+        lines += ReportParagraph.history.filter(report=row).values_list("text")
     values = {value for line in lines for value in line if value and value != ERASED}
     if SLUG_COLUMN in columns:
         values = {value for value in values if has_letters(value) and value != neutral_slug(row)}

@@ -43,7 +43,7 @@ from governance.models.delivery.figures import RoundFigures
 from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.models.delivery.plan_amendments import PlanAmendment
-from governance.models.delivery.reports import BoardReport
+from governance.models.delivery.reports import BoardReport, ReportParagraph
 from governance.models.delivery.rounds import ReportingRound
 from governance.models.delivery.scrutiny import ScrutinyDetail
 from governance.models.delivery.submitted_updates import ReportingLink, SubmittedUpdate
@@ -129,6 +129,7 @@ __all__ = [
     "ProgressUpdate",
     "Reading",
     "Rectification",
+    "ReportParagraph",
     "ReportingLink",
     "ReportingRound",
     "Respondent",

@@ -2,14 +2,19 @@
 
 from datetime import date
 
+from django.utils import timezone
+
 from governance import permissions
 from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.meetings.actions import papers as paper_actions
-from governance.models import AgendaItem, BoardReport, Paper, Person
-from governance.reports import status_changes
+from governance.models import AgendaItem, BoardReport, Paper, Person, PlanAmendment, ReportParagraph
+from governance.plan import selectors as plan_selectors
+from governance.reports import briefing_note, selectors, status_changes
+from governance.reports.note.paragraphs import GeneratedParagraph
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 # The narrative that each kind of report must have, with the error for leaving it out.
@@ -28,6 +33,10 @@ def save_report(*, report: BoardReport, by: Actor) -> BoardReport:
     """Save a new or edited report."""
     with chain.write_transaction():
         raise_if_errors(validate_report(report=report, by=by))
+        if report.round and _has_new_scope(report):
+            report.prepared_on = min(report.as_at, timezone.localdate())
+            report.plan = plan_selectors.version_in_force(report.round.year)
+            report.last_amendment_id = PlanAmendment.objects.values_list("pk", flat=True).last() or 0
         return chain.save_with_entry(report, action="report.changed" if report.pk else "report.created", by=by)
 
 
@@ -37,7 +46,41 @@ def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
         for name, error in REQUIRED[report.kind].items()
         if not getattr(report, name).strip()
     ]
-    return permissions.validate_partnership_officer(by) + missing
+    return permissions.validate_partnership_officer(by) + missing + _validate_scope(report)
+
+
+def _validate_scope(report: BoardReport) -> list[str]:
+    year = report.round.year if report.round else report.plan
+    if year and not plan_selectors.revisions_of(year, report.as_at):
+        return [ErrorDetail("That plan was not approved and public on the report’s date.", code="plan_not_public")]
+    if report.round is None:
+        return []
+    if (closed_on := report.round.closed_on) and report.as_at < closed_on and _has_new_scope(report):
+        message = f"That round closed on {format_date(closed_on)}. Choose a later date or an earlier round."
+        return [ErrorDetail(message, code="dated_before_round")]
+    if set(report.indicator_ids) - {each.indicator_id for each in selectors.measures(report.round.year)}:
+        return [ErrorDetail("A report on a round can chart only the plan’s measures.", code="chart_not_a_measure")]
+    return []
+
+
+def _has_new_scope(report: BoardReport) -> bool:
+    """Return whether the report is new, or has another round or date. Editing its text brings nothing else into it."""
+    return not BoardReport.objects.filter(pk=report.pk, round=report.round, as_at=report.as_at).exists()
+
+
+def edit_paragraph(
+    *, report: BoardReport, paragraph: GeneratedParagraph, text: str = "", is_left_out: bool = False, by: Actor
+) -> ReportParagraph:
+    """Reword a generated paragraph or leave it out. With no `text`, or the generated text, it follows the facts."""
+    with chain.write_transaction():
+        raise_if_errors(permissions.validate_partnership_officer(by))
+        key = {"report_id": report.pk, "code": paragraph.code}
+        row = ReportParagraph.objects.filter(**key).first() or ReportParagraph(**key)
+        row.text = "" if text.splitlines() == paragraph.text.splitlines() else text
+        row.is_left_out = is_left_out
+        if not (row.pk and is_left_out):  # leaving wording out does not confirm it
+            row.fingerprint = paragraph.fingerprint
+        return chain.save_with_entry(row, action="reportparagraph.changed", by=by)
 
 
 def remove_report(*, report: BoardReport, by: Actor) -> BoardReport:
@@ -63,12 +106,22 @@ def attach_report(
 
     Pass `report`, and the date that it was rendered as at, so that the next highlight report starts where it ended.
     """
+    if report and report.kind == BoardReport.Kind.BRIEFING_NOTE:
+        raise_if_errors(_validate_wording(report, as_at or report.as_at))
     with chain.write_transaction():
         raise_if_errors(paper_actions.validate_paper(agenda_item=agenda_item, by=by, title=title))
         if report and report.kind == BoardReport.Kind.HIGHLIGHT:
             _record_issue(BoardReport.objects.get(pk=report.pk), as_at or report.as_at, by)
         file = file_actions.store_file(name=name, data=data, by=by)
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)
+
+
+def _validate_wording(report: BoardReport, as_at: date) -> list[str]:
+    return [
+        ErrorDetail(f"The facts have changed since “{each.label}” was reworded. Check it first.", code="stale_wording")
+        for each in briefing_note.list_paragraphs(report, as_at)
+        if each.is_stale
+    ]
 
 
 def _record_issue(report: BoardReport, as_at: date, by: Person) -> None:

@@ -1,50 +1,128 @@
-"""A board's highlight report: the plan's status, changes since the last report, overdue actions and charts."""
+"""A board's highlight report on one plan, in a reporting round or as at a date."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from governance.models import BoardReport, PlanYear
+from django.utils import timezone
+
+from governance.models import BoardReport, PlanYear, ReportingRound
 from governance.models.redaction.reader import as_the_public, redacted
+from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.plan.selectors import STATUS_LABELS, PriorityProgress
-from governance.reports import sections, selectors, status_changes
+from governance.reports import plan_sections, sections, selectors, status_changes
+from governance.reports.round_status import RoundStatus
 from governance.reports.status_changes import Coverage, StatusChange
 from signpost.dates import format_date
-from signpost.exports.outline import Heading, Outline, Paragraph, Part, Table, parse_text
+from signpost.exports.outline import Heading, Outline, Paragraph, Part, Table, paragraphs
 
 # Actions stay overdue from one report to the next, so a report need not list them all.
 MAX_OVERDUE = 6
+STILL_OPEN = "Draft: the reporting round is still open, so statuses and figures may change."
 
 
 def build(report: BoardReport, as_at: date) -> Outline:
+    """Return the report. One on a round ignores `as_at`."""
     with as_the_public():
         report = redacted(report)
-        return Outline("Highlight report", report.title, tuple(_parts(report, as_at)))
+        current = ReportingRound.objects.get(pk=report.round_id) if report.round_id else None
+        standing = STILL_OPEN if current and not current.closed_on else ""
+        return Outline("Highlight report", report.title, tuple(_parts(report, current, as_at)), standing)
 
 
-def _parts(report: BoardReport, as_at: date) -> Iterator[Part]:
-    author = f" Author: {report.author_post}." if report.author_post else ""
-    yield Paragraph(f"For the {report.body.name_on(as_at)}, as at {format_date(as_at)}.{author}")
-    yield from parse_text(report.purpose)
-    if report.recommendations.strip():
-        yield Paragraph("The board is recommended to:")
-        yield sections.recommendations(report.recommendations)
-    year = selectors.plan_year(as_at)
-    if year:
-        coverage = status_changes.get_coverage(report, as_at)
-        current = plan_selectors.priorities_with_progress(year, as_at)
-        plan = coverage.restrict(current)
-        yield Heading(f"Status of the {year.label} action plan")
-        if plan != current:
-            yield Paragraph("Updates recorded after this report was issued are in the next highlight report.")
-        yield sections.status_table(plan)
-        yield from _changes(year, plan, coverage, status_changes.get_previous_coverage(report, as_at))
-        yield from _overdue(plan)
+def _parts(report: BoardReport, current: ReportingRound | None, as_at: date) -> Iterator[Part]:
+    dated = as_at
+    if current:
+        # A report dated for a coming meeting must not pick up what happens before then.
+        read_on = current.closed_on or timezone.localdate()
+        as_at, dated = max(read_on, report.prepared_on or read_on), max(read_on, report.as_at)
+    body, versions = report.body.name_on(as_at), _list_versions(report, current, as_at)
+    yield Paragraph(body, "To")
+    yield Paragraph(format_date(dated), "Date")
+    if versions:
+        yield Paragraph(str(versions[-1]), "Plan")
+        if current:
+            closed = f", closed on {format_date(current.closed_on)}" if current.closed_on else ""
+            yield Paragraph(f"{current}{closed}", "Reporting round")
+    yield from paragraphs(report.author_post, label="Author")
+    narrative = {
+        "Summary": sections.prose(report.purpose),
+        "Recommendations": sections.recommendations(body, report.recommendations),
+    }
+    for heading in filter(narrative.get, narrative):
+        yield from (Heading(heading), *narrative[heading])
+    if versions:
+        yield from _plan(report, versions, current, as_at)
     else:
         yield Paragraph(sections.NO_PLAN)
-    if all_series := selectors.chart_series(report, year, as_at):
+    if report.indicator_ids and not current and (all_series := selectors.chart_series(report, None, as_at)):
         yield Heading("Charts")
         yield from sections.charts(all_series)
+
+
+def _list_versions(report: BoardReport, current: ReportingRound | None, as_at: date) -> list[PlanYear]:
+    """Return the plan's public versions, oldest first, or none if the round is on one that is not public."""
+    year = selectors.report_plan(report, as_at)
+    versions = plan_selectors.revisions_of(year, as_at) if year else []
+    if current is None:
+        return versions
+    shown = current.year if current.closed_on else plan_selectors.version_in_force(current.year)
+    return [each for each in versions if each.pk <= max(shown.pk, report.plan_id or 0)] if shown in versions else []
+
+
+def _plan(
+    report: BoardReport, versions: Sequence[PlanYear], current: ReportingRound | None, as_at: date
+) -> Iterator[Part]:
+    year = versions[-1]
+    previous = selectors.previous_round(year, current, as_at)
+    plan = (
+        plan_selectors.progress_in_round(current) if current else plan_selectors.priorities_with_progress(year, as_at)
+    )
+    status = RoundStatus(plan, current, previous) if current or previous else None
+    yield Heading("Overall position")
+    if current and current.closed_on and current.year != year:
+        yield Paragraph(
+            "The plan has been revised since the round closed. Priorities and targets here are as they were then."
+        )
+    yield from status.overview() if status else _without_rounds(report, year, plan, as_at)
+    yield Heading("The approved plan and changes to it")
+    yield from plan_sections.approval(versions, as_at)
+    yield from _amendments(report, versions, current, as_at)
+    by_priority = measures.for_round(current) if current else measures.for_plan(year, as_at)
+    yield from plan_sections.measures(by_priority)
+    ordered = plan_sections.in_order(by_priority)
+    if not report.indicator_ids:
+        yield from plan_sections.charts(each for each in ordered if each is by_priority[each.measure.priority_id][0])
+    elif current:
+        yield from plan_sections.charts(each for each in ordered if each.indicator.pk in report.indicator_ids)
+    if status:
+        yield from status.appendix()
+
+
+def _amendments(
+    report: BoardReport, versions: Sequence[PlanYear], current: ReportingRound | None, as_at: date
+) -> Sequence[Part]:
+    made, later = selectors.amendments(versions, as_at), []
+    if current and current.closed_on:
+        later = [each for each in made if current.last_amendment_id < each.pk <= report.last_amendment_id]
+        made = [each for each in made if each.pk <= current.last_amendment_id]
+    return [
+        *plan_sections.amendments("Amendments", made),
+        *plan_sections.amendments("Amendments since the round closed, which the other tables do not include", later),
+    ] or [Paragraph("No action has been amended.")]
+
+
+def _without_rounds(
+    report: BoardReport, year: PlanYear, latest: Sequence[PriorityProgress], as_at: date
+) -> Iterator[Part]:
+    coverage = status_changes.get_coverage(report, as_at)
+    plan = coverage.restrict(latest)
+    yield sections.overall_position(plan)
+    if plan != latest:
+        yield Paragraph("Updates recorded after this report was issued are in the next highlight report.")
+    yield sections.status_table(plan)
+    yield from _changes(year, plan, coverage, status_changes.get_previous_coverage(report, as_at))
+    yield from _overdue(plan)
 
 
 def _changes(
@@ -54,7 +132,12 @@ def _changes(
     changes = {"Changes of status": list(status_changes.find_changes(plan, previous))}
     # Owners can still report on last year's plan, and can start early on next year's.
     for other in plan_selectors.approved_years(coverage.as_at):
-        if other != year and other.start_year >= year.start_year - bool(previous):
+        if (
+            year.is_annual
+            and other.is_annual
+            and other != year
+            and other.start_year >= year.start_year - bool(previous)
+        ):
             other_plan = coverage.restrict(plan_selectors.priorities_with_progress(other, coverage.as_at))
             changes[f"Changes of status in the {other.label} plan"] = list(
                 status_changes.find_changes(other_plan, previous)
@@ -68,8 +151,8 @@ def _changes_table(caption: str, changes: Sequence[StatusChange]) -> Table:
     rows = tuple(
         (
             sections.action_name(each.progress),
-            STATUS_LABELS[each.before],
-            STATUS_LABELS[each.after],
+            sections.status_cell(each.before),
+            sections.status_cell(each.after),
             format_date(each.dated) if each.dated else "The last update was removed",
         )
         for each in sorted(changes, key=lambda each: worst_first.index(each.progress.status))
@@ -82,8 +165,8 @@ def _overdue(plan: Sequence[PriorityProgress]) -> Iterator[Part]:
     rows = tuple(
         (
             sections.action_name(each),
-            each.action.owner_title,
-            format_date(each.action.due_on),
+            sections.responsible(each),
+            each.due_text,
             sections.latest_update(each),
         )
         for each in plan_selectors.overdue_actions(plan)

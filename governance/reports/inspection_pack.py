@@ -47,7 +47,7 @@ def write(
                 link for shelf in progress(shelves, desc="Documents") for link in pack.add_document(shelf)
             ],
             "Plan and co-production": [
-                pack.add_page("plan.html", pack_pages.plan(as_at)),
+                *pack.add_plans(),
                 pack.add_page("co-production.html", pack_pages.coproduction(as_at)),
             ],
             "Decisions": [
@@ -82,6 +82,10 @@ class _Writer:
     def add_page(self, name: str, outline: Outline) -> Link:
         self.archive.writestr(name, to_html.render(outline, self.letterhead))
         return outline.title, name
+
+    def add_plans(self) -> list[Link]:
+        pages = enumerate(pack_pages.plans(self.as_at), start=1)
+        return [self.add_page("plan.html" if number == 1 else f"plan-{number}.html", page) for number, page in pages]
 
     def add_document(self, shelf: DocumentOverview) -> list[Link]:
         stem = f"documents/{shelf.document.slug}"

@@ -1,8 +1,7 @@
 """The pages of an inspection pack. Call all but `summary` inside `as_the_public()`."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from datetime import date
-from decimal import Decimal
 
 from django.db.models import Q
 from django.template.defaultfilters import pluralize
@@ -14,11 +13,11 @@ from governance.documents.selectors import DocumentOverview
 from governance.exports import decision_notice
 from governance.files import snapshot_html
 from governance.indicators.selectors import load_series
-from governance.indicators.values import NO_FIGURE, format_value, suppress
-from governance.models import Consultation, Decision, Edition, Measure, PlanYear, Workshop
+from governance.models import Consultation, Decision, Edition, PlanYear, Workshop
 from governance.models.redaction.reader import as_the_public
+from governance.plan import measures
 from governance.plan import selectors as plan_selectors
-from governance.reports import sections, selectors
+from governance.reports import plan_sections, sections, selectors
 from governance.rules import exempt_information
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
@@ -34,17 +33,17 @@ def _summary(as_at: date) -> Iterator[Part]:
     yield Paragraph("This pack holds only what the public may read. Exempt and withheld text is left out.")
     yield Heading("Documents in force")
     rows = tuple(
-        (shelf.in_force.title, sections.approvals(shelf.in_force, as_at, "This") or "None recorded")
+        (shelf.in_force.title, sections.approvals(shelf.in_force, as_at, "This"))
         for shelf in document_selectors.documents(as_at)
         if shelf.in_force
     )
     yield Table("Documents and approvals", ("Document", "Approval"), rows) if rows else Paragraph("None.")
-    yield Heading("Action plan")
-    if year := selectors.plan_year(as_at):
-        yield Paragraph(year.label, "Academic year")
-        yield sections.status_table(plan_selectors.priorities_with_progress(year, as_at))
-    else:
-        yield Paragraph(sections.NO_PLAN)
+    plans = selectors.current_plans(as_at)
+    for year in plans:
+        progress = plan_selectors.priorities_with_progress(year, as_at)
+        yield from (Heading(str(year)), sections.overall_position(progress), sections.status_table(progress))
+    if not plans:
+        yield from (Heading("Action plan"), Paragraph(sections.NO_PLAN))
     yield Heading("Decisions, minutes and ledger")
     decisions, meetings = len(selectors.public_decisions(as_at)), selectors.meetings_with_minutes(as_at).count()
     yield Paragraph(
@@ -89,15 +88,17 @@ def _marked(text: str, is_invented: bool) -> str:
     return f"{text} (Invented example.)" if is_invented else text
 
 
-def plan(as_at: date) -> Outline:
-    year = selectors.plan_year(as_at)
-    if year is None:
-        return _outline("Action plan", as_at, [Paragraph(sections.NO_PLAN)])
-    return _outline(f"Action plan {year.label}", as_at, _plan(year, as_at))
+def plans(as_at: date) -> list[Outline]:
+    """Return a page for each plan in force, the main one first."""
+    pages = [_outline(str(year), as_at, _plan(year, as_at)) for year in selectors.current_plans(as_at)]
+    return pages or [_outline("Action plan", as_at, [Paragraph(sections.NO_PLAN)])]
 
 
 def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
+    versions = plan_selectors.revisions_of(year, as_at)
     yield from paragraphs(year.summary)
+    yield from plan_sections.approval(versions, as_at)
+    yield from plan_sections.amendments("Amendments", selectors.amendments(versions, as_at))
     if ambitions := tuple(each.text for each in plan_selectors.ambitions(year)):
         yield Heading("Ambitions")
         yield Bullets(ambitions)
@@ -108,33 +109,12 @@ def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
         yield from paragraphs(each.priority.origin, label="Why it is a priority")
         if each.actions:
             yield sections.actions_table(f"Actions for priority {each.priority.number}", each.actions)
-    yield from _measures(list(selectors.measures(year)), as_at)
-
-
-def _measures(measures: Sequence[Measure], as_at: date) -> Iterator[Part]:
-    if not measures:
-        return
-    series = load_series(dict.fromkeys(each.indicator for each in measures), published_by=as_at)
-    rows = []
-    for measure in measures:
-        latest, unit = series[measure.indicator_id].latest, measure.indicator.unit
-        rows.append(
-            (
-                str(measure.priority.number),
-                _marked(measure.indicator.title, measure.indicator.is_invented),
-                _public_value(measure.baseline, unit),
-                _public_value(measure.target, unit),
-                f"{latest.marked_text} ({latest.period.label})" if latest else NO_FIGURE,
-            )
-        )
-    yield Heading("Measures")
-    yield Table("Baselines and targets", ("Priority", "Measure", "Baseline", "Target", "Latest"), tuple(rows))
-    yield from sections.charts(each for each in series.values() if each.has_chart)
-
-
-def _public_value(number: float, unit: str) -> str:
-    value, symbol = suppress(Decimal(str(number)), "", unit)
-    return format_value(value, unit, symbol)
+    by_priority = measures.for_plan(year, as_at)
+    ordered = plan_sections.in_order(by_priority)
+    yield from plan_sections.measures(by_priority)
+    yield from plan_sections.charts(ordered)
+    all_series = load_series([each.indicator for each in ordered], published_by=as_at).values()
+    yield from sections.charts(each for each in all_series if each.has_chart and (each.benchmarks or each.comparison))
 
 
 def decisions(title: str, items: Iterable[Decision], as_at: date) -> Outline:
@@ -143,7 +123,7 @@ def decisions(title: str, items: Iterable[Decision], as_at: date) -> Outline:
         is_private = exempt_information.is_private_decision(decision)
         parts += [
             Heading(exempt_information.safe_title(decision) if is_private else decision.title),
-            Paragraph(f"{decision.body_name} {sections.when_decided(decision)}", f"Decision {decision.pk}"),
+            Paragraph(sections.who_and_when(decision), f"Decision {decision.pk}"),
             *decision_notice.details(decision),
         ]
     return _outline(title, as_at, parts)

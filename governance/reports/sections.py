@@ -1,53 +1,103 @@
 """Sentences, tables and charts that several reports share."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from functools import partial
+from itertools import groupby
 
+from django.conf import settings
+from django.template.defaultfilters import pluralize
 from django.utils.text import get_text_list
 
-from governance.imports.actions.historic import NOT_STATED
 from governance.indicators.charts import render_chart
 from governance.indicators.series import Series
-from governance.models import Decision, Edition
-from governance.plan.selectors import ActionProgress, PriorityProgress
+from governance.models import Decision, Document, Edition, Indicator, PlanYear
+from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress, Status
 from governance.reports import selectors
 from signpost.dates import format_date
-from signpost.exports.outline import Bullets, Image, Part, Table
+from signpost.exports.outline import Bullets, Image, Paragraph, Part, Table, map_text, parse_text
+from signpost.exports.rich_text import ColouredText, linkify
 
 NO_PLAN = "No approved action plan applied on this date."
+# Each status's colour, and its wording after a number.
+STATUSES: dict[str, tuple[str, str]] = {
+    Status.COMPLETE: ("blue", "complete"),
+    Status.GREEN: ("green", "on track"),
+    Status.AMBER: ("amber", "at risk"),
+    Status.RED: ("red", "off track"),
+    Status.NOT_STARTED: ("grey", "not started"),
+    NO_UPDATE: ("grey", "with no update yet"),
+}
 
 
 def join(items: Iterable[str]) -> str:
     return str(get_text_list(list(items), "and"))
 
 
-def recommendations(text: str) -> Bullets:
-    return Bullets(
-        tuple(filter(None, (line.strip().removeprefix("- ") for line in text.splitlines()))), is_numbered=True
-    )
+def sentences(*texts: str) -> str:
+    """Join the texts as one line."""
+    return " ".join(" ".join(texts).split())
 
 
-def when_decided(decision: Decision) -> str:
-    """Return "on 4 June 2024", "in June 2024" or "(date not recorded)"."""
-    if decision.decided_on:
-        return f"on {format_date(decision.decided_on)}"
-    return "(date not recorded)" if decision.date_stated in ("", NOT_STATED) else f"in {decision.date_stated}"
+def bulleted(lead: str, items: Iterable[str]) -> str:
+    return "\n- ".join(map(sentences, (lead, *items)))
 
 
-def approvals(edition: Edition, as_at: date, subject: str = "It") -> str:
+def url_of(row: Document | Edition | Indicator | PlanYear) -> str:
+    return f"{settings.SITE_URL}{row.get_absolute_url()}"
+
+
+def links_to(*rows: Edition | Indicator) -> dict[str, str]:
+    return {row.title.removeprefix("The "): url_of(row) for row in rows}
+
+
+def prose(text: str, links: Mapping[str, str] | None = None, *, is_typed: bool = True) -> list[Part]:
+    """Set out text as paragraphs and bullets, with links."""
+    return [map_text(part, partial(linkify, titles=links or {}, is_typed=is_typed)) for part in parse_text(text)]
+
+
+def recommendations(body: str, text: str) -> list[Part]:
+    lines = filter(None, (line.strip().removeprefix("- ") for line in text.splitlines()))
+    items = tuple(linkify(line, {}, is_typed=True) for line in lines)
+    return [Paragraph(f"The {body} is recommended to:"), Bullets(items, is_numbered=True)] if items else []
+
+
+def who_and_when(decision: Decision) -> str:
+    """Return the body's name, followed by "on 4 June 2024" or "in June 2024" if the date is known."""
+    when = decision.date_text and f"{'on' if decision.decided_on else 'in'} {decision.date_text}"
+    return sentences(decision.body_name, when)
+
+
+def approvals(edition: Edition, as_at: date, subject: str = "It", *, is_frozen: bool = False) -> str:
     """Return a sentence on what each board decided about the edition, or "" if none had."""
+    decided = selectors.decisions_on(edition, as_at, is_frozen=is_frozen)
     steps = [
-        f"{decision.get_outcome_display().lower()} by the {decision.body_name} {when_decided(decision)}"
-        for decision in selectors.decisions_on(edition, as_at)
+        f"{outcome.lower()} by the {', then by the '.join(map(who_and_when, decisions))}"
+        for outcome, decisions in groupby(decided, Decision.get_outcome_display)
     ]
     return f"{subject} was {', then '.join(steps)}." if steps else ""
+
+
+def status_cell(status: str) -> ColouredText:
+    return ColouredText(STATUS_LABELS[status], STATUSES[status][0])
+
+
+def overall_position(plan: Sequence[PriorityProgress]) -> Paragraph:
+    counts = Counter(each.status for priority in plan for each in priority.actions)
+    if not (total := counts.total()):
+        return Paragraph("The plan has no actions.")
+    listed = join(f"{counts[status]} {wording}" for status, (_, wording) in STATUSES.items() if counts[status])
+    return Paragraph(
+        f"The plan has {total} action{pluralize(total)}: {listed}. A priority takes the worst status among its actions."
+    )
 
 
 def status_table(plan: Sequence[PriorityProgress]) -> Table:
     rows = tuple(
         (
             f"{each.priority.number}. {each.priority.title}",
-            each.status_label,
+            status_cell(each.status),
             f"{sum(action.is_complete for action in each.actions)} of {len(each.actions)}",
         )
         for each in plan
@@ -59,17 +109,21 @@ def action_name(progress: ActionProgress) -> str:
     return f"{progress.action.reference} {progress.action.title}"
 
 
+def responsible(progress: ActionProgress) -> str:
+    return ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation)))
+
+
 def latest_update(progress: ActionProgress) -> str:
     update = progress.latest_update
-    return f"{format_date(update.dated)}: {update.text}" if update else "None"
+    return f"{format_date(update.dated)}: {update.text}" if update else ""
 
 
 def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:
     rows = tuple(
         (
-            action_name(each),
-            format_date(each.action.due_on) + (" (overdue)" if each.is_overdue else ""),
-            each.status_label,
+            action_name(each) + (f" ({owner})" if (owner := responsible(each)) else ""),
+            each.due_text + (" (overdue)" if each.is_overdue else ""),
+            status_cell(each.status),
             latest_update(each),
         )
         for each in actions
@@ -77,12 +131,16 @@ def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:
     return Table(caption, ("Action", "Due", "Status", "Latest update"), rows)
 
 
+def source_note(indicator: Indicator) -> str:
+    if indicator.is_invented:
+        return "Invented example data."
+    return f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
+
+
 def charts(all_series: Iterable[Series]) -> Iterator[Part]:
     for series in all_series:
-        indicator = series.indicator
-        source = f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
         notes = (
-            "Invented example data." if indicator.is_invented else source,
+            source_note(series.indicator),
             series.local_note,
             f"Projection: {series.projection.method}" if series.projection else "",
         )

@@ -1,5 +1,6 @@
 """Read the facts for a report as at a date. Call these inside `as_the_public()`, so that withheld text is redacted."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime
 
@@ -10,9 +11,11 @@ from governance.documents import approval_status
 from governance.indicators.selectors import load_series
 from governance.indicators.series import Series
 from governance.models import (
+    Access,
     AgendaItem,
     Appointment,
     BoardReport,
+    Body,
     Decision,
     Document,
     Edition,
@@ -22,9 +25,13 @@ from governance.models import (
     Minutes,
     NationalDocument,
     Person,
+    PlanAmendment,
     PlanYear,
     Post,
+    ReportingRound,
+    Submission,
 )
+from governance.models.submissions import OPEN_STATES
 from governance.plan import selectors as plan_selectors
 from governance.states import TO_COME, EditionState
 
@@ -37,11 +44,19 @@ def reports() -> QuerySet[BoardReport]:
 
 
 def new_report(kind: BoardReport.Kind, as_at: date) -> BoardReport:
-    """Return an unsaved report with the audience, subject, author and charts of the last one of its kind."""
-    report = BoardReport(kind=kind, as_at=as_at)
-    if last := reports().filter(kind=kind).first():
-        for name in ("body", "title", "author_post", "indicator_ids"):
-            setattr(report, name, getattr(last, name))
+    """Return an unsaved report with the audience and author of the last one of its kind.
+
+    A highlight report is on the same plan if that is still current, and on its latest closed round.
+    """
+    report, last = BoardReport(kind=kind, as_at=as_at), reports().filter(kind=kind).first()
+    if kind == BoardReport.Kind.HIGHLIGHT and (plans := current_plans(as_at)):
+        last_plan = report_plan(last, as_at) if last else None
+        report.plan = last_plan if last_plan and last_plan in plans else plans[0]
+        report.round = previous_round(report.plan, None, as_at)
+        report.title = "Progress on the action plan"
+    if last:
+        report.body, report.author_post = last.body, last.author_post
+        report.indicator_ids = [] if report.round else last.indicator_ids
     return report
 
 
@@ -58,6 +73,40 @@ def plan_year(as_at: date) -> PlanYear | None:
         year for year in plan_selectors.approved_years(as_at) if year.starts_on <= as_at or year.edition.effective_on
     ]
     return plan_selectors.current_year(as_at, years=years)
+
+
+def current_plans(as_at: date) -> list[PlanYear]:
+    """Return the main plan, then every other public plan that had not ended."""
+    main = plan_year(as_at)
+    others = [year for year in plan_selectors.approved_years(as_at) if year != main and year.ends_on >= as_at]
+    return [main, *others] if main else []
+
+
+def report_plan(report: BoardReport, as_at: date) -> PlanYear | None:
+    """Return the version of the report's plan that was public on the date."""
+    if report.plan is None:
+        return plan_year(as_at)
+    return next(reversed(plan_selectors.revisions_of(report.plan, as_at)), None)
+
+
+def previous_round(year: PlanYear, current: ReportingRound | None, as_at: date) -> ReportingRound | None:
+    """Return the last round that had closed by the date, and that came before `current` if there is one."""
+    closed = [each for each in plan_selectors.closed_rounds(year) if each.closed_on and each.closed_on <= as_at]
+    return next((each for each in reversed(closed) if current is None or each.pk < current.pk), None)
+
+
+def amendments(versions: Sequence[PlanYear], as_at: date) -> list[PlanAmendment]:
+    """Return a plan's amendments, oldest first, each with its action as in the edition that it changed."""
+    made = PlanAmendment.objects.filter(action__priority__year__in=versions, dated__lte=as_at)
+    return list(made.select_related("action__priority"))
+
+
+def has_later_amendments(report: BoardReport) -> bool:
+    """Return whether a report on a closed round leaves out amendments, because they came after it."""
+    if not (report.round and report.round.closed_on):
+        return False
+    later = PlanAmendment.objects.filter(pk__gt=max(report.last_amendment_id, report.round.last_amendment_id))
+    return later.filter(action__priority__year__in=report.round.year.versions()).exists()
 
 
 def measures(year: PlanYear) -> QuerySet[Measure]:
@@ -96,13 +145,24 @@ def drafts(document: Document, as_at: date) -> list[Edition]:
     return [each for each in editions if not approval_status.has_begun(each, as_at) and not each.was_overtaken]
 
 
-def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
-    """Return each stage's latest confirmed public decision on the edition, in the order of its approval route."""
-    queryset = Decision.objects.open().still_valid().made().filter(submission__passage__edition=edition)
+def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> list[Decision]:
+    """Return each stage's latest confirmed public decision on the edition, in the order of its approval route.
+
+    With `is_frozen`, ignore rescissions and corrections from that date on.
+    """
+    valid = Decision.objects.open().still_valid(in_force_from=as_at if is_frozen else None)
+    queryset = valid.made().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
     return list(by_stage.values())
+
+
+def next_body(edition: Edition, as_at: date) -> Body | None:
+    """Return the body to which the edition had been submitted in public, if it has yet to decide."""
+    waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES, access=Access.OPEN)
+    submission = waiting.filter(submitted_at__date__lte=as_at).first()
+    return submission.body if submission else None
 
 
 def public_decisions(as_at: date) -> list[Decision]:

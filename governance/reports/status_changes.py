@@ -1,4 +1,4 @@
-"""Give each change of an action's status to one highlight report.
+"""Give each change of an action's status to one highlight report, for a plan without reporting rounds.
 
 Dates are not enough: an update can be recorded after a report went out and still be dated on or before it. So once a
 report has a successor, it holds only the updates that were in the ledger when it was issued.
@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 
 from governance.ledger.serializers import subject_of
 from governance.models import BoardReport, LedgerEntry, ProgressUpdate
@@ -70,12 +71,13 @@ def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) ->
     reported = defaultdict(list)
     if previous:
         # With removed updates, because the previous report may have shown one.
-        for update in filter(
-            previous.includes, ProgressUpdate.objects.filter(action__in=[each.action for each in actions])
-        ):
-            reported[update.action_id].append(update)
+        keys = [each.action.key for each in actions]
+        updates = ProgressUpdate.objects.annotate(key=Coalesce("action__original", "action")).filter(key__in=keys)
+        for update in updates:
+            if previous.includes(update):
+                reported[update.key].append(update)
     for progress in actions:
-        last = next(iter(reported[progress.action.pk]), None)
+        last = next(iter(reported[progress.action.key]), None)
         status = last.status if last else NO_UPDATE
         for update in reversed(progress.updates):
             if update.status != status and (last is None or (update.dated, update.pk) > (last.dated, last.pk)):
@@ -86,7 +88,14 @@ def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) ->
 
 
 def _other_reports(report: BoardReport) -> QuerySet[BoardReport]:
-    return selectors.reports().filter(kind=report.kind, body=report.body_id).exclude(pk=report.pk or 0)
+    """Return the body's other reports on the same plan. Annual plans follow one another, so they count as one."""
+    plan = report.plan
+    same_plan = Q(plan__in=plan.versions()) if plan and not plan.is_annual else Q(plan__first_day=None)
+    return (
+        selectors.reports()
+        .filter(same_plan, kind=report.kind, body=report.body_id, round=None)
+        .exclude(pk=report.pk or 0)
+    )
 
 
 def _get_closed_coverage(report: BoardReport) -> Coverage:

@@ -4,7 +4,7 @@ from io import BytesIO
 
 from django.template.defaultfilters import linebreaksbr
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import conditional_escape, format_html, format_html_join
 
 from signpost.exports.control_characters import strip_control_characters
 from signpost.exports.letterhead import InvalidTemplateError, Letterhead
@@ -52,14 +52,14 @@ def _to_html(part: Part) -> str:
     match part:
         case Paragraph(text, label, number):
             prefix = format_html("<b>{}: </b>", label) if label else ""
-            return format_html("<p>{} {}{}</p>", number, prefix, linebreaksbr(text))
+            return format_html("<p>{} {}{}</p>", number, prefix, _inline(text))
         case Bullets(lines, is_numbered):
             return format_html("<{0}>{1}</{0}>", "ol" if is_numbered else "ul", _join("<li>{}</li>", lines))
         case Image(_, alt, caption):
             picture = format_html('<img src="{}" alt="{}" class="indicator-chart">', part.data_url, alt)
             return format_html("<figure>{}<figcaption>{}</figcaption></figure>", picture, caption)
         case Table(caption, columns, rows):
-            cells = (_join('<th scope="col">{}</th>', columns), *(_join("<td>{}</td>", row) for row in rows))
+            cells = (_join('<th scope="col">{}</th>', columns), *(_cells(row) for row in rows))
             return format_html("<table><caption>{}</caption>{}</table>", caption, _join("<tr>{}</tr>", cells))
         case PinnedText(html):
             return html
@@ -67,4 +67,14 @@ def _to_html(part: Part) -> str:
 
 
 def _join(markup: str, texts: tuple[str, ...]) -> str:
-    return format_html_join("", markup, ((linebreaksbr(text),) for text in texts))
+    return format_html_join("", markup, ((_inline(text),) for text in texts))
+
+
+def _cells(row: tuple[str, ...]) -> str:
+    return format_html_join(
+        "", '<td data-fill="{}">{}</td>', ((getattr(text, "colour", ""), _inline(text)) for text in row)
+    )
+
+
+def _inline(text: str) -> str:
+    return linebreaksbr(conditional_escape(text))

@@ -3,8 +3,9 @@
 from datetime import date
 
 from cms.demo.governance.boards import COMMAND
-from governance.models import BoardReport, Body, Indicator
-from governance.reports.actions import save_report
+from governance.models import BoardReport, Body, Document, Indicator
+from governance.reports import briefing_note, selectors
+from governance.reports.actions import edit_paragraph, save_report
 
 NOTE_DATE = date(2025, 3, 13)
 AUTHOR = "Head of SEND (Strategy) and Specialist Services"
@@ -28,9 +29,7 @@ NARRATIVE = {
     "local_context": (
         "The SEND and AP Partnership Board monitors demand across the city. Partners have responded with a shared "
         "speech and language offer, developed with Speech and Language UK, and training for teachers and teaching "
-        "assistants. Mainstream schools are opening enhanced resource centres, with outreach from special schools. "
-        "This work rests on a needs assessment co-led by public health, and on a self-evaluation that was co-produced "
-        "with children and families and follows the framework for the coming local area inspection."
+        "assistants. Mainstream schools are opening enhanced resource centres, with outreach from special schools."
     ),
     "progress": (
         "Much of this year’s effort has gone into the workforce strategy, which helps mainstream schools meet a wider "
@@ -41,6 +40,11 @@ NARRATIVE = {
         "improve life outcomes for every child and young person with additional needs."
     ),
 }
+# A second sentence for two of the generated paragraphs.
+ADDITIONS = {
+    "Needs assessment": "It was co-led by public health and uses the 2021 census.",
+    "Self-evaluation": "This was co-produced with children and families, and follows the framework for the coming local area inspection.",
+}
 
 
 def load(today: date) -> None:
@@ -49,22 +53,30 @@ def load(today: date) -> None:
         kind=BoardReport.Kind.BRIEFING_NOTE,
         body=Body.objects.get(slug="scrutiny-board-2"),
         title="SEND and Alternative Provision Strategy Refresh",
+        document=Document.objects.get(slug="strategy"),
         as_at=NOTE_DATE,
         author_post=AUTHOR,
         indicator_ids=_ids("ehc-plans", "ehc-requests"),
         **NARRATIVE,
     )
+    default = selectors.new_report(BoardReport.Kind.HIGHLIGHT, today)
     highlight = BoardReport(
         kind=BoardReport.Kind.HIGHLIGHT,
         body=Body.objects.get(slug="send-and-ap-partnership-board"),
         title="Progress on the SEND and AP action plan",
         as_at=today,
+        plan=default.plan,
+        round=default.round,
         author_post=AUTHOR,
         purpose="This report is invented for the demonstration.",
         recommendations="Note progress and agree what to do about any action that is off track.",
     )
     for report in (note, highlight):
         save_report(report=report, by=COMMAND)
+    for paragraph in briefing_note.list_paragraphs(note, NOTE_DATE):
+        if addition := ADDITIONS.get(paragraph.label):
+            text = paragraph.text.replace(". ", f". {addition} ", 1)
+            edit_paragraph(report=note, paragraph=paragraph, text=text, by=COMMAND)
 
 
 def _ids(*slugs: str) -> list[int]:

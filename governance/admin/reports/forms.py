@@ -8,10 +8,11 @@ from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm
 from governance.admin.forms.fields import DayInput, set_choices, textarea
-from governance.models import AgendaItem, BoardReport, Indicator, Person
+from governance.models import AgendaItem, BoardReport, Document, Indicator, Person, ReportingRound
+from governance.plan import selectors as plan_selectors
 from governance.reports import actions, selectors
 
-PARAGRAPHS = "Each line becomes a paragraph. Start a line with “- ” for a bullet point."
+PARAGRAPHS = "Each line becomes a paragraph. Start a line with “- ” for a bullet point. Write a link as [its text](https://www.example.org)."
 NOTE_ONLY = ("national_context", "local_context", "progress", "strategy_review", "health_inequalities")
 NARRATIVE = ("purpose", "recommendations", *NOTE_ONLY)
 MAX_NARRATIVE_LENGTH = 20_000
@@ -23,6 +24,7 @@ class ReportForm(ActionModelForm):
         "Do not include exempt information: every governance officer can read this report."
     )
 
+    scope = forms.ChoiceField(label="Action plan", required=False)
     indicator_ids = forms.TypedMultipleChoiceField(
         label="Charts",
         coerce=int,
@@ -33,10 +35,11 @@ class ReportForm(ActionModelForm):
 
     class Meta(ActionModelForm.Meta):
         model = BoardReport
-        fields = ["kind", "title", "body", "as_at", "author_post", *NARRATIVE, "indicator_ids"]
+        fields = ["kind", "title", "document", "scope", "body", "as_at", "author_post", *NARRATIVE, "indicator_ids"]
         widgets = {"kind": forms.HiddenInput, **dict.fromkeys(NARRATIVE, textarea(4))}
         labels = {
             "title": "Subject",
+            "document": "Strategy or document that the note is about",
             "body": "To",
             "as_at": "Date",
             "author_post": "Author’s job title",
@@ -60,12 +63,49 @@ class ReportForm(ActionModelForm):
             for name in NOTE_ONLY:
                 del self.fields[name]
             self.fields["purpose"].label = "Summary"
+            del self.fields["document"]
+            self.fields["scope"].label = "Plan and reporting round"
+            self.fields["as_at"].help_text = "If you choose no round, the report shows the position as at this date."
+            self.fields[
+                "indicator_ids"
+            ].help_text = "If you choose none, the report charts each priority’s main measure."
+        else:
+            self._offer_documents()
+        self._offer_plans(about)
         for name, error in actions.REQUIRED[about.kind].items():
             self.fields[name].required = True
             self.fields[name].error_messages["required"] = error
         for name in self.fields.keys() & NARRATIVE:
             self.fields[name].validators.append(MaxLengthValidator(MAX_NARRATIVE_LENGTH))
         set_choices(self, "indicator_ids", ((str(each.pk), each.title) for each in Indicator.objects.public()))
+
+    def _offer_documents(self) -> None:
+        """Choose the only strategy. With several, the officer must choose."""
+        strategies = list(Document.objects.filter(kind=Document.Kind.STRATEGY).values_list("pk", flat=True))
+        self.fields["document"].required = len(strategies) > 1
+        self.fields["document"].error_messages["required"] = "Choose what the note is about."
+        if len(strategies) == 1 and not self.initial["document"]:
+            self.initial["document"] = strategies[0]
+
+    def _offer_plans(self, report: BoardReport) -> None:
+        is_highlight = report.kind == BoardReport.Kind.HIGHLIGHT
+        labels = {} if is_highlight and report.plan else {"": "The main plan on the report’s date"}
+        self.scopes: dict[str, dict[str, Any]] = {"": {"plan": None, "round": None}}
+        for year in plan_selectors.approved_years():
+            rounds = ReportingRound.objects.filter(year__in=year.versions()).reverse() if is_highlight else ()
+            for each in rounds:
+                labels[f"round-{each.pk}"] = f"{year}: {each} ({'closed' if each.closed_on else 'still open'})"
+                self.scopes[f"round-{each.pk}"] = {"round": each}
+            labels[f"plan-{year.key}"] = f"{year}: position on the report’s date" if rounds else str(year)
+            self.scopes[f"plan-{year.key}"] = {"plan": year, "round": None}
+        set_choices(self, "scope", labels.items())
+        if report.plan:
+            self.initial["scope"] = f"round-{report.round_id}" if report.round_id else f"plan-{report.plan.key}"
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        scope = data.pop("scope", "")
+        return data | self.scopes[scope]
 
 
 class AsAtForm(forms.Form):

@@ -53,6 +53,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         parts=parts(outline),
         as_at=as_at,
         date_form=AsAtForm(initial={"as_at": as_at}),
+        has_later_amendments=report and selectors.has_later_amendments(report),
         form=form,
         downloads=downloads,
         can_edit=not base.get_blocking_errors(permissions.validate_partnership_officer, by=by),
@@ -115,6 +116,8 @@ def _get_report(pk: int | None) -> BoardReport | None:
 
 def _get_date(request: HttpRequest, report: BoardReport | None) -> date | None:
     """Return the date in the query string, or else the report's own or today's. Return None if it is invalid."""
+    if report and report.round_id:
+        return report.as_at
     form = AsAtForm(request.GET)
     if not form.is_valid():
         return None

@@ -12,7 +12,7 @@ from governance.admin.base import get_current_person
 from governance.admin.form_pages import apply_changes
 from governance.admin.forms.base import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
-from governance.admin.reports import views
+from governance.admin.reports import paragraphs, views
 from governance.admin.reports.forms import ReportForm
 from governance.models import BoardReport, Person
 from governance.reports import actions, selectors
@@ -78,6 +78,8 @@ class ReportViewSet(LedgerViewSet):
             *super().get_urlpatterns(),
             path("<int:pk>/", views.detail, name="detail"),
             path("<int:pk>/download/<slug:extension>/", views.download, name="download"),
+            path("<int:pk>/paragraphs/", paragraphs.index, name="paragraphs"),
+            path("<int:pk>/paragraphs/<slug:code>/", paragraphs.edit, name="paragraph"),
             path("inspection-pack/", views.detail, name="detail"),
             path("inspection-pack/download/<slug:extension>/", views.download, name="download"),
             path("inspection-pack.zip", views.download_pack, name="pack"),

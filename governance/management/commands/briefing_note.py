@@ -36,4 +36,6 @@ class Command(QuickStartCommand):
             raise CommandError(str(error), returncode=2) from error
         except OSError as error:
             raise CommandError(f"Cannot write {output}: {error.strerror}.", returncode=2) from error
+        if outline.standing:
+            self.stderr.write(outline.standing)
         self.stdout.write(f"Wrote the briefing note as at {format_date(as_at)} to {output}")

@@ -5,6 +5,9 @@ from simple_history.models import HistoricalRecords
 
 from governance.models.base import Ledgered
 from governance.models.bodies import Body
+from governance.models.delivery.plan import PlanYear
+from governance.models.delivery.rounds import ReportingRound
+from governance.models.documents import Document
 
 
 class BoardReport(Ledgered):
@@ -18,6 +21,14 @@ class BoardReport(Ledgered):
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="reports")
     title = models.CharField(max_length=200)
     as_at = models.DateField()
+    # The subject of a briefing note. Without one, it covers every strategy.
+    document = models.ForeignKey(Document, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    # Without one, the report is on the main plan at its date.
+    plan = models.ForeignKey(PlanYear, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    round = models.ForeignKey(ReportingRound, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    # A report on a round adds what had changed when it was written: up to this date and amendment, and `plan`.
+    prepared_on = models.DateField(null=True, blank=True)
+    last_amendment_id = models.PositiveBigIntegerField(default=0)
     author_post = models.CharField(max_length=200, blank=True)
     # A highlight report uses only `purpose`, as its summary, and `recommendations`.
     purpose = models.TextField(blank=True)
@@ -38,3 +49,24 @@ class BoardReport(Ledgered):
 
     def __str__(self) -> str:
         return f"{self.get_kind_display()}: {self.title}"
+
+
+class ReportParagraph(Ledgered):
+    """An officer's change to one generated paragraph of a briefing note."""
+
+    report = models.ForeignKey(BoardReport, on_delete=models.PROTECT, related_name="paragraphs")
+    code = models.CharField(max_length=50)
+    # Empty to use the generated wording.
+    text = models.TextField("wording", blank=True)
+    # A digest of the generated wording that the officer replaced, to tell when the facts have changed.
+    fingerprint = models.CharField(max_length=64)
+    is_left_out = models.BooleanField("left out", default=False)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["report", "code"], name="one_edit_per_paragraph")]
+
+    def __str__(self) -> str:
+        return f"Paragraph of “{self.report.title}”"

@@ -27,7 +27,7 @@ from signpost.caching.lookups import cache_until_changed
 _OF_THE_DOCUMENT = ("document", "planneddecision", "agendaitem")
 _OF_THE_EDITION = ("edition", "pin")
 # Reports quote these models, as well as those that are declared as copied.
-_IN_REPORTS = ("document", "edition", "finding", "boardreport")
+_IN_REPORTS = ("document", "edition", "finding", "nationaldocument", "boardreport", "reportparagraph")
 # These models own a text's title. Other rows only repeat it.
 _SAY_THEIR_TITLE = ("document", *_OF_THE_EDITION)
 
@@ -104,17 +104,18 @@ def _collect_parts(withholdings: Iterable[tuple[str, str, str]]) -> dict[str, di
     parts = {f"decision:{pk}": dict(notices) for pk, notices in _model("Decision").objects.made_private().items()}
     for subject, part, notice in withholdings:
         parts.setdefault(subject, {})[part] = notice
-    _add_snapshots(parts, "edition", path="edition", part="")
-    _add_snapshots(parts, "paper", path="papers", part="html")
+    _add_contents(parts, "edition", "pin", path="edition", part="")
+    _add_contents(parts, "paper", "pin", path="papers", part="html")
+    _add_contents(parts, "boardreport", "reportparagraph", path="report", part="")
     return parts
 
 
-def _add_snapshots(parts: dict[str, dict[str, str]], kind: str, *, path: str, part: str) -> None:
-    """Add `part` of the snapshots, and so their files, of each row of this kind that is withheld in full."""
+def _add_contents(parts: dict[str, dict[str, str]], kind: str, content: str, *, path: str, part: str) -> None:
+    """Add `part` of the `content` rows, such as snapshots, of each row of this kind that is withheld in full."""
     whole = {pk: parts[f"{kind}:{pk}"].get("") for pk in by_kind(parts).get(kind, ())}
     if pks := [pk for pk, notice in whole.items() if notice]:
-        for pin, owner in _model("Pin")._base_manager.filter(**{f"{path}__in": pks}).values_list("pk", path):
-            parts.setdefault(f"pin:{pin}", {}).setdefault(part, str(whole[owner]))
+        for pk, owner in _model(content)._base_manager.filter(**{f"{path}__in": pks}).values_list("pk", path):
+            parts.setdefault(f"{content}:{pk}", {}).setdefault(part, str(whole[owner]))
 
 
 @cache_until_changed

@@ -271,6 +271,13 @@ _MEETINGS = (
         read_by=("body",),
     ),
     Kind(
+        "ReportParagraph",
+        ModelPolicy(Mutability.LEDGERED, by_digest=frozenset({"text"})),
+        public=("text",),
+        containers=(("boardreport", "report"),),
+        read_by=("report__body",),
+    ),
+    Kind(
         "WorkItem",
         never_public={"title": "read from its agenda item", "note": "for the clerk"},
         containers=(*_ITEM_MEETING, ("meeting", "arose_from__meeting")),

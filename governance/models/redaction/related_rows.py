@@ -88,7 +88,7 @@ def _quoted_by(subject: str, near: dict[str, list[int]]) -> set[str]:
     kind, _, pk = subject.partition(":")
     if kind != "pin":
         reports = _rows("Paper").filter(meeting__in=near.get("meeting", ()), file__name__regex=REPORT_FILE_NAME)
-        return {REPORTS} if kind == "boardreport" or reports.exists() else set()
+        return {REPORTS} if "boardreport" in near or reports.exists() else set()
     content = _rows("Pin").filter(pk=pk).values_list("content", flat=True).first() or ""
     shown = by_kind(f"{name}:{number}" for name, number in _LIVE_BLOCK.findall(content))
     plans = _rows("Priority").filter(pk__in=shown.get("priority", ()))

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from bs4 import Tag
 
+from signpost.exports.rich_text import FILLS
 from signpost.exports.word.elements import Element, make
 from signpost.tables.html_grid import Cell, place_cells
 
@@ -62,6 +63,8 @@ def _make_cell(cell: Cell, row: int, width: int, style: str, write_cell: CellWri
         properties.append(make("gridSpan", val=len(cell.columns)))
     if len(cell.rows) > 1:
         properties.append(make("vMerge", val="restart" if is_top else "continue"))
+    if fill := FILLS.get(str(cell.tag.get("data-fill"))):
+        properties.append(make("shd", val="clear", color="auto", fill=fill))
     content_width = max(width - _CELL_PADDING, _CHARACTER_WIDTH)
     return make("tc", properties, *write_cell(cell.tag if is_top else Tag(name="td"), style, content_width))
 

@@ -11,8 +11,9 @@ from governance.models import BoardReport
 FACTS = (
     "Thursday 13 March 2025",
     "Education and Children’s Services Scrutiny Board (2)",
-    "Joint Strategic Needs Assessment 2024. It is reviewed every two years.",
-    "approved by the SEND and AP Partnership Board in June 2024, then approved by the Health and Wellbeing Board",
+    "Joint Strategic Needs Assessment 2024.",
+    "It is reviewed every two years.",
+    "approved by the SEND and AP Partnership Board in June 2024, then by the Health and Wellbeing Board.",
     "It is reviewed every year.",
     "academic year 2024/25 has six priorities",
     "School readiness",
@@ -28,7 +29,8 @@ FACTS = (
     "sufficiency of local publicly funded specialist provision",
     "places to go and things to do",
     "meaningful employment",
-    "lifting the cloud of limitation”. It is under review.",
+    "lifting the cloud of limitation”. It is under review",
+    "3,062 in Coventry in 2023/24",
     "held on 11 March 2025",
     "due by the end of June 2025",
 )
@@ -41,4 +43,6 @@ def test_the_facts_come_from_the_data_and_not_the_narrative(demonstration, tmp_p
     text = "".join(WordFile(tmp_path / "note.docx").element.xpath("//w:t/text()"))
     narrative = str(list(BoardReport.objects.values()))
     assert [fact for fact in FACTS if fact not in text or fact in narrative] == []
-    assert "(title not stated)” was approved" not in text
+    assert [
+        each for each in ("not stated", "not recorded", "3,477", "new strategy was approved", "Draft:") if each in text
+    ] == []

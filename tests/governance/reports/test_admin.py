@@ -31,7 +31,7 @@ def test_an_officer_writes_edits_and_removes_a_note(send_board):
     assert "Why." in officers.text(rejected)
 
     data["health_inequalities"] = "None."
-    assert "6.1 None." in officers.words(client.post(url("add", "briefing_note"), data, follow=True))
+    assert "4.1 None." in officers.words(client.post(url("add", "briefing_note"), data, follow=True))
 
     note = BoardReport.objects.get()
     client.post(url("edit", note.pk), data | {"title": "Renamed"})

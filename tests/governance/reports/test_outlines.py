@@ -25,7 +25,7 @@ MARCH = date(2025, 3, 13)
 
 
 def test_the_note_numbers_its_sections_and_paragraphs(send_board):
-    parts = briefing_note.build(save(send_board), MARCH).parts
+    parts = briefing_note.build(save(send_board, national_context="Reform.", strategy_review="Begun."), MARCH).parts
 
     assert [part.text for part in parts if isinstance(part, Heading)][:6] == [
         "1 Purpose of the note",
@@ -63,7 +63,7 @@ def test_the_note_leaves_out_what_happened_after_its_date(send_board):
     assert "The trainer left." not in january
     assert "It was approved by the SEND Board in February 2025." in march
     assert "The trainer left." in march
-    assert "No approved action plan" in as_text(briefing_note.build(note, date(2023, 1, 1)))
+    assert "action plan" not in as_text(briefing_note.build(note, date(2023, 1, 1)))
 
 
 def test_the_note_redacts_withheld_text(send_board, monitoring):

@@ -83,5 +83,5 @@ def test_last_changes_to_a_plan_are_reported_in_the_next_year(send_board):
     years.create_year(edition=edition, start_year=2025, by=BY)
     autumn = report(send_board, date(2025, 10, 9))
 
-    assert "2025/26 action plan" in as_text(highlight.build(autumn, autumn.as_at))
+    assert "Plan: Action plan 2025/26" in as_text(highlight.build(autumn, autumn.as_at))
     assert changes(autumn) == ["Red Complete"]

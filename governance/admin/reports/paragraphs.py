@@ -1,0 +1,96 @@
+"""List a briefing note's generated paragraphs, and reword one or leave it out."""
+
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+
+from governance import permissions
+from governance.admin import base
+from governance.admin.form_pages import post_data, process_form
+from governance.admin.forms.base import OptimisticLockForm
+from governance.admin.forms.fields import textarea
+from governance.admin.reports.forms import MAX_NARRATIVE_LENGTH, PARAGRAPHS
+from governance.models import BoardReport, Person
+from governance.reports import actions, briefing_note, selectors
+from governance.reports.note.paragraphs import GeneratedParagraph
+
+TITLE = "Generated paragraphs"
+
+
+class ParagraphForm(OptimisticLockForm):
+    intro_template = "governance/admin/reports/_generated_wording.html"
+
+    text = forms.CharField(
+        label="Your wording", required=False, max_length=MAX_NARRATIVE_LENGTH, widget=textarea(6), help_text=PARAGRAPHS
+    )
+    use = forms.ChoiceField(
+        label="In the note",
+        widget=forms.RadioSelect,
+        choices=[
+            ("own", "Use my wording"),
+            ("generated", "Use the generated wording, and discard mine"),
+            ("nothing", "Leave it out"),
+        ],
+        error_messages={"required": "Choose which wording to use."},
+    )
+
+    def configure(self, about: GeneratedParagraph) -> None:
+        self.initial["text"] = about.wording or about.text
+        if not about.is_stale:  # pressing Save must not confirm old wording
+            self.initial["use"] = "nothing" if about.is_left_out else "own"
+
+    def current_state(self) -> str:
+        return super().current_state() + self.about.fingerprint
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        use, text = data.get("use"), data.get("text")
+        if use == "own" and text == "" and self.about.text:
+            self.add_error(
+                "text", forms.ValidationError("Enter your wording, or choose to leave it out.", code="required")
+            )
+        return {"text": "" if use == "generated" else text, "is_left_out": use == "nothing"}
+
+
+@base.read_only_view
+def index(request: HttpRequest, pk: int) -> HttpResponse:
+    report = _get_note(pk)
+    paragraphs = briefing_note.list_paragraphs(report, report.as_at)
+    return base.render_admin(
+        request, "reports/paragraphs", TITLE, *_crumbs(report), report=report, paragraphs=paragraphs
+    )
+
+
+@base.form_view
+def edit(request: HttpRequest, by: Person | None, pk: int, code: str) -> HttpResponse:
+    report, index_url = _get_note(pk), reverse("governance_reports:paragraphs", args=[pk])
+    paragraph = next((each for each in briefing_note.list_paragraphs(report, report.as_at) if each.code == code), None)
+    errors = base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
+    if paragraph is None:
+        paragraph = GeneratedParagraph(code, "Paragraph")
+        errors = [*errors, "This paragraph is no longer in the note. Add your wording to the narrative instead."]
+    return process_form(
+        request,
+        ParagraphForm(post_data(request), about=paragraph),
+        partial(actions.edit_paragraph, report=report, paragraph=paragraph, by=by),
+        title=paragraph.label,
+        crumbs=[*_crumbs(report), (TITLE, index_url)],
+        blocking_errors=errors,
+        button="Save paragraph",
+        success="Paragraph saved.",
+    )
+
+
+def _get_note(pk: int) -> BoardReport:
+    return get_object_or_404(selectors.reports(), pk=pk, kind=BoardReport.Kind.BRIEFING_NOTE)
+
+
+def _crumbs(report: BoardReport) -> list[base.Crumb]:
+    return [
+        ("Board reports", reverse("governance_reports:index")),
+        (report.title, reverse("governance_reports:detail", args=[report.pk])),
+    ]

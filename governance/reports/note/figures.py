@@ -1,0 +1,66 @@
+"""Paragraphs on the note's indicators. Those with regional or national figures are national context."""
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+
+from governance.indicators.series import Series
+from governance.indicators.values import Unit
+from governance.reports import sections
+from governance.reports.note.paragraphs import GeneratedParagraph
+
+
+def national(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
+    return _figures("national", "The latest published figures are:", [each for each in all_series if each.benchmarks])
+
+
+def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
+    return _figures("local", "The latest local figures are:", [each for each in all_series if not each.benchmarks])
+
+
+def charts(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
+    if all_series:
+        yield GeneratedParagraph("appendix-charts", "Appendix: charts", exhibits=tuple(sections.charts(all_series)))
+
+
+def _figures(section: str, lead: str, all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
+    if trends := list(filter(None, map(_trend, all_series))):
+        links = sections.links_to(*(each.indicator for each in all_series))
+        yield GeneratedParagraph(
+            f"{section}-figures", f"{section.title()} figures", sections.bulleted(lead, trends), links
+        )
+
+
+def _trend(series: Series) -> str:
+    """Describe the first area's change. Compare totals with other areas by growth, and rates as they are."""
+    lines = [line for line in (series.council, *series.benchmarks) if line and line.known]
+    if not lines:
+        return ""
+    own, *others = lines
+    points = [point for point in own.points if point.value is not None]
+    first, last = points[0], points[-1]
+    invented = " (invented example data)" if series.indicator.is_invented else ""
+    text = f"{series.indicator.title}{invented}: {last.marked_text} in {own.label} in {last.period.label}"
+    earlier = f"{first.marked_text} in {first.period.label}"
+    if series.indicator.unit in (Unit.COUNT, Unit.POUNDS) and first != last and first.value:
+        growth = {
+            line.label: _growth(line.known[first.period], line.known[last.period])
+            for line in lines
+            if line.known.get(first.period) and last.period in line.known
+        }
+        text += f", {growth.pop(own.label)} from {earlier}"
+        compared = [f"{area} {change}" for area, change in growth.items()]
+    else:
+        text += f", compared with {earlier}" if first != last else ""
+        compared = [
+            f"{line.label} {point.marked_text} in {point.period.label}"
+            for line in others
+            for point in line.points
+            if point.period == last.period and point.value is not None
+        ]
+    return f"{text} ({'; '.join(compared)})." if compared else f"{text}."
+
+
+def _growth(before: Decimal, after: Decimal) -> str:
+    if before == after:
+        return "unchanged"
+    return f"{'up' if after > before else 'down'} {abs(after / before - 1):.1%}"

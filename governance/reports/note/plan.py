@@ -1,0 +1,76 @@
+"""Paragraphs on the action plan: its priorities and where they came from, its ambitions and its progress."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from django.contrib.humanize.templatetags.humanize import apnumber
+from django.template.defaultfilters import pluralize
+
+from governance.models import Citation, PlanYear, Priority
+from governance.models.redaction.reader import stored_value
+from governance.plan import selectors as plan_selectors
+from governance.reports import sections, selectors
+from governance.reports.note.paragraphs import GeneratedParagraph
+from signpost.exports.outline import Table
+
+
+def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
+    priorities = list(plan_selectors.priorities(year))
+    name = f"action plan for the academic year {year.label}" if year.is_annual else str(year)
+    text = sections.sentences(
+        f"The {name} has {apnumber(len(priorities))} priorit{pluralize(len(priorities), 'y,ies')}{_basis(year)}.",
+        sections.approvals(year.edition, as_at, "This revised edition" if year.original_id else "It"),
+    )
+    rows = tuple((str(each.number), each.title) for each in priorities)
+    table = Table(f"Priorities for {year.label}", ("Number", "Priority"), rows)
+    yield GeneratedParagraph(
+        "local-plan", "Action plan and priorities", text, {name: sections.url_of(year)}, (table,) if rows else ()
+    )
+    if origins := sections.sentences(*_origins(priorities)):
+        yield GeneratedParagraph("local-origins", "Reasons for the priorities", origins)
+    if cited := selectors.national_documents(year, as_at):
+        titles = sections.join(f"“{each.title}” ({each.published_year})" for each in cited)
+        # A URL often spells out the title, so a redacted title has no link.
+        links = {each.title: each.source_url for each in cited if each.title == stored_value(each, "title")}
+        yield GeneratedParagraph(
+            "local-policy",
+            "National policy",
+            f"The plan takes account of national policy, as set out in {titles}.",
+            links,
+        )
+    if ambitions := [each.text for each in plan_selectors.ambitions(year)]:
+        yield GeneratedParagraph(
+            "local-ambitions", "Ambitions", sections.bulleted("The partnership’s ambitions are:", ambitions)
+        )
+
+
+def progress(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
+    if actions := [action for each in plan_selectors.priorities_with_progress(year, as_at) for action in each.actions]:
+        table = sections.actions_table("Progress on the action plan", actions)
+        yield GeneratedParagraph("appendix-progress", "Appendix: progress on each action", exhibits=(table,))
+
+
+def _basis(year: PlanYear) -> str:
+    cited = Citation.objects.filter(priority__year=year, priority__is_removed=False, is_removed=False)
+    sources = {
+        "the needs assessment": cited.filter(finding__is_removed=False),
+        "the self-evaluation": cited.filter(judgement__is_removed=False),
+    }
+    names = sections.join(name for name, citations in sources.items() if citations.exists())
+    return f", drawn from {names}" if names else ""
+
+
+def _origins(priorities: Sequence[Priority]) -> Iterator[str]:
+    """Yield each origin once, naming the priorities that share it."""
+    groups = defaultdict(list)
+    for each in priorities:
+        if origin := sections.sentences(each.origin).rstrip("."):
+            groups[origin].append(each.number)
+    for origin, numbers in groups.items():
+        is_run = len(numbers) > 2 and numbers[-1] - numbers[0] == len(numbers) - 1
+        listed = f"{numbers[0]} to {numbers[-1]}" if is_run else sections.join(map(str, numbers))
+        if (predicate := origin.removeprefix("This priority ")) != origin:
+            yield f"{pluralize(numbers, 'Priority,Each of priorities')} {listed} {predicate}."
+        else:
+            yield f"{pluralize(numbers, 'Priority,Priorities')} {listed}: {origin}."

@@ -1,0 +1,72 @@
+"""A plan's approval, amendments and measures, as the highlight report and the inspection pack show them."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+
+from governance.models import Decision, PlanAmendment, PlanYear
+from governance.plan.measures import ByPriority, MeasureProgress
+from governance.reports import sections
+from signpost.dates import format_date
+from signpost.exports.outline import Heading, Image, Part, Table
+from signpost.exports.rich_text import ColouredText
+
+
+def approval(versions: Sequence[PlanYear], as_at: date) -> Iterator[Part]:
+    """Say who approved the plan and each revised edition, and when."""
+    for year in versions:
+        edition = year.edition
+        since = f" on {format_date(edition.effective_on)}" if edition.effective_on else ""
+        decided = sections.approvals(edition, as_at, is_frozen=True)
+        if year.original_id:
+            reason = year.revision_reason and f"Reason for the revision: {year.revision_reason}"
+            name, text = "revised edition", [f"A revised edition came into force{since}.", decided, reason]
+        else:
+            period = f"The action plan runs from {format_date(year.starts_on)} to {format_date(year.ends_on)}."
+            name, text = "action plan", [period, decided, since and f"It came into force{since}."]
+        yield from sections.prose(sections.sentences(*text), {name: sections.url_of(edition)}, is_typed=False)
+
+
+def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table]:
+    """Set each amendment beside the edition that it changed."""
+    public = Decision.objects.open().select_related("body").in_bulk({each.decision_id for each in changes} - {None})
+    rows = []
+    for each in changes:
+        action, decision = each.action, public.get(each.decision_id)
+        due = f" (due: {each.due_text})" if each.kind == each.Kind.ADDED else ""
+        rows.append(
+            (
+                f"{action.reference} {action.title}",
+                f"Due: {action.due_text}" if action.in_snapshot else "Not in the plan",
+                f"{format_date(each.dated)}: {each.summary}{due}",
+                each.reason + (f" (Decision of the {sections.who_and_when(decision)}.)" if decision else ""),
+            )
+        )
+    if rows:
+        yield Table(caption, ("Action", "As approved", "Change", "Reason"), tuple(rows))
+
+
+def measures(by_priority: ByPriority) -> Iterator[Part]:
+    rows = tuple(
+        (
+            f"{each.title}{' (invented example data)' if each.indicator.is_invented else ''}",
+            str(each.measure.priority.number),
+            ColouredText(each.verdict.label, each.verdict.colour),
+            f"{each.verdict.reason} Baseline: {each.baseline}. Final target: {each.target}.",
+        )
+        for each in in_order(by_priority)
+    )
+    if rows:
+        yield Heading("Measures")
+        yield Table("Progress against targets", ("Measure", "Priority", "Position", "Figures"), rows)
+
+
+def charts(chosen: Iterable[MeasureProgress]) -> Iterator[Part]:
+    for each in chosen:
+        if each.points:
+            yield Image(each.render_chart(), each.description, sections.source_note(each.indicator))
+
+
+def in_order(by_priority: ByPriority) -> list[MeasureProgress]:
+    return sorted(
+        (each for group in by_priority.values() for each in group), key=lambda each: each.measure.priority.number
+    )

@@ -1,0 +1,92 @@
+"""The status of a plan in a reporting round, and its direction since the round before."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from governance.models import ReportingRound
+from governance.plan import selectors
+from governance.plan.selectors import NO_UPDATE, ActionProgress, PriorityProgress, Status
+from governance.reports import sections
+from signpost.exports.outline import Heading, Paragraph, Part, Table
+
+WORST_FIRST: list[str] = [Status.RED, Status.AMBER, Status.GREEN, Status.COMPLETE]
+
+
+def describe_direction(before: str | None, after: str) -> str:
+    """`before` is None for something that was not in the plan then."""
+    if before is None:
+        return "New"
+    if before == after:
+        return "→ No change"
+    if before == NO_UPDATE:
+        return "First update"
+    was = f"was {before.replace('_', ' ')}"
+    if before not in WORST_FIRST or after not in WORST_FIRST:
+        return was.capitalize()
+    return f"↑ Better ({was})" if WORST_FIRST.index(after) > WORST_FIRST.index(before) else f"↓ Worse ({was})"
+
+
+class RoundStatus:
+    """`current` is None for a report between rounds, and `previous` is None in the first round."""
+
+    def __init__(
+        self, plan: Sequence[PriorityProgress], current: ReportingRound | None, previous: ReportingRound | None
+    ) -> None:
+        self.plan, self.current, self.previous = plan, current, previous
+        self.actions = [each for priority in plan for each in priority.actions]
+
+    def overview(self) -> Iterator[Part]:
+        earlier = selectors.progress_in_round(self.previous) if self.previous else []
+        before = {each.priority.key: each.status for each in earlier}
+        directions = [describe_direction(before.get(each.priority.key), each.status) for each in self.plan]
+        yield sections.overall_position(self.plan)
+        if self.previous:
+            yield Paragraph(f"Direction is the change since the last round, {self.previous}.")
+        yield self._add_directions(sections.status_table(self.plan), directions)
+        yield Heading("Actions that need attention")
+        if concerns := sorted(filter(_needs_attention, self.actions), key=lambda each: each.status != Status.RED):
+            yield self._table("Off track, at risk or overdue", concerns)
+        else:
+            yield Paragraph("No action is reported as off track or at risk, and none is overdue.")
+        if missing := list(filter(self._is_unreported, self.actions)):
+            rows = tuple(
+                (sections.action_name(each), sections.responsible(each), sections.status_cell(each.status))
+                for each in missing
+            )
+            yield Table("Not reported on in this round", ("Action", "Responsible", "Last known status"), rows)
+
+    def appendix(self) -> Iterator[Part]:
+        if others := [each for each in self.actions if not (_needs_attention(each) or self._is_unreported(each))]:
+            yield Heading("Appendix")
+            yield self._table("Progress on the other actions", others)
+
+    def _table(self, caption: str, actions: Sequence[ActionProgress]) -> Table:
+        return self._add_directions(sections.actions_table(caption, actions), list(map(self._direction, actions)))
+
+    def _direction(self, progress: ActionProgress) -> str:
+        before = self.previous.status_of(progress.action) if self.previous else None
+        return "Not reported" if self._is_unreported(progress) else describe_direction(before, progress.status)
+
+    def _add_directions(self, table: Table, directions: Sequence[str]) -> Table:
+        if not self.previous:
+            return table
+        at = table.columns.index("Status") + 1
+        columns, *rows = (
+            (*row[:at], cell, *row[at:])
+            for row, cell in zip((table.columns, *table.rows), ("Direction", *directions), strict=True)
+        )
+        return replace(table, columns=columns, rows=tuple(rows))
+
+    def _is_unreported(self, progress: ActionProgress) -> bool:
+        """An update made outside the round counts too, unless the last round had it or it predates this one."""
+        if self.current is None or progress.is_complete:
+            return False
+        covered = self.previous.last_update_id if self.previous else 0
+        return not any(
+            each.round_id == self.current.pk or (each.pk > covered and each.dated >= self.current.starts_on)
+            for each in progress.updates
+        )
+
+
+def _needs_attention(progress: ActionProgress) -> bool:
+    return progress.status in (Status.RED, Status.AMBER) or progress.is_overdue

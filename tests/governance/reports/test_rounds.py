@@ -1,0 +1,237 @@
+"""Highlight reports on a reporting round, and the plans in an inspection pack."""
+
+from datetime import timedelta
+from decimal import Decimal
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from docx import Document as WordFile
+
+from governance.bodies.actions import registers
+from governance.exceptions import ActionError
+from governance.indicators import actions as indicator_actions
+from governance.indicators.areas import Area
+from governance.indicators.periods import parse_period
+from governance.models import BoardReport, Body, Indicator, PlanAction, PlanYear, ProgressUpdate, Reading
+from governance.plan.actions import amendments, content, progress, revisions, years
+from governance.redaction.actions import withhold
+from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, selectors
+from governance.reports.round_status import describe_direction
+from governance.rounds.actions import rounds, updates
+from signpost.exports.letterhead import Letterhead
+from signpost.exports.outline import Table, as_text
+from signpost.exports.rich_text import FILLS
+from tests.errors import raises_code
+from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support.approval_rounds import BY
+
+
+def days_ago(days):
+    return timezone.localdate() - timedelta(days=days)
+
+
+def open_round(year, number):
+    starts_on = days_ago(275 - number * 90)
+    return rounds.open_round(
+        year=year,
+        name=f"Quarter {number}",
+        starts_on=starts_on,
+        ends_on=starts_on + timedelta(days=89),
+        due_on=days_ago(-7),
+        by=BY,
+    )
+
+
+def action(title):
+    return PlanAction.objects.filter(title=title).earliest("pk")
+
+
+def update(title, status):
+    progress.add_update(action=action(title), status=status, text=f"{title} went {status}.", by=BY)
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    """A plan with two closed rounds. In the second, one action got worse, one was not reported on and one was added."""
+    cast = approval_rounds.boards()
+    approval_rounds.strategies_page()
+    year = years.start_plan(
+        title="Reform plan", starts_on=days_ago(400), ends_on=days_ago(-700), overseen_by=cast.board, by=cast.lead
+    )
+    priority = content.add_priority(year=year, title="Workforce", by=BY)
+    for title in ("Train", "Recruit"):
+        content.add_action(priority=priority, title=title, due_on=year.ends_on, by=BY)
+    indicator = indicator_actions.save_indicator(indicator=Indicator(slug="trained", title="Staff trained"), by=BY)
+    content.add_measure(priority=priority, indicator=indicator, baseline=10, target=100, direction="higher", by=BY)
+    period = parse_period(str(days_ago(35).year), f"{days_ago(35):%B}")
+    indicator_actions.add_reading(
+        indicator=indicator, area=Area("E08000026", "Coventry"), period=period, value=Decimal(90), by=BY
+    )
+    approval_rounds.adopt(cast, year.edition)
+    first = open_round(year, 1)
+    update("Train", "green")
+    update("Recruit", "green")
+    rounds.close_round(round=first, by=BY)
+    second = open_round(year, 2)
+    update("Train", "red")
+    amendments.add_action(priority=priority, title="Mentor", due_on=year.ends_on, reason="The board asked.", by=BY)
+    update("Mentor", "green")
+    rounds.close_round(round=second, by=BY)
+    return {"cast": cast}
+
+
+@pytest.fixture
+def year(cast):
+    return PlanYear.objects.get()
+
+
+def write(cast, **changes):
+    report = selectors.new_report(BoardReport.Kind.HIGHLIGHT, days_ago(-14))
+    for name, value in {"body": cast.board, **changes}.items():
+        setattr(report, name, value)
+    return actions.save_report(report=report, by=BY)
+
+
+def build(report):
+    return highlight.build(BoardReport.objects.get(pk=report.pk), report.as_at)
+
+
+def rows(report, caption):
+    return next(
+        part.rows for part in build(report).parts if isinstance(part, Table) and part.caption.startswith(caption)
+    )
+
+
+def pack():
+    inspection_pack.write(file := BytesIO(), days_ago(0), Letterhead(""))
+    with ZipFile(file) as archive:
+        return {name: archive.read(name).decode() for name in archive.namelist()}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        ("red", "amber", "↑ Better (was red)"),
+        ("amber", "amber", "→ No change"),
+        ("not_started", "red", "Was not started"),
+        ("no_update", "green", "First update"),
+    ],
+)
+def test_direction(before, after, expected):
+    assert describe_direction(before, after) == expected
+
+
+def test_a_report_shows_approval_amendments_direction_silence_and_measures(cast):
+    report = write(cast)
+
+    assert "It was approved by the SEND Board on" in as_text(build(report))
+    assert rows(report, "Status") == (("1. Workforce", "Red: off track", "↓ Worse (was green)", "0 of 3"),)
+    assert [(row[0], row[3]) for row in rows(report, "Off track") + rows(report, "Progress on")] == [
+        ("1.1 Train", "↓ Worse (was green)"),
+        ("1.3 Mentor", "New"),
+    ]
+    assert rows(report, "Not reported") == (("1.2 Recruit", "", "Green: on track"),)
+    [(name, approved, _, reason)] = rows(report, "Amendments")
+    assert (name, approved, reason) == ("1.3 Mentor", "Not in the plan", "The board asked.")
+    assert rows(report, "Progress against")[0][:3] == ("Staff trained", "1", "On course")
+
+
+def test_the_form_defaults_to_the_last_closed_round_and_every_format_is_coloured(cast, year):
+    open_round(year, 3)
+    client, url = (
+        officers.signed_in(cast.lead, role="Lead officer"),
+        reverse("governance_reports:add", args=["highlight"]),
+    )
+    defaults = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+
+    preview = client.post(url, defaults | {"body": cast.board.pk}, follow=True)
+
+    outline = preview.context["outline"]
+    assert "Reporting round: Quarter 2" in as_text(outline)
+    for html in (preview.content, formats.render(outline, Letterhead(""), "html")):
+        assert b'fill-red">Red: off track' in html
+    cell = WordFile(BytesIO(formats.render(outline, Letterhead(""), "docx"))).tables[0].cell(1, 1)
+    assert (cell.text, cell._tc.xpath(".//w:shd/@w:fill")) == ("Red: off track", [FILLS["red"]])
+
+
+def test_later_changes_reach_the_next_report_and_never_this_one(cast, year):
+    report = write(cast)
+    before = build(report)
+
+    third = open_round(year, 3)
+    update("Train", "complete")
+    amendments.reschedule_action(action=action("Recruit"), due_on=days_ago(-30), reason="Funded early.", by=BY)
+    amendments.withdraw_action(action=action("Mentor"), reason="No mentors.", by=BY)
+    indicator_actions.correct_reading(reading=Reading.objects.get(), value=Decimal(11), by=BY)
+    indicator, body = Indicator.objects.get(slug="trained"), Body.objects.get(pk=cast.board.pk)
+    indicator.title = body.name = "Renamed"
+    indicator_actions.save_indicator(indicator=indicator, by=BY)
+    registers.save_record(row=body, by=BY)
+    revised = revisions.start_revision(year=year, reason="After the inspection.", by=cast.lead)
+    content.edit_item(item=revised.priorities.get(), changes={"title": "Skills"}, by=BY)
+    approval_rounds.adopt(cast, revised.edition)
+    same_round = write(cast)
+    rounds.close_round(round=third, by=BY)
+    actions.save_report(report=report, by=BY)
+
+    assert build(report) == before
+    for later, caption in ((same_round, "Amendments since"), (next_round := write(cast), "Amendments")):
+        assert rows(later, caption)[-2][1::2] == (f"Due: {action('Recruit').due_text}", "Funded early.")
+        assert "After the inspection." in as_text(build(later))
+    assert rows(next_round, "Status") == (("1. Skills", "Green: on track", "↑ Better (was red)", "1 of 2"),)
+
+
+def test_redaction_reaches_a_report_on_a_closed_round(cast, monitoring):
+    report, texts = write(cast), ("Train went red.", "The board asked.", "Staff trained")
+    assert all(text in as_text(build(report)) for text in texts)
+
+    for row in (
+        ProgressUpdate.objects.get(status="red"),
+        action("Mentor").amendments.get(),
+        Indicator.objects.get(slug="trained"),
+    ):
+        withhold(subject=row, ground="personal", by=monitoring)
+
+    assert [text for text in texts if text in repr(build(report))] == []
+
+
+def test_a_report_cannot_predate_its_plan_or_chart_what_a_round_does_not_freeze(cast):
+    other = indicator_actions.save_indicator(indicator=Indicator(slug="other", title="Other"), by=BY)
+
+    with raises_code(ActionError, "plan_not_public"):
+        write(cast, as_at=days_ago(500))
+    with raises_code(ActionError, "chart_not_a_measure"):
+        write(cast, indicator_ids=[other.pk])
+
+
+def test_no_report_has_a_private_note_or_an_unreviewed_update(cast, year, monitoring):
+    third = open_round(year, 3)
+    owner = progress.assign_owner(action=action("Train"), owner=monitoring, by=BY).owner
+    updates.submit_update(
+        year=year,
+        round=third,
+        subject=action("Train"),
+        status="amber",
+        text="Zebra text.",
+        private_note="Zebra note.",
+        by=owner,
+        by_link=True,
+    )
+    report = write(cast, round=third)
+
+    assert build(report).standing == highlight.STILL_OPEN
+    assert "1.1 Train" in rows(report, "Not reported")[0]
+    assert "Zebra " not in repr([build(report), briefing_note.build(report, report.as_at), pack()])
+
+
+def test_the_pack_has_every_plan_in_force_with_its_amendments(cast):
+    approval_rounds.adopt(cast, plans.draft_plan(cast).year.edition)
+
+    files = pack()
+
+    assert "Grow supported internships" in files["plan.html"]
+    assert "The board asked." in files["plan-2.html"]
+    assert "On course" in files["plan-2.html"]
