@@ -151,7 +151,8 @@ def _build_matchers(
     subjects = [f"{kind}:{number}" for number in numbers]
     titles = titles_of_open_texts(subjects, parts, {subject: related[subject] for subject in subjects})
     # A snapshot or an earlier year's plan may hold a copy from before the row was edited.
-    source = _model(kind).history if KINDS[kind].is_copied else _model(kind)._base_manager
+    model = _model(kind)
+    source = model.history if KINDS[kind].is_copied and hasattr(model, "history") else model._base_manager
     columns = PUBLIC_TEXT_COLUMNS[kind]
     shared = {subject: shared_labels(subject, parts) for subject in subjects if "" in parts[subject]}
     rows = source.filter(id__in=numbers).order_by("id").values_list("id", *columns)
