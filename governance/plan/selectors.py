@@ -3,6 +3,7 @@
 Only `public_versions` and the functions built on it check what the public may see. The others trust the plan they are given.
 """
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
@@ -296,7 +297,16 @@ def _by_priority(
         progress.action.priority = group.priority
         if progress.action.in_snapshot or progress.amendments:  # otherwise it was added later
             (group.withdrawn if progress.is_withdrawn else group.actions).append(progress)
+    for group in plan.values():
+        group.actions.sort(key=_reference_order)
     return list(plan.values())
+
+
+def _reference_order(progress: ActionProgress) -> tuple[bool, str]:
+    """Put 1.2 before 1.10, and automatic numbers after references in another style, such as WS1-04."""
+    action = progress.action
+    padded = re.sub(r"\d+", lambda number: number[0].zfill(5), action.reference)
+    return action.reference.startswith(f"{action.priority.number}."), padded
 
 
 def _with_progress(

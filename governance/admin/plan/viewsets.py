@@ -11,7 +11,8 @@ from wagtail.admin import messages
 from governance.admin.base import Crumb, form_view, get_current_person
 from governance.admin.forms.base import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
-from governance.admin.plan import forms, owner_views, plan_forms, views
+from governance.admin.plan import forms, owner_views, plan_forms, views, workbooks
+from governance.admin.plan.assign_owners import assign_owners
 from governance.admin.plan.measure_forms import MeasureForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
 from governance.documents.actions import editions
@@ -129,6 +130,9 @@ class YearViewSet(PlanViewSet):
         return [
             *super().get_urlpatterns(),
             path("<int:pk>/", views.year, name="year"),
+            path("<int:pk>/owners/", assign_owners, name="assign-owners"),
+            path("<int:pk>/workbook/", workbooks.download_plan, name="workbook"),
+            path("rounds/<int:pk>/workbook/", workbooks.download_round, name="round-workbook"),
             path("priorities/<int:pk>/", views.priority, name="priority"),
             path("actions/<int:pk>/", views.action, name="action"),
             path("actions/<int:pk>/update/", owner_views.update, name="update"),

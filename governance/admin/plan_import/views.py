@@ -1,8 +1,9 @@
 """Import plan actions from a spreadsheet."""
 
 import csv
+from contextlib import suppress
 from functools import cached_property
-from typing import IO
+from typing import IO, Any
 
 from django import forms
 from django.http import HttpRequest, HttpResponse
@@ -11,28 +12,24 @@ from django.urls import reverse
 
 from governance.admin.base import Crumb, read_only_view
 from governance.admin.import_view import GovernanceImportView
+from governance.admin.plan_import.forms import QuestionsForm, TrackerForm, UploadForm
 from governance.exceptions import raise_if_errors
+from governance.imports.actions import tracker
+from governance.imports.tracker.columns import LABELS, open_tracker
+from governance.imports.tracker.preview import Preview
+from governance.imports.tracker.reader import read_actions
 from governance.models import PlanYear
-from governance.plan import importer
-from governance.plan.actions import imports
-from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult
-from signpost.inputs.uploads import FileSizeValidator
-
-
-class UploadForm(forms.Form):
-    file = forms.FileField(
-        label="CSV or Excel file",
-        widget=forms.FileInput({"accept": ".csv,.tsv,.txt,.xlsx"}),
-        validators=[FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES)],
-    )
+from signpost.tables.sheets import Sheet
 
 
 class ActionsImportView(GovernanceImportView):
     page_title = confirm_label = "Import actions"
     template_name = "governance/admin/plan_import/upload.html"
     form_class = UploadForm
-    success_message = "Actions imported: {summary}."
+    success_message = "Tracker imported: {summary}."
+    preview: Preview | None = None
 
     @cached_property
     def year(self) -> PlanYear:
@@ -46,15 +43,43 @@ class ActionsImportView(GovernanceImportView):
         return [(str(self.year), self.year_url)]
 
     def validate(self) -> list[str]:
-        return imports.validate_import(year=self.year, by=self.by)
+        return tracker.validate_import(year=self.year, by=self.by)
+
+    @cached_property
+    def sheets(self) -> list[Sheet]:
+        with self.upload.open() as file:
+            return open_tracker(file)
+
+    def get_options_form(self, data: Any) -> forms.Form:
+        return TrackerForm(data, sheets=self.sheets)
+
+    def get_choices(self, options: Any) -> dict[str, Any]:
+        return {
+            "sheet_names": options.cleaned_data.get("sheets"),
+            "columns": options.columns(),
+            "answers": self.request.POST.dict(),
+        }
+
+    def get_preview_key(self, options: forms.Form) -> str:
+        with suppress(UnreadableInputError):  # `run` reports it
+            return self.read(options).fingerprint
+        return ""
+
+    def read(self, options: forms.Form) -> Preview:
+        if self.preview is None:
+            self.preview = read_actions(self.sheets, self.year, **self.get_choices(options))
+            self.questions_form = QuestionsForm(self.preview.questions)
+        return self.preview
 
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
         if dry_run:
-            preview = importer.read_actions(file, self.year)
-            self.warnings += preview.warnings
+            preview = self.read(options)
             raise_if_errors(preview.errors)
+            if "confirm" in self.request.POST:
+                self.warnings.append("The preview has changed. Check it, then select Import actions again.")
+            self.warnings += preview.warnings
         else:
-            preview = imports.import_actions(year=self.year, file=file, by=self.by)
+            preview = tracker.import_actions(year=self.year, file=file, by=self.by, **self.get_choices(options))
         return ImportResult(preview.summary, self.year_url, preview.actions)
 
 
@@ -66,5 +91,5 @@ def template(request: HttpRequest) -> HttpResponse:
     )
     # The byte order mark makes Excel keep the file in UTF-8.
     response.write("\ufeff")
-    csv.writer(response).writerow(headings[0] for headings in importer.HEADINGS.values())
+    csv.writer(response).writerow(LABELS.values())
     return response

@@ -145,7 +145,7 @@ class PlanAction(Versioned):
     # Optional fields that every page shows as a label and a value. `docs/contributing.md` says how to add one.
     DETAIL_FIELDS: tuple[str, ...] = ("organisation", "success_measure")
     # The fields that the boards approve. The form, the importer, the snapshot and next year's copy all read this.
-    APPROVED_FIELDS = ("title", "description", "owner_title", "due_on", "due_period", *DETAIL_FIELDS)
+    APPROVED_FIELDS = ("title", "description", "owner_title", "due_on", "due_period", *DETAIL_FIELDS, "own_reference")
 
     priority = models.ForeignKey(Priority, on_delete=models.PROTECT, related_name="actions")
     number = models.PositiveSmallIntegerField()
@@ -157,6 +157,9 @@ class PlanAction(Versioned):
     )
     organisation = models.CharField("responsible organisation", max_length=200, blank=True)
     success_measure = models.TextField(blank=True)
+    own_reference = models.CharField(
+        "reference", max_length=30, blank=True, help_text="Leave blank to number it automatically."
+    )
     due_on = models.DateField("due date")
     due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
     # False if it was added after this edition's approval, or withdrawn before it.
@@ -184,8 +187,8 @@ class PlanAction(Versioned):
 
     @property
     def reference(self) -> str:
-        """The priority's number and the action's: "6.1"."""
-        return f"{self.priority.number}.{self.number}"
+        """The partnership's own reference, or else the priority's number and the action's: "6.1"."""
+        return self.own_reference or f"{self.priority.number}.{self.number}"
 
     @property
     def due_text(self) -> str:

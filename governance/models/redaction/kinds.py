@@ -408,9 +408,10 @@ _DELIVERY = (
         "owner_title",
         "organisation",
         "success_measure",
+        "own_reference",
         parent=("priority", "priority"),
         year="priority__year",
-        labels=("owner_title", "organisation"),
+        labels=("owner_title", "organisation", "own_reference"),
     ),
     _of_plan(
         "PlanAmendment", "reason", parent=("planaction", "action"), year="action__priority__year", policy=_APPEND_ONLY

@@ -1,5 +1,6 @@
 """Add, edit and remove the items that the boards approve: ambitions, priorities, actions, milestones and measures."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, TypeVar
@@ -178,7 +179,10 @@ def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
 
 def next_action_number(priority: Priority) -> int:
     """Return a number that no version of the priority uses, so that a reference always means the same action."""
-    return next_number(PlanAction.objects.filter(priority__in=priority.versions()))
+    siblings = PlanAction.objects.filter(priority__in=priority.versions(), is_removed=False)
+    references = siblings.values_list("own_reference", flat=True)
+    matches = (re.match(rf"{priority.number}\.(\d{{1,3}})", reference) for reference in references)
+    return max([next_number(siblings), *(int(match[1]) + 1 for match in matches if match)])
 
 
 def require_editable(model: type, values: Mapping[str, Any]) -> None:

@@ -218,6 +218,7 @@ def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
             if progress.is_complete:
                 continue
             values = {name: getattr(progress.action, name) for name in content.EDITABLE_FIELDS[PlanAction]}
+            del values["own_reference"]  # the new year is numbered afresh
             values |= {"due_on": _same_day_in(year, progress.due_on), "due_period": progress.due.due_period}
             action = content.add_action(priority=priority, by=by, **values)
             for milestone in progress.milestones:

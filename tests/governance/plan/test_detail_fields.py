@@ -4,15 +4,17 @@ import json
 from io import BytesIO
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from governance.admin.plan_import.forms import TrackerForm
 from governance.documents import approval_status
+from governance.imports.actions import tracker
+from governance.imports.tracker import columns
 from governance.models import PlanAction
-from governance.plan import importer
-from governance.plan.actions import content, imports, years
+from governance.plan.actions import content, years
 from signpost.errors import error_codes
 from tests.governance.support import approval_rounds, plans
+from tests.governance.support.trackers import preview_upload, read_actions
 
 # An existing column stands in for the new field.
 NAME = "reminded_on"
@@ -23,8 +25,9 @@ def new_field(monkeypatch):
     monkeypatch.setattr(PlanAction, "DETAIL_FIELDS", (NAME,))
     monkeypatch.setattr(PlanAction, "APPROVED_FIELDS", (*PlanAction.APPROVED_FIELDS, NAME))
     monkeypatch.setitem(content.EDITABLE_FIELDS, PlanAction, (*content.EDITABLE_FIELDS[PlanAction], NAME))
-    monkeypatch.setitem(importer.HEADINGS, NAME, ("Reminded on",))
-    monkeypatch.setitem(importer.FIELD_BY_COLUMN, NAME, NAME)
+    monkeypatch.setitem(columns.LABELS, NAME, "Reminded on")
+    monkeypatch.setitem(columns.HEADINGS, NAME, NAME)
+    monkeypatch.setattr(TrackerForm, "choices", list(columns.LABELS.items()))
 
 
 def csv_file(year, cell):
@@ -33,8 +36,8 @@ def csv_file(year, cell):
 
 def test_it_is_imported_approved_shown_and_copied(cast, lead, client):
     plan = plans.draft_plan(cast)
-    assert error_codes(importer.read_actions(csv_file(plan.year, "Soon"), plan.year).errors) == ["invalid_cell"]
-    imports.import_actions(year=plan.year, file=csv_file(plan.year, "02/03/2026"), by=cast.lead)
+    assert error_codes(read_actions(csv_file(plan.year, "Soon"), plan.year).errors) == ["invalid_cell"]
+    tracker.import_actions(year=plan.year, file=csv_file(plan.year, "02/03/2026"), by=cast.lead)
     action = plan.priority.actions.get(number=2)
 
     pin = approval_status.adopted_pin(approval_rounds.adopt(cast, plan.year.edition))
@@ -51,9 +54,8 @@ def test_it_is_imported_approved_shown_and_copied(cast, lead, client):
 
 def test_it_is_in_the_import_preview(cast, lead):
     year = plans.draft_plan(cast).year
-    file = SimpleUploadedFile("actions.csv", csv_file(year, "02/03/2026").getvalue())
 
-    preview = lead.post(reverse("plan_import_admin:upload", args=[year.pk]), {"file": file})
+    preview = preview_upload(lead, year, csv_file(year, "02/03/2026"))
 
     assert "Reminded on: 2 March 2026" in preview.text
 

@@ -2,19 +2,19 @@ from datetime import date
 from io import BytesIO
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from openpyxl import Workbook
 
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
+from governance.imports.actions import tracker
 from governance.models import Document, LedgerEntry, PlanAction
-from governance.plan.actions import content, imports, years
-from governance.plan.importer import read_actions
+from governance.plan.actions import content, years
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
+from tests.governance.support.trackers import preview_upload, read_actions
 
 HEADINGS = "Priority,Action,Due date,Owner,Description\n"
 
@@ -70,15 +70,15 @@ def test_finds_a_priority_by_number_or_title(year, cell):
 )
 def test_a_bad_row_stops_the_import(send_board, year, row, error):
     with pytest.raises(ActionError, match=error):
-        imports.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send_board.lead)
+        tracker.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send_board.lead)
     assert not PlanAction.objects.exists()
 
 
 @pytest.mark.parametrize(
     ("headings", "code", "detail"),
     [
-        ("Priority,Action\n", "missing_columns", "“Due date”"),
-        ("Priority,Action,Due,Deadline\n", "repeated_column", "“Deadline”"),
+        ("Priority,Action\n1,Open a hub", "missing_columns", "“Due date”"),
+        ("Priority,Action,Due,Deadline\n1,Open a hub,,", "repeated_column", "“Deadline”"),
         (HEADINGS, "no_rows", ""),
     ],
 )
@@ -89,16 +89,18 @@ def test_rejects_a_file_with_the_wrong_shape(year, headings, code, detail):
 
 
 def test_names_what_it_ignores(year):
-    file = csv_file("1,Open a hub,01/02/2027,Nobody Known,Green", "Our plan\nPriority,Action,Deadline,Owner,RAG\n")
-    columns, lines, owner = read_actions(file, year).warnings
-    assert "“RAG”" in columns
-    assert lines.endswith(": 1.")
-    assert "“Nobody Known”" in owner
+    file = csv_file("1,Open a hub,01/02/2027,Nobody Known,£500", "Our plan\nPriority,Action,Deadline,Owner,Budget\n")
+    preview = read_actions(file, year)
+    column, line = preview.skipped
+    [owner] = preview.questions.values()
+    assert "“Budget”" in column
+    assert line.startswith("Line 1 ")
+    assert "“Nobody Known”" in owner.label
 
 
 def test_a_second_import_changes_only_what_differs(send_board, year):
     def run(row):
-        return imports.import_actions(year=year, file=csv_file(row), by=send_board.lead).actions[0].outcome
+        return tracker.import_actions(year=year, file=csv_file(row), by=send_board.lead).actions[0].outcome
 
     first = f"1,Open a hub,01/02/2027,{send_board.clerk.user.email},In the north"
     assert run(first) == "new"
@@ -118,15 +120,12 @@ def test_matches_an_accented_name_however_it_is_encoded(year):
 
 def test_only_the_lead_officer_imports(send_board, year):
     with raises_code(ActionError, "not_lead_officer"):
-        imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send_board.clerk)
+        tracker.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send_board.clerk)
 
 
 @pytest.mark.slow
 def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send_board, year):
-    lead, url = (
-        officers.signed_in(send_board.lead, role="Lead officer"),
-        reverse("plan_import_admin:upload", args=[year.pk]),
-    )
+    lead = officers.signed_in(send_board.lead, role="Lead officer")
     workbook, file = Workbook(), BytesIO()
     workbook.active.append(lead.get(reverse("plan_import_admin:template")).content.decode("utf-8-sig").split(","))
     workbook.active.append([2, "Train staff", "", send_board.chair.name, "Head of SEND", date(2027, 2, 1)])
@@ -134,7 +133,7 @@ def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(s
     workbook.active.merge_cells("A2:A3")
     workbook.save(file)
 
-    preview = lead.post(url, {"file": SimpleUploadedFile("actions.xlsx", file.getvalue())})
+    preview = preview_upload(lead, year, file)
     assert "1 February 2027" in preview.text
     assert not PlanAction.objects.exists()
 

@@ -1,0 +1,88 @@
+"""The screen that gives each responsible post's actions an owner."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.db.models import prefetch_related_objects
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404
+
+from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.form_pages import post_data, process_form
+from governance.admin.forms.fields import selectable_people
+from governance.admin.plan.navigation import crumbs_to
+from governance.models import Person, PlanAction, PlanYear
+from governance.permissions import validate_partnership_officer
+from governance.plan import selectors
+from governance.plan.actions import owners
+
+
+@dataclass(frozen=True, slots=True)
+class PostFields:
+    title: str
+    actions: list[PlanAction]
+    fields: list[forms.BoundField]
+
+
+class AssignOwnersForm(forms.Form):
+    def __init__(self, data: QueryDict | None, *, year: PlanYear) -> None:
+        super().__init__(data)
+        self.people = {str(person.pk): person for person in selectable_people().select_related("user")}
+        choices = [(pk, f"{each} ({each.contact_email or 'no email address'})") for pk, each in self.people.items()]
+        self.posts = []
+        for title, actions in _group_by_post(year).items():
+            key = actions[0].key
+            fields = {
+                f"owner-{key}": forms.ChoiceField(label="Owner", choices=[("", "No change"), *choices], required=False),
+                f"name-{key}": forms.CharField(label="Or a new person’s name", max_length=200, required=False),
+                f"email-{key}": forms.EmailField(label="New person’s email address", max_length=254, required=False),
+            }
+            self.fields |= fields
+            self.posts.append(PostFields(title, actions, [self[name] for name in fields]))
+
+    def clean(self) -> dict[str, Any]:
+        assignments = []
+        for post in self.posts:
+            names = [field.name for field in post.fields]
+            if any(map(self.has_error, names)):
+                continue
+            chosen, name, email = (self.cleaned_data[each] for each in names)
+            if chosen and (name or email):
+                message = f"Choose an owner for {post.title} or add a new person, but not both."
+                self.add_error(names[0], forms.ValidationError(message, code="two_owners"))
+            elif bool(name) != bool(email):
+                message = f"Enter both a name and an email address for {post.title}."
+                self.add_error(names[2 if name else 1], forms.ValidationError(message, code="required"))
+            elif chosen or name:
+                assignments.append((self.people.get(chosen) or Person(name=name, email=email), post.actions))
+        return {"assignments": assignments}
+
+
+def _group_by_post(year: PlanYear) -> dict[str, list[PlanAction]]:
+    """Two organisations can have posts with the same title. An action with no post is listed on its own."""
+    actions = [each.action for priority in selectors.priorities_with_progress(year) for each in priority.actions]
+    prefetch_related_objects(actions, "owner")
+    groups = defaultdict(list)
+    for action in sorted(actions, key=lambda each: (not each.owner_title, each.owner_title)):
+        post = action.owner_title or f"Action {action.reference}"
+        groups[f"{post}, {action.organisation}" if action.organisation else post].append(action)
+    return groups
+
+
+@form_view
+def assign_owners(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    year = get_object_or_404(PlanYear, pk=pk)
+    return process_form(
+        request,
+        AssignOwnersForm(post_data(request), year=year),
+        partial(owners.assign_owners, by=by),
+        title="Assign owners",
+        crumbs=crumbs_to(year),
+        button="Save owners",
+        success="Owners saved.",
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
+        template="plan/assign_owners",
+    )

@@ -1,0 +1,177 @@
+"""A plan, or one of its reporting rounds, as an Excel workbook.
+
+Workbooks are forwarded, so they are redacted for the public whoever downloads them, and name no owners.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import date
+from decimal import Decimal
+from operator import itemgetter
+
+from django.utils import timezone
+from django.utils.text import slugify
+
+from governance.documents import approval_status
+from governance.models import PlanAction, PlanYear, ReportingRound
+from governance.models.redaction.reader import as_the_public
+from governance.plan import measures, selectors
+from governance.plan.selectors import STATUS_LABELS, ActionProgress, PriorityProgress, Status
+from signpost.dates import format_date
+from signpost.exports.to_xlsx import Cell, Row, Worksheet, to_xlsx
+
+FILLS: dict[str, str] = {
+    Status.RED: "F6C6C2",
+    Status.AMBER: "FFE5A3",
+    Status.GREEN: "C6E7CE",
+    Status.COMPLETE: "C9DFF3",
+}
+Plan = list[PriorityProgress]
+
+
+def for_plan(pk: int) -> tuple[str, bytes]:
+    """Return the file's name and content."""
+    with as_the_public():
+        year = PlanYear.objects.get(pk=pk)
+        plan, is_approved = selectors.priorities_with_progress(year), approval_status.has_begun(year.edition)
+        subtitle = f"{_period(year)}. Position at {format_date(timezone.localdate())}."
+        if not is_approved:
+            subtitle += " Draft: this edition is not in force."
+        elif selectors.version_in_force(year) != year:
+            subtitle += " A revised edition has replaced this one."
+        sheets = [_summary(plan), _progress(plan), _approved(plan, is_approved), _changes(year, plan)]
+        return _file(str(year), subtitle, [*sheets, _measures(plan, measures.for_plan(year))])
+
+
+def for_round(pk: int) -> tuple[str, bytes]:
+    with as_the_public():
+        this = ReportingRound.objects.get(pk=pk)
+        if this.closed_on:
+            position = f"Position when the round closed on {format_date(this.closed_on)}."
+        else:
+            this.year = selectors.version_in_force(this.year)
+            position = f"Provisional position at {format_date(timezone.localdate())}: the round is still open."
+        plan = selectors.progress_in_round(this)
+        previous = next((each for each in reversed(selectors.closed_rounds(this.year)) if each.pk < pk), None)
+        sheets = [_summary(plan), _progress(plan, previous), _approved(plan, True), _changes(this.year, plan)]
+        return _file(
+            f"{this.year}, {this}", f"{_period(this)}. {position}", [*sheets, _measures(plan, measures.for_round(this))]
+        )
+
+
+def _file(title: str, subtitle: str, sheets: list[Worksheet]) -> tuple[str, bytes]:
+    return f"{slugify(title.replace('/', '-'))[:150] or 'plan'}.xlsx", to_xlsx(title, subtitle, sheets)
+
+
+def _summary(plan: Plan) -> Worksheet:
+    counts = [[len(each.actions), *(each.status_counts.get(status, 0) for status in STATUS_LABELS)] for each in plan]
+    rows: list[Row] = [[str(each.priority), *row] for each, row in zip(plan, counts, strict=True)]
+    if len(plan) > 1:
+        rows.append(["All priorities", *map(sum, zip(*counts, strict=True))])
+    columns = {"Priority": 60, "Actions": 12, **dict.fromkeys(STATUS_LABELS.values(), 12)}
+    return Worksheet("Summary", columns, rows, "The plan has no priorities.")
+
+
+def _progress(plan: Plan, previous: ReportingRound | None = None) -> Worksheet:
+    columns = {"Ref": 9, "Priority": 24, "Action": 36, "Responsible": 24, "Due": 22}
+    columns |= {f"Status in {previous}": 17} if previous else {}
+    columns |= {"Status": 17, "Progress": 50, "Updated": 19}
+    rows: list[Row] = [
+        [
+            *_identify(each.action),
+            ", ".join(filter(None, (each.action.owner_title, each.action.organisation))),
+            "" if each.is_withdrawn else _describe_due(each),
+            *([_status(previous.status_of(each.action) or "")] if previous else []),
+            "Withdrawn" if each.is_withdrawn else _status(each.status),
+            *((each.latest_update.text, each.latest_update.dated) if each.latest_update else ("", "")),
+        ]
+        for each in _all_actions(plan)
+    ]
+    return Worksheet("Progress", columns, rows, "The plan has no actions.")
+
+
+def _approved(plan: Plan, is_approved: bool) -> Worksheet:
+    actions = [each for each in _all_actions(plan) if each.action.in_snapshot]
+    labels = list(dict.fromkeys(label for each in actions for label, _ in each.action.details))
+    columns = {"Ref": 9, "Priority": 24, "Action": 34, "Description": 36, "Responsible post or team": 22}
+    columns |= dict.fromkeys(labels, 26) | {"Due": 20, "Milestones": 30}
+    rows: list[Row] = [
+        [
+            *_identify(each.action),
+            each.action.description,
+            each.action.owner_title,
+            *map(dict(each.action.details).get, labels),
+            each.action.due_text,
+            "\n".join(f"{milestone}, by {format_date(milestone.due_on)}" for milestone in each.milestones),
+        ]
+        for each in actions
+    ]
+    return Worksheet("Approved actions" if is_approved else "Draft actions", columns, rows, "There are none.")
+
+
+def _changes(year: PlanYear, plan: Plan) -> Worksheet:
+    rows: list[tuple[date, str, str, str, str]] = [
+        (each.dated, each.action.reference, each.action.title, each.summary, each.reason)
+        for each in selectors.amendments_in(plan)
+    ]
+    rows += [
+        (each.edition.effective_on, "", "Whole plan", "Revised edition came into force", each.revision_reason)
+        for each in selectors.revisions_of(year)
+        if each.original_id and each.pk <= year.pk and each.edition.effective_on
+    ]
+    columns = {"Date": 19, "Ref": 9, "Action": 40, "Change": 36, "Reason": 56}
+    return Worksheet("Changes", columns, sorted(rows, key=itemgetter(0)), "No changes have been recorded.")
+
+
+def _measures(plan: Plan, by_priority: measures.ByPriority) -> Worksheet:
+    columns = {"Priority": 24, "Measure": 36, "Baseline": 13, "Latest figure": 13, "Period": 18, "Targets": 30}
+    rows: list[Row] = [
+        [
+            str(group.priority),
+            each.title,
+            _figure(each.baseline),
+            _figure(each.latest),
+            each.period,
+            "\n".join(map(str, each.targets)),
+            Cell(each.verdict.label, FILLS.get(each.verdict.colour, "")),
+            each.verdict.reason,
+        ]
+        for group in plan
+        for each in by_priority[group.priority.pk]
+    ]
+    return Worksheet("Measures", columns | {"Position": 16, "Explanation": 44}, rows, "There are no public measures.")
+
+
+def _all_actions(plan: Plan) -> Iterator[ActionProgress]:
+    return (each for priority in plan for each in (*priority.actions, *priority.withdrawn))
+
+
+def _identify(action: PlanAction) -> list[str]:
+    return [action.reference, str(action.priority), action.title]
+
+
+def _describe_due(progress: ActionProgress) -> str:
+    lines = [
+        (progress.due_text, True),
+        ("Overdue", progress.is_overdue),
+        (f"Was {progress.action.due_text}", progress.is_rescheduled),
+        ("Added after approval", progress.is_added),
+    ]
+    return "\n".join(text for text, applies in lines if applies)
+
+
+def _status(status: str) -> Cell:
+    return Cell(STATUS_LABELS.get(status, "Not in the plan"), FILLS.get(status, ""))
+
+
+def _figure(text: str) -> Cell:
+    """Store a published figure as a number that looks the same. One with words, such as "Suppressed", stays text."""
+    if not (match := re.fullmatch(r"(£?)(-?[\d,]+(\.\d+)?)(%?)", text)):
+        return Cell(text)
+    pounds, number, decimals, percent = match.groups("")
+    value = Decimal(number.replace(",", "")) / (100 if percent else 1)
+    return Cell(float(value), number_format=f"{pounds}#,##0{re.sub('[1-9]', '0', decimals)}{percent}")
+
+
+def _period(row: PlanYear | ReportingRound) -> str:
+    return f"{format_date(row.starts_on)} to {format_date(row.ends_on)}"

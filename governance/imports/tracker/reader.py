@@ -1,0 +1,187 @@
+"""Read each row of a tracker, and match it to the action that it updates."""
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping
+
+from governance.imports.tracker import cells
+from governance.imports.tracker.cells import match_key, quote
+from governance.imports.tracker.columns import FIELDS, LABELS, guess_columns, guess_sheets, validate_columns
+from governance.imports.tracker.layout import TrackerRow, find_actions
+from governance.imports.tracker.leads import LeadReader
+from governance.imports.tracker.preview import ImportedAction, Preview
+from governance.imports.tracker.priorities import PriorityMatcher
+from governance.imports.tracker.timescales import read_timescale, suggest_timescale
+from governance.lib.due_dates import Due
+from governance.models import PlanAction, PlanYear
+from governance.plan import selectors
+from signpost.errors import ErrorDetail, error_codes
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.dates import MONTH_FIRST_WARNING, date_parser
+from signpost.tables.sheets import Sheet
+
+
+def read_actions(
+    sheets: list[Sheet],
+    year: PlanYear,
+    *,
+    sheet_names: list[str] | None = None,
+    columns: Mapping[str, str] | None = None,
+    answers: dict[str, str] | None = None,
+) -> Preview:
+    """The sheets to read and their columns are guessed unless given. Raises UnreadableInputError."""
+    chosen = [sheet for sheet in sheets if sheet.name in sheet_names] if sheet_names else guess_sheets(sheets)
+    columns = columns or guess_columns(chosen)
+    if errors := validate_columns(chosen, columns):
+        raise UnreadableInputError("\n".join(errors), code=error_codes(errors)[0])
+    if sum(len(sheet.rows) for sheet in chosen) > limits.MAX_PLAN_IMPORT_ROWS:
+        raise UnreadableInputError(
+            f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.", code="too_many_rows"
+        )
+    preview = Preview(answers or {})
+    preview.skipped += [f"The sheet “{sheet.name}”" for sheet in sheets if sheet not in chosen]
+    preview.skipped += [f"The column “{heading}”" for heading, name in columns.items() if not name]
+    rows = [
+        row for sheet in chosen for row in find_actions(sheet, columns, preview.skipped, is_only_sheet=len(chosen) == 1)
+    ]
+    if not rows:
+        raise UnreadableInputError("The file has no actions.", code="no_rows")
+    existing = list(selectors.actions().filter(priority__year=year).select_related("owner", "priority"))
+    priorities = PriorityMatcher(year, existing, preview).match(rows)
+    preview.actions = [ImportedAction(row, priorities[row.place]) for row in rows if row.place in priorities]
+    _complete_references(preview)
+    unmatched = _match_actions(preview, existing)
+    _warn_of_references(preview, unmatched)
+    reader = _RowReader(year, rows, preview, from_workbook=bool(chosen[0].name))
+    for action in preview.actions:
+        reader.read(action)
+    return preview
+
+
+def _complete_references(preview: Preview) -> None:
+    """Numbers that start again in each priority become 1.1, 2.1 and so on."""
+    actions = [action for action in preview.actions if action.row.cells.get("own_reference")]
+    references = [action.row.cells["own_reference"] for action in actions]
+    if all(map(str.isdecimal, references)) and len(set(references)) < len(references):
+        for action, reference in zip(actions, references, strict=True):
+            action.row.cells["own_reference"] = f"{action.priority.number}.{reference}"
+
+
+def _warn_of_references(preview: Preview, unmatched: list[PlanAction]) -> None:
+    counts = Counter(filter(None, (action.row.cells.get("own_reference") for action in preview.actions)))
+    counts.update(each.reference for each in unmatched)
+    if repeated := [reference for reference, count in counts.items() if count > 1]:
+        preview.warnings.append(f"These references are used more than once: {', '.join(repeated)}.")
+
+
+def _match_actions(preview: Preview, existing: list[PlanAction]) -> list[PlanAction]:
+    """Match within a priority, by title and then by reference, because inserting a row renumbers those below it.
+
+    Return the existing actions that no row matches.
+    """
+    by_title = defaultdict(list)
+    for each in existing:
+        by_title[each.priority.number, match_key(each.title)].append(each)
+    first_rows: dict[tuple[int, str], TrackerRow] = {}
+    for action in preview.actions:
+        row = action.row
+        key = action.priority.number, match_key(cells.shorten_title(row.cells["title"]))
+        if row.cells["title"] and (first := first_rows.setdefault(key, row)) is not row:
+            message = (
+                f"{row.place} repeats the action on {first.place.replace('Line ', 'line ')}. Remove or reword one."
+            )
+            preview.errors.append(ErrorDetail(message, code="duplicate_row"))
+        elif len(by_title[key]) > 1:
+            message = f"{row.place} matches more than one action in the plan. Rename one of them."
+            preview.errors.append(ErrorDetail(message, code="ambiguous_row"))
+        elif by_title[key]:
+            action.existing = by_title[key].pop()
+    unmatched = [each for group in by_title.values() for each in group]
+    for action in preview.actions:
+        if not action.existing and (reference := action.row.cells.get("own_reference")):
+            same = [
+                each for each in unmatched if (each.priority_id, each.own_reference) == (action.priority.pk, reference)
+            ]
+            if len(same) == 1:
+                action.existing = same[0]
+                unmatched.remove(same[0])
+    if unmatched:
+        names = ", ".join(f"{each.reference} {quote(each.title)}" for each in unmatched)
+        preview.warnings.append(f"These actions are not in the file, and stay in the plan: {names}.")
+    return unmatched
+
+
+class _RowReader:
+    def __init__(self, year: PlanYear, rows: list[TrackerRow], preview: Preview, *, from_workbook: bool) -> None:
+        self.year, self.preview, self.leads = year, preview, LeadReader()
+        self.parse_date = date_parser(((row.line, row.cells["due_on"]) for row in rows), from_workbook=from_workbook)
+        if self.parse_date.month_first:
+            preview.warnings.append(MONTH_FIRST_WARNING)
+
+    def read(self, action: ImportedAction) -> None:
+        for name, label in LABELS.items():
+            if name in action.row.cells:
+                try:
+                    self._read_cell(action, name, cells.clean_text(action.row.cells[name]))
+                except ValueError as error:
+                    self.preview.errors.append(
+                        ErrorDetail(f"{action.row.place}, {label}: {error}", code="invalid_cell")
+                    )
+
+    def _read_cell(self, action: ImportedAction, name: str, text: str) -> None:
+        """Raises ValueError."""
+        match name:
+            case "title":
+                if not text:
+                    raise ValueError("Enter a value.")
+                self._set(action, name, title := cells.shorten_title(text))
+                if title != text:
+                    self._set(action, "description", text)
+            case "description":
+                self._set(action, name, f"{action.values.get(name, '')}\n\n{text}".strip())
+            case "due_on":
+                if text or not action.existing:
+                    action.values |= self._read_due(action.row)._asdict()
+            case "owner" | "owner_title":
+                self._read_lead(action, name, text)
+            case "status":
+                self._read_status(action, text)
+            case "progress":
+                action.progress = text
+            case _:
+                self._set(action, name, text)
+
+    def _set(self, action: ImportedAction, name: str, text: str) -> None:
+        if text:
+            action.values[name] = cells.clean_value(FIELDS[name], text, self.parse_date)
+
+    def _read_due(self, row: TrackerRow) -> Due:
+        try:
+            return read_timescale(row.cells["due_on"], self.year, self.parse_date)
+        except ValueError as error:
+            label = f"{row.place}: due date for {quote(row.cells['title'])}"
+            if answer := self.preview.ask(label, str(error), suggest_timescale(row.cells["due_on"])):
+                return read_timescale(answer, self.year)
+            raise
+
+    def _read_lead(self, action: ImportedAction, name: str, text: str) -> None:
+        owner, post, is_unsure = self.leads.read(text)
+        if owner:
+            action.values.setdefault("owner", owner)
+        if is_unsure and action.existing and action.existing.owner_title == text:
+            post = text
+        elif is_unsure and name == "owner" and action.row.cells.get("owner_title"):
+            self.preview.skipped.append(f"{action.row.place} has an owner who was not recognised: {quote(text)}")
+        elif is_unsure:
+            post = self.preview.ask(
+                f"Post or team for “{' '.join(text.split())}” (optional)",
+                "This may include a person’s name, so the public will see only what is in this box.",
+                post,
+            )
+        self._set(action, "owner_title", post)
+
+    def _read_status(self, action: ImportedAction, text: str) -> None:
+        written = text or action.row.status_colour
+        action.status = cells.read_status(written)
+        if written and not action.status:
+            self.preview.skipped.append(f"{action.row.place} has a status that is not clear: {quote(written)}")

@@ -1,0 +1,41 @@
+"""Give many actions their owners at once."""
+
+from collections.abc import Iterable
+
+from django.db.models import Q
+
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Person, PlanAction
+from governance.permissions import validate_partnership_officer
+from governance.plan import validators
+from governance.plan.actions import progress
+from signpost.errors import ErrorDetail
+
+
+def assign_owners(*, assignments: Iterable[tuple[Person, Iterable[PlanAction]]], by: Actor) -> None:
+    """Make each person the owner of their actions. An unsaved person is added, with a name and email address only.
+
+    Only a clerk can otherwise add people. One who is added here has no account, post or seat, so gains no other access.
+    """
+    with chain.write_transaction():
+        raise_if_errors(validate_partnership_officer(by))
+        for person, actions in assignments:
+            owner = person if person.pk else _find_or_add(person.name, person.email, by)
+            for action in actions:
+                if action.owner_id != owner.pk:
+                    progress.assign_owner(action=action, owner=owner, by=by)
+
+
+def _find_or_add(name: str, email: str, by: Actor) -> Person:
+    known = list(Person.objects.filter(Q(email__iexact=email) | Q(user__email__iexact=email))) if email else []
+    for person in known:
+        if person.name.casefold() == name.casefold():
+            return person
+    if known:
+        message = f"{email} is the email address of {known[0]}. Use that name, or another address."
+        raise_if_errors([ErrorDetail(message, code="email_taken")])
+    person = Person(name=name, email=email)
+    raise_if_errors(validators.validate_fields(person))
+    return chain.save_with_entry(person, action="person.entered", by=by)

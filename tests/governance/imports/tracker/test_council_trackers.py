@@ -1,0 +1,173 @@
+"""Trackers as councils keep them, imported into an empty three-year plan."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+from openpyxl import Workbook
+from openpyxl.styles import Color, Font, PatternFill
+
+from governance.imports.actions.tracker import import_actions
+from governance.imports.tracker.cells import read_status
+from governance.imports.tracker.leads import LeadReader
+from governance.imports.tracker.timescales import read_timescale
+from governance.models import PlanAction, ProgressUpdate, SubmittedUpdate
+from governance.plan import selectors, snapshot
+from governance.plan.actions import content, years
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers
+from tests.governance.support.database_dump import rows_containing
+from tests.governance.support.trackers import preview_upload, read_actions
+
+END = date(2030, 3, 31)
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    send = making.board()
+    approval_rounds.strategies_page()
+    year = years.start_plan(
+        title="Reform", starts_on=date(2027, 4, 1), ends_on=END, overseen_by=send.body, by=send.lead
+    )
+    return {"send_board": send, "year": year}
+
+
+@pytest.fixture
+def year(initial_data):
+    return initial_data["year"]
+
+
+def csv_file(lines):
+    return BytesIO(lines.replace("|", "\n").encode())
+
+
+def build_workbook(**sheets):
+    workbook = Workbook()
+    for name, lines in sheets.items():
+        sheet = workbook.create_sheet(name)
+        for line in lines.split("|"):
+            sheet.append(line.split(","))
+    return workbook
+
+
+def save(workbook):
+    workbook.save(file := BytesIO())
+    return file
+
+
+def outline(preview):
+    assert not preview.errors
+    return [(each.priority.number, each.priority.title, each.values["title"]) for each in preview.actions]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "Priority,Action,Due|Inclusion,Audit,Dec-27|,Train,Dec-27|0-25 health,Triage,Dec-27|Total,3,",
+        "Priority no,Theme,Action,Due|1,Inclusion,Audit,Dec-27|1,,Train,Dec-27|2,0-25 health,Triage,Dec-27",
+        "Our plan|Priority 1: Inclusion|Action,Due|Audit,Dec-27|Train,Dec-27|Priority 2 - 0-25 health|Action,Due|Triage,Dec-27",
+        "Ref,Action,Due|1,Inclusion,|1.1,Audit,Dec-27|1.2,Train,Dec-27|2,0-25 health,|2.1,Triage,Dec-27|Key: R = late",
+        "Ref,Action,Due,Priority|Inclusion|a,Audit,Dec-27,High|b,Train,Dec-27,Low|0-25 health|c,Triage,Dec-27,Low",
+        "Ref,Action,Due|Theme A: Inclusion|a,Audit,Dec-27|Year 2|b,Train,Dec-27|Theme B: 0-25 health|c,Triage,Dec-27",
+    ],
+)
+def test_finds_priorities_however_they_are_laid_out(year, lines):
+    expected = [(1, "Inclusion", "Audit"), (1, "Inclusion", "Train"), (2, "0-25 health", "Triage")]
+    assert outline(read_actions(csv_file(lines), year)) == expected
+
+
+def test_reads_a_sheet_for_each_priority_but_not_the_risk_log(year):
+    workbook = build_workbook(
+        Risks="Risk,Score,Action,Due|Cost,9,Monitor,Dec-27",
+        Inclusion="Ref,Action,Due|1,Audit,Dec-27",
+        Health="Health actions|Ref,Timescale,Action|1,Dec-27,Triage",
+    )
+    preview = read_actions(save(workbook), year)
+    assert outline(preview) == [(1, "Inclusion", "Audit"), (2, "Health", "Triage")]
+    assert [each.values["own_reference"] for each in preview.actions] == ["1.1", "2.1"]
+    assert "“Risks”" in preview.skipped[0]
+
+
+def test_reads_what_a_workbook_says_with_formatting(year):
+    rows = "|".join(f"Health,{title},,Apr-27,Dec-27" for title in ("Audit", "Train", "Striped", "Hidden", "Dropped"))
+    workbook = build_workbook(Plan=f"Priority,Action,RAG,Timescale|,,,Start,End|{rows}")
+    sheet = workbook["Plan"]
+    for cells in ("A1:A2", "B1:B2", "C1:C2", "D1:E1"):
+        sheet.merge_cells(cells)
+    sheet["E3"], sheet["E3"].number_format = date(2028, 3, 1), "[$-en-GB]mmm\\-yy;@"
+    sheet["E4"] = date(2028, 3, 1)
+    sheet["C3"].fill = PatternFill("solid", fgColor="FFC000")
+    sheet["C4"].fill = PatternFill("solid", fgColor=Color(theme=6))
+    sheet["B5"].fill = sheet["C5"].fill = PatternFill("solid", fgColor="DDEBF7")
+    sheet.row_dimensions[6].hidden, sheet["B7"].font = True, Font(strike=True)
+
+    preview = read_actions(save(workbook), year)
+
+    read = [(each.values["due_on"].isoformat(), each.status) for each in preview.actions]
+    assert read == [("2028-03-31", "amber"), ("2028-03-01", "green"), ("2027-12-31", "")]
+    assert [each[:6] for each in preview.skipped[-2:]] == ["Line 6", "Line 7"]
+
+
+def test_a_range_is_due_at_its_end(year):
+    for text in ("Jan - Mar 2028", "Sep-27-Mar-28", "From 1/9/27 to 31/3/28", "Q3–Q4 2027/28", "31-Mar-28"):
+        assert read_timescale(text, year).due_on == date(2028, 3, 31)
+    assert read_timescale("Sept 2027 - ongoing", year) == (END, "ongoing")
+    for text in ("31-Feb-28", "Mar 2029 - Mar 2028", "Not until March 2028", "Dec-27\nMar-28", "TBC"):
+        with pytest.raises(ValueError, match="not a date"):
+            read_timescale(text, year)
+
+
+def test_only_a_clear_status_is_read():
+    assert list(map(read_status, ["B", "r", "Green: on track", "A ↑"])) == ["complete", "red", "green", "amber"]
+    assert not any(map(read_status, ["Amber/Red", "Not complete", "Blue (not started)", "In progress"]))
+
+
+@pytest.mark.usefixtures("year")
+def test_a_name_is_not_taken_for_a_post():
+    read = LeadReader().read
+    assert read("Director of Children’s Services / DCO") == (None, "Director of Children’s Services / DCO", False)
+    assert read("Jo Bloggs (Head of SEND)") == (None, "Head of SEND", True)
+    for text in ("Jo Bloggs", "JB", "Jo Bloggs Head of SEND", "S Head", "Young, Sam", "send@example.org"):
+        assert read(text) == (None, "", True)
+
+
+def test_a_long_action_keeps_all_its_text(year):
+    text = f"Open a hub. It will {'really ' * 40}help."
+    [action] = read_actions(csv_file(f"Priority,Action,Due,Details|Health,{text},Dec-27,North"), year).actions
+    assert (action.values["title"], action.values["description"]) == ("Open a hub", f"{text}\n\nNorth")
+
+
+def test_a_corrected_tracker_updates_the_same_actions(send_board, year):
+    def run(rows):
+        import_actions(year=year, file=csv_file(f"Priority,Ref,Action,Due,RAG|{rows}"), by=send_board.lead)
+        return dict(PlanAction.objects.values_list("title", "pk"))
+
+    before = run("Helth,1.1,Audit,Dec-27,G|,1.2,Train,Dec-27,|,1.10a,Triaje,Dec-27,")
+    after = run("Health,1.1,Audit,TBC,G|,1.2,Recruit,Dec-27,|,1.3,Train,Jan-28,|,1.10a,Triage,Dec-27,")
+    content.add_action(priority=year.priorities.get(title="Health"), title="Review", due_on=END, by=send_board.lead)
+
+    assert (after["Train"], after["Triage"]) == (before["Train"], before["Triaje"])
+    [priority] = selectors.priorities_with_progress(year)
+    assert [each.action.reference for each in priority.actions] == ["1.1", "1.2", "1.3", "1.10a", "1.12"]
+    assert priority.actions[2].due_text == "January 2028"
+    assert "Action 1.10a: Triage" in snapshot.plan_html(year.edition.page_id)
+    assert SubmittedUpdate.objects.count() == 1
+
+
+def test_the_lead_maps_a_column_and_settles_a_date_on_the_screen(send_board, year):
+    lead = officers.signed_in(send_board.lead, role="Lead officer")
+    file = csv_file("Commitment,Theme,Lead,Timescale,RAG,Progress|Audit,Health,Jo Bloggs,TBC,A,Started")
+    data = {"sheets-0-column-0": "title"}
+    refused = preview_upload(lead, year, file, **data)
+    assert refused.status_code == 422
+    url, (_, due) = refused.context["view"].action_url, refused.context["view"].preview.questions
+
+    preview = lead.post(url, data | {due: "Dec-27"})
+    changed = lead.post(url, data | {due: "Spring term 2028", "confirm": preview.context["choices"]})
+    assert not PlanAction.objects.exists()
+    lead.post(url, data | {due: "Spring term 2028", "confirm": changed.context["choices"]})
+
+    assert PlanAction.objects.get().due_text == "Spring term 2028"
+    assert SubmittedUpdate.objects.values_list("status", "text").get() == ("amber", "Started")
+    assert not ProgressUpdate.objects.exists()
+    assert not rows_containing("Bloggs")
