@@ -16,7 +16,7 @@ from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators.areas import NO_COUNCIL, Area, get_council, list_codes
 from governance.indicators.defaults import DEFAULT_INDICATORS
 from governance.indicators.dfe import MAX_ERRORS, Extract
-from governance.indicators.periods import Period, list_periods
+from governance.indicators.periods import START_MONTHS, Period, list_periods
 from governance.indicators.publication import set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, validate_value
 from governance.ledger import chain
@@ -339,7 +339,9 @@ def _list_stored_periods(indicator: Indicator) -> list[Period]:
 def _find_misfit(indicator: Indicator, periods: Iterable[Period]) -> Period | None:
     """Return a period that is not one of a monthly, quarterly or termly indicator's."""
     cycle = indicator.frequency
-    return next((each for each in periods if cycle and each not in list_periods(cycle, each.start, each.start)), None)
+    if cycle not in START_MONTHS:
+        return None
+    return next((each for each in periods if each not in list_periods(cycle, each.start, each.start)), None)
 
 
 def _get_imported_values(reading: Reading) -> list[Any]:

@@ -16,7 +16,7 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Literal
 
-from governance.indicators.periods import MONTHS, Period
+from governance.indicators.periods import MONTHS, Period, list_periods
 from governance.indicators.series import Line, Point, Series
 from governance.indicators.values import TOTAL_UNITS, Unit
 from governance.models import Indicator
@@ -85,6 +85,7 @@ class Panel:
     ticks: tuple[tuple[int, str], ...]
     traces: tuple[Trace, ...]
     starts_at_zero: bool = True
+    note: str = ""
 
 
 def render_chart(series: Series, image_format: Format = "svg", *, wide: bool = False) -> bytes:
@@ -99,11 +100,15 @@ def build_panels(series: Series) -> tuple[Panel, ...]:
     lines = dict(enumerate(series.own_lines if is_total else series.lines))
     if series.projection:
         lines[PROJECTION_STYLE] = Line("Projection (straight-line trend)", series.projection.points)
-    panels = [_build_panel(_get_title(series.indicator), unit, lines)]
+    periods = {point.period for line in (*series.lines, *lines.values()) for point in line.points}
+    if frequency := series.indicator.frequency:  # so that a month with no reading leaves a gap
+        periods.update(list_periods(frequency, min(periods).start, max(periods).start))
+    panels = [_build_panel(_get_title(series.indicator), unit, lines, sorted(periods))]
     if growth := series.growth:
         council, *others = growth.lines
         lines = {0: council, **dict(enumerate(others, start=len(series.own_lines)))}
-        panels.append(_build_panel(growth.title, Unit.NUMBER, lines, starts_at_zero=False))
+        compared = sorted({point.period for line in growth.lines for point in line.points})
+        panels.append(_build_panel(growth.title, Unit.NUMBER, lines, compared, starts_at_zero=False))
     return tuple(panels)
 
 
@@ -112,7 +117,7 @@ def build_target_panel(
 ) -> Panel:
     """Plot readings, each at the end of its period, against a dated baseline and targets."""
     lines = {
-        "Actual (end of each period)": [(point.period.end, point.value) for point in points],
+        "Figures, drawn at period end": [(point.period.end, point.value) for point in points],
         "Baseline and targets": targets,
     }
     traces = (
@@ -122,16 +127,21 @@ def build_target_panel(
     )
     days = sorted({day for values in lines.values() for day, _ in values})
     ticks = tuple((day.toordinal(), f"{day:%b %Y}") for day in days)
-    return Panel(_get_title(indicator), indicator.unit, ticks, tuple(traces))
+    # From zero, a target to go from 88% to 91% would look flat, and hide which line is ahead.
+    figures = [value for values in lines.values() for _, value in values if value is not None]
+    is_zoomed = bool(figures) and max(figures) / 2 < min(figures) < max(figures)
+    note = "The scale does not start at zero" if is_zoomed else ""
+    return Panel(_get_title(indicator), indicator.unit, ticks, tuple(traces), starts_at_zero=not is_zoomed, note=note)
 
 
 def _get_title(indicator: Indicator) -> str:
     return indicator.title + (" (invented data)" if indicator.is_invented else "")
 
 
-def _build_panel(title: str, unit: str, lines: dict[int, Line], *, starts_at_zero: bool = True) -> Panel:
+def _build_panel(
+    title: str, unit: str, lines: dict[int, Line], periods: list[Period], *, starts_at_zero: bool = True
+) -> Panel:
     """Plot lines, given by their style, with a position for each period."""
-    periods = sorted({point.period for line in lines.values() for point in line.points})
     traces = (
         _make_trace(line.label, style, list(enumerate(map(line.known.get, periods)))) for style, line in lines.items()
     )
@@ -174,7 +184,7 @@ def draw(panels: tuple[Panel, ...], image_format: Format, *, wide: bool = False)
 def _measure_height(panel: Panel, layout: Layout) -> float:
     columns = layout.legend_columns
     legend = sum(len(layout.wrap(trace.label, columns).splitlines()) for trace in panel.traces)
-    lines = len(layout.wrap(panel.title).splitlines()) + math.ceil(legend / columns)
+    lines = len(layout.wrap(panel.title).splitlines()) + math.ceil(legend / columns) + bool(panel.note)
     return layout.panel_inches + TEXT_LINE_INCHES * lines
 
 
@@ -190,6 +200,7 @@ def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
         if not ticks or min(ticks) - position > span / layout.max_ticks:
             ticks[position] = textwrap.fill(label, 7, break_long_words=False)
     axes.set_xticks(list(ticks), list(ticks.values()))
+    axes.set_title(panel.note, loc="left", fontsize=13)
     axes.set_xlim(first - span / 12, last + span / 12)
     plotted = [value for trace in panel.traces for _, value in trace.values]
     if panel.starts_at_zero and min(plotted, default=0) >= 0:

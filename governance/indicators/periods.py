@@ -73,6 +73,13 @@ class Period:
     def midpoint(self) -> date:
         return self.start + self.length / 2
 
+    @property
+    def next_midpoint(self) -> date:
+        """The middle of the period that follows. Only terms differ much in length."""
+        start = self.end + timedelta(days=1)
+        is_term = self.label.endswith(tuple(TERMS.values()))
+        return list_periods("termly", start, start)[0].midpoint if is_term else start + self.length / 2
+
     def add_years(self, years: int) -> "Period":
         """Return a later period of the same kind. Only for whole years."""
         start = self.start.replace(year=self.start.year + years)

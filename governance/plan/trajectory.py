@@ -72,18 +72,19 @@ class Trajectory:
         if latest is None:
             return Verdict("No figure" if has_ended else "No figure yet", "No figure has been reported.")
         period = latest.period
+        is_stale = as_at > period.end + STALE_AFTER_PERIODS * period.length
+        outdated = "No final figure" if has_ended else "No recent figure" if is_stale else ""
         figure = f"The figure for {period.label} is {latest.marked_text}"
         if latest.value is None:
             return Verdict("Not assessed", f"The figure for {period.label} is not published.")
         if period.midpoint < self.baseline.due_on:
             when = "before" if period.end < self.baseline.due_on else "mostly before"
-            label = "No final figure" if has_ended else "Too early to say"
-            return Verdict(label, f"{figure}, but that was {when} the plan began.")
+            return Verdict(outdated or "Too early to say", f"{figure}, but that was {when} the plan began.")
         if not self.direction:
             return Verdict("Not assessed", f"{figure}. The plan does not say whether higher or lower is better.")
 
         # No later period will fall mostly within the plan, so this one has to meet the final target.
-        is_last = period.midpoint + period.length > self.targets[-1].due_on
+        is_last = period.next_midpoint > self.targets[-1].due_on
         judged_on = self.targets[-1].due_on if is_last else period.end
         expected, comparison = self._expect(judged_on)
         if expected is None:
@@ -94,8 +95,9 @@ class Trajectory:
             label, reason = f"{label} (provisional)", f"{reason} The period has not ended, so the figure may change."
         elif is_last:
             label = "Target met" if is_met else "Target missed"
-        elif has_ended or as_at > period.end + STALE_AFTER_PERIODS * period.length:
-            return Verdict("No final figure" if has_ended else "No recent figure", reason)
+            reason += " This is the last figure that the plan covers."
+        elif outdated:
+            return Verdict(outdated, reason)
         elif passed := [target for target in self.targets if judged_on < target.due_on < as_at]:
             reason += f" There is no figure yet for the target due on {format_date(passed[-1].due_on)}."
         return Verdict(label, reason, is_met)

@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 
 from governance.exceptions import ActionError
-from governance.indicators import actions, selectors
+from governance.indicators import actions, charts, selectors
 from governance.indicators.periods import START_MONTHS, list_periods, parse_period
 from governance.models import Indicator
 from tests.errors import raises_code
@@ -20,6 +20,7 @@ def test_periods_cover_every_day_once(cycle):
 
     assert periods[0].start <= date(2023, 2, 10) <= periods[0].end
     assert {later.start - earlier.end for earlier, later in pairwise(periods)} == {timedelta(days=1)}
+    assert all(abs(earlier.next_midpoint - later.midpoint).days <= 1 for earlier, later in pairwise(periods))
 
 
 @pytest.mark.parametrize(
@@ -43,6 +44,14 @@ def test_a_period_that_ends_in_the_range_is_due_until_it_has_a_figure(db, freque
     assert [period.label for period in due] == labels
     assert selectors.periods_due(indicator, *dates) == due[1:]
     assert indicator.readings.get().value == 21
+
+
+def test_a_month_without_a_reading_is_a_gap_in_the_chart(db):
+    indicator, _ = load(*(row(2024, 10, identifier=month) for month in ("March", "May")), frequency="monthly")
+
+    [panel] = charts.build_panels(selectors.get_series(indicator))
+
+    assert [dict(panel.ticks)[gap] for gap in panel.traces[0].gaps] == ["Apr 2024"]
 
 
 def test_an_indicator_keeps_to_one_frequency(db):

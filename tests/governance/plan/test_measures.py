@@ -12,13 +12,13 @@ from governance.admin.plan.measure_forms import MeasureForm
 from governance.audit import integrity
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
-from governance.indicators import actions
+from governance.indicators import actions, charts
 from governance.indicators.periods import list_periods
 from governance.ledger import chain
 from governance.models import LedgerPayload, Measure, Post, ReportingRound
 from governance.models.redaction.reader import as_the_public
 from governance.plan import measures, snapshot
-from governance.plan.actions import content, figures, years
+from governance.plan.actions import content, figures, revisions, years
 from governance.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
@@ -114,6 +114,21 @@ def test_next_years_copy_moves_the_targets(cast, year):
 
     [copy] = measures.list_measures(later)
     assert (copy.direction, copy.interim_targets) == ("higher", [{"due_on": f"{later.start_year}-12-31", "value": 40}])
+
+
+def test_a_revised_edition_keeps_the_targets(cast, measure, year):
+    approval_rounds.adopt(cast, year.edition)
+
+    [copy] = measures.list_measures(revisions.start_revision(year=year, reason="New funding.", by=cast.lead))
+
+    assert (copy.direction, copy.interim_targets) == ("higher", measure.interim_targets)
+
+
+@pytest.mark.parametrize(("baseline", "is_zoomed"), [(88, True), (20, False)])
+def test_a_chart_says_when_its_scale_does_not_start_at_zero(measure, year, baseline, is_zoomed):
+    panel = charts.build_target_panel(measure.indicator, [], [(year.starts_on, baseline), (year.ends_on, 91)])
+
+    assert (panel.starts_at_zero, bool(panel.note)) == (not is_zoomed, is_zoomed)
 
 
 def test_frozen_figures_survive_edits_until_the_indicator_is_made_private(measure, year):

@@ -38,6 +38,7 @@ def judge(value, month, as_at, cycle="quarterly", **measure):
         (219, "2022-12", "2023-01", "Target missed", False),
         (220, "2022-12", "2022-11", "On course (provisional)", True),
         (300, "2020-12", "2021-01", "Too early to say", None),
+        (300, "2020-12", "2021-10", "No recent figure", None),
         (300, "2021-03", "2021-10", "No recent figure", None),
         (300, "2022-09", "2023-01", "No final figure", None),
         (None, "2021-06", "2021-07", "Not assessed", None),
