@@ -213,6 +213,10 @@ def test_a_redacted_indicator_leaves_every_copy_with_its_chart_and_url(client, d
     assert integrity.verify().problems == ()
 
 
+def test_a_snapshot_never_loads_the_live_chart(data):
+    assert ".svg" not in PinnedFile.objects.get().pin.html
+
+
 def test_a_private_indicator_leaves_plan_pages_and_snapshots(client, data):
     indicator = data["indicator"]
     indicator.title, indicator.is_public = "Renamed since approval", False
