@@ -36,8 +36,8 @@ def list_paragraphs(report: BoardReport, as_at: date) -> list[GeneratedParagraph
             *(plan.describe(year, as_at) if year else ()),
             *figures.local(all_series),
             *documents.review(report, as_at),
-            *figures.charts(all_series),
             *(plan.progress(year, as_at) if year else ()),
+            *figures.charts(all_series),
         ]
     return apply_edits(report, generated)
 

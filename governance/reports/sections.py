@@ -137,7 +137,7 @@ def source_note(indicator: Indicator) -> str:
     return f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
 
 
-def charts(all_series: Iterable[Series]) -> Iterator[Part]:
+def charts(all_series: Iterable[Series]) -> Iterator[Image]:
     for series in all_series:
         notes = (
             source_note(series.indicator),

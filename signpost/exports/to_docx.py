@@ -1,6 +1,8 @@
 """Render an outline as a Word file, using the council's template if it has one."""
 
+from collections.abc import Iterable, Iterator
 from io import BytesIO
+from itertools import groupby
 
 from django.template.defaultfilters import linebreaksbr
 from django.utils import timezone
@@ -36,7 +38,7 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     body.add_text(outline.subtitle, "Subtitle")
     body.add_text(outline.standing, "Document Status")
     depth = 0
-    for part in outline.printed_parts:
+    for part in _pair_charts(outline.printed_parts):
         if isinstance(part, Heading):
             depth = part.level - 1
             body.add_text(part.text, f"Heading {depth}")
@@ -48,6 +50,18 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     return file.getvalue()
 
 
+def _pair_charts(parts: Iterable[Part]) -> Iterator[Part]:
+    """Set neighbouring charts two to a row, as the PDF does."""
+    for is_chart, group in groupby(parts, key=lambda part: isinstance(part, Image)):
+        run = list(group)
+        if is_chart and len(run) > 1:
+            cells = [f"<td>{_to_html(part)}</td>" for part in run]
+            rows = (f"<tr>{''.join(cells[start : start + 2])}</tr>" for start in range(0, len(cells), 2))
+            yield PinnedText(f"<table>{''.join(rows)}</table>")
+        else:
+            yield from run
+
+
 def _to_html(part: Part) -> str:
     match part:
         case Paragraph(text, label, number):
@@ -57,7 +71,7 @@ def _to_html(part: Part) -> str:
             return format_html("<{0}>{1}</{0}>", "ol" if is_numbered else "ul", _join("<li>{}</li>", lines))
         case Image(_, alt, caption):
             picture = format_html('<img src="{}" alt="{}" class="indicator-chart">', part.data_url, alt)
-            return format_html("<figure>{}<figcaption>{}</figcaption></figure>", picture, caption)
+            return format_html("<p>{}<br>{}</p>", picture, caption)
         case Table(caption, columns, rows):
             cells = (_join('<th scope="col">{}</th>', columns), *(_cells(row) for row in rows))
             return format_html("<table><caption>{}</caption>{}</table>", caption, _join("<tr>{}</tr>", cells))

@@ -9,6 +9,7 @@ from governance.reports.actions import edit_paragraph, save_report
 
 NOTE_DATE = date(2025, 3, 13)
 AUTHOR = "Head of SEND (Strategy) and Specialist Services"
+INQUIRY_URL = "https://committees.parliament.uk/work/8684/solving-the-send-crisis/publications/"
 NARRATIVE = {
     "purpose": (
         "This note explains how the partnership is co-producing a new local area SEND and alternative provision (AP) "
@@ -23,7 +24,8 @@ NARRATIVE = {
     "national_context": (
         "The statutory SEND system dates from 2014. A parliamentary committee found in 2019 that it was not fit for "
         "purpose. The government consulted on reform from March 2022 and published an improvement plan in March 2023.\n"
-        "The Education Committee opened a further inquiry in December 2024, so reform is some way off. Meanwhile demand "
+        f"The Education Committee opened [a further inquiry]({INQUIRY_URL}) "
+        "in December 2024, so reform is some way off. Meanwhile demand "
         "rises every year, above all for education, health and care (EHC) plans. Budgets and places have not kept up."
     ),
     "local_context": (

@@ -11,9 +11,12 @@ from django.utils.text import slugify
 
 from governance.models.redaction.boilerplate import is_boilerplate
 from governance.models.redaction.columns import ERASED
+from signpost.exports.rich_text import linkify
 
 # Minimum lengths of text, names and document paragraphs that are distinctive enough to search for.
 _SHORTEST, _SHORTEST_NAME, _SHORTEST_PARAGRAPH = 8, 5, 24
+# A briefing note replaces this opening with the priority's number.
+ORIGIN_OPENING = "This priority "
 
 
 # Characters that are typed interchangeably.
@@ -234,6 +237,8 @@ def matchers_for(
     """
     shortest = _SHORTEST_PARAGRAPH if is_text else _SHORTEST_NAME if is_name else _SHORTEST
     lines = {line.strip() for line in (_strip_tags(words, block="\n") if is_text else words).splitlines()}
+    if not is_text:  # also look for each line as a report prints it
+        lines |= {str(linkify(line, {}, is_typed=True)).removeprefix(ORIGIN_OPENING) for line in lines}
     for line in sorted({words.strip(), *lines} if not is_text else lines, key=len, reverse=True):
         if len(line) < shortest or line == ERASED or not (plain := normalize_text(line).strip()):
             continue

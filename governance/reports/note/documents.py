@@ -37,8 +37,11 @@ def evidence(report: BoardReport, as_at: date) -> Iterator[GeneratedParagraph]:
             text = EVIDENCE[document.kind].format(edition.title.removeprefix("The "))
             if document.pk != report.document_id:  # the review section says this of the note's subject
                 text = sections.sentences(text, sections.approvals(edition, as_at), _review_cycle(document))
-            if findings := [each.title for each in edition.findings.filter(is_removed=False, is_invented=False)]:
-                text = sections.bulleted(f"{text} Its key {pluralize(findings, 'finding is,findings are')}:", findings)
+            findings = [each.title for each in edition.findings.filter(is_removed=False, is_invented=False)]
+            if len(findings) == 1:
+                text += f" Its key finding is: “{findings[0].rstrip('.')}.”"
+            elif findings:
+                text = sections.bulleted(f"{text} Its key findings are:", findings)
             yield GeneratedParagraph(
                 f"local-evidence-{document.pk}", get_noun(document).capitalize(), text, sections.links_to(edition)
             )

@@ -10,11 +10,11 @@ from governance.reports.note.paragraphs import GeneratedParagraph
 
 
 def national(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
-    return _figures("national", "The latest published figures are:", [each for each in all_series if each.benchmarks])
+    return _figures("national", "Published figures show:", [each for each in all_series if each.benchmarks])
 
 
 def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
-    return _figures("local", "The latest local figures are:", [each for each in all_series if not each.benchmarks])
+    return _figures("local", "Local figures show:", [each for each in all_series if not each.benchmarks])
 
 
 def charts(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:

@@ -1,12 +1,13 @@
 """A briefing note's generated paragraphs, combined with the officer's changes to them."""
 
 import hashlib
+import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from governance.models import BoardReport, ReportParagraph
 from governance.reports import sections
-from signpost.exports.outline import Part
+from signpost.exports.outline import Image, Part, Table
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,7 +20,7 @@ class GeneratedParagraph:
     # Titles and their URLs. A title keeps its link in the officer's wording too.
     links: Mapping[str, str] = field(default_factory=dict)
     # Tables and charts that follow the text, and are left out with it.
-    exhibits: tuple[Part, ...] = ()
+    exhibits: tuple[Table | Image, ...] = ()
     edit: ReportParagraph | None = None
 
     @property
@@ -28,7 +29,8 @@ class GeneratedParagraph:
 
     @property
     def fingerprint(self) -> str:
-        return hashlib.sha256(self.text.encode()).hexdigest()
+        shown = [each.rows if isinstance(each, Table) else each.alt for each in self.exhibits]
+        return hashlib.sha256(json.dumps([self.text, shown]).encode()).hexdigest()
 
     @property
     def wording(self) -> str:

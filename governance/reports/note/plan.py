@@ -8,6 +8,7 @@ from django.contrib.humanize.templatetags.humanize import apnumber
 from django.template.defaultfilters import pluralize
 
 from governance.models import Citation, PlanYear, Priority
+from governance.models.redaction.matching import ORIGIN_OPENING
 from governance.models.redaction.reader import stored_value
 from governance.plan import selectors as plan_selectors
 from governance.reports import sections, selectors
@@ -17,7 +18,7 @@ from signpost.exports.outline import Table
 
 def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
     priorities = list(plan_selectors.priorities(year))
-    name = f"action plan for the academic year {year.label}" if year.is_annual else str(year)
+    name = f"action plan for the academic year {year.label}" if year.is_annual else str(year).removeprefix("The ")
     text = sections.sentences(
         f"The {name} has {apnumber(len(priorities))} priorit{pluralize(len(priorities), 'y,ies')}{_basis(year)}.",
         sections.approvals(year.edition, as_at, "This revised edition" if year.original_id else "It"),
@@ -41,7 +42,7 @@ def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
         )
     if ambitions := [each.text for each in plan_selectors.ambitions(year)]:
         yield GeneratedParagraph(
-            "local-ambitions", "Ambitions", sections.bulleted("The partnership’s ambitions are:", ambitions)
+            "local-ambitions", "Ambitions", sections.bulleted("The plan sets out these ambitions:", ambitions)
         )
 
 
@@ -70,7 +71,7 @@ def _origins(priorities: Sequence[Priority]) -> Iterator[str]:
     for origin, numbers in groups.items():
         is_run = len(numbers) > 2 and numbers[-1] - numbers[0] == len(numbers) - 1
         listed = f"{numbers[0]} to {numbers[-1]}" if is_run else sections.join(map(str, numbers))
-        if (predicate := origin.removeprefix("This priority ")) != origin:
+        if (predicate := origin.removeprefix(ORIGIN_OPENING)) != origin:
             yield f"{pluralize(numbers, 'Priority,Each of priorities')} {listed} {predicate}."
         else:
             yield f"{pluralize(numbers, 'Priority,Priorities')} {listed}: {origin}."

@@ -83,7 +83,10 @@ def _measure_columns(grid: dict[tuple[int, int], Cell]) -> tuple[list[int], list
         words = cell.tag.get_text(" ").split()
         word = _MAX_WORD if cell.tag.img else min(max(map(len, words), default=1), _MAX_WORD)
         line = max(word, min(len(" ".join(words)), _MAX_WORD if cell.tag.get("scope") == "col" else _MAX_LINE))
-        for widths, length in ((minimums, word), (ideals, line)):
+        for widths, length in (
+            (minimums, word),
+            (ideals, _MAX_LINE if cell.tag.find(class_="indicator-chart") else line),
+        ):
             needed = (length + 1) * _CHARACTER_WIDTH + _CELL_PADDING
             widths[column] = max(widths[column], needed // len(cell.columns))
     return minimums, ideals

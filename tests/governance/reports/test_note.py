@@ -12,6 +12,7 @@ from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.models import Document, LedgerPayload, PlanYear, Priority, ReportParagraph
 from governance.plan.actions import content
+from governance.redaction import report_files
 from governance.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats
 from governance.states import Outcome
@@ -154,3 +155,21 @@ def test_wording_is_redacted_and_erased_with_its_source(send_board, monitoring, 
     erase.approve_erasure(request=request, by=monitoring)
     stored = [*ReportParagraph.objects.values(), *ReportParagraph.history.values(), *LedgerPayload.objects.values()]
     assert "Sam Jones" not in str(stored)
+
+
+@pytest.mark.parametrize("source", ["link", "origin"])
+def test_an_attached_note_is_withheld_for_text_that_it_prints_differently(
+    send_board, upcoming_item, monitoring, source
+):
+    add_priority("This priority was raised by Sam Jones.")
+    note = save(send_board)
+    paragraph = reword(note, "Read [the letter](https://example.org/a) from Jo Smith.")
+    data = formats.render(briefing_note.build(note, note.as_at), Letterhead(""), "docx")
+    paper = actions.attach_report(
+        agenda_item=upcoming_item, title="Note", name="briefing-note-1.docx", data=data, by=send_board.clerk
+    )
+    subject, part = (paragraph, "text") if source == "link" else (Priority.objects.last(), "origin")
+
+    withhold(subject=subject, part=part, ground="personal", by=monitoring)
+
+    assert report_files.is_withheld(paper.file)
