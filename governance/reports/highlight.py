@@ -26,7 +26,9 @@ def build(report: BoardReport, as_at: date) -> Outline:
     with as_the_public():
         report = redacted(report)
         current = ReportingRound.objects.get(pk=report.round_id) if report.round_id else None
-        standing = STILL_OPEN if current and not current.closed_on else ""
+        standing = ""
+        if current and not current.closed_on:
+            standing, current.year = STILL_OPEN, plan_selectors.version_in_force(current.year)
         return Outline("Highlight report", report.title, tuple(_parts(report, current, as_at)), standing)
 
 
@@ -66,7 +68,7 @@ def _list_versions(report: BoardReport, current: ReportingRound | None, as_at: d
     versions = plan_selectors.revisions_of(year, as_at) if year else []
     if current is None:
         return versions
-    shown = current.year if current.closed_on else plan_selectors.version_in_force(current.year)
+    shown = current.year
     return [each for each in versions if each.pk <= max(shown.pk, report.plan_id or 0)] if shown in versions else []
 
 
@@ -80,7 +82,7 @@ def _plan(
     )
     status = RoundStatus(plan, current, previous) if current or previous else None
     yield Heading("Overall position")
-    if current and current.closed_on and current.year != year:
+    if current and current.year != year:
         yield Paragraph(
             "The plan has been revised since the round closed. Priorities and targets here are as they were then."
         )

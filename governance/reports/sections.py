@@ -113,6 +113,11 @@ def responsible(progress: ActionProgress) -> str:
     return ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation)))
 
 
+def due(progress: ActionProgress) -> str:
+    notes = {"overdue": progress.is_overdue, f"moved from {progress.action.due_text}": progress.is_rescheduled}
+    return ", ".join([progress.due_text, *filter(notes.get, notes)])
+
+
 def latest_update(progress: ActionProgress) -> str:
     update = progress.latest_update
     return f"{format_date(update.dated)}: {update.text}" if update else ""
@@ -122,7 +127,7 @@ def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:
     rows = tuple(
         (
             action_name(each) + (f" ({owner})" if (owner := responsible(each)) else ""),
-            each.due_text + (" (overdue)" if each.is_overdue else ""),
+            due(each),
             status_cell(each.status),
             latest_update(each),
         )

@@ -40,19 +40,19 @@ DEFAULT_CHARTS = 2
 
 def reports() -> QuerySet[BoardReport]:
     """Return the reports that have not been removed, latest date first."""
-    return BoardReport.objects.filter(is_removed=False).select_related("body")
+    return BoardReport.objects.filter(is_removed=False).select_related("body", "round")
 
 
 def new_report(kind: BoardReport.Kind, as_at: date) -> BoardReport:
     """Return an unsaved report with the audience and author of the last one of its kind.
 
-    A highlight report is on the same plan if that is still current, and on its latest closed round.
+    A highlight report is on the current plans' most recently closed round, or else on the main plan.
     """
     report, last = BoardReport(kind=kind, as_at=as_at), reports().filter(kind=kind).first()
     if kind == BoardReport.Kind.HIGHLIGHT and (plans := current_plans(as_at)):
-        last_plan = report_plan(last, as_at) if last else None
-        report.plan = last_plan if last_plan and last_plan in plans else plans[0]
-        report.round = previous_round(report.plan, None, as_at)
+        rounds = [each for year in plans if (each := previous_round(year, None, as_at))]
+        report.round = max(rounds, key=lambda each: (each.closed_on, each.pk), default=None)
+        report.plan = report.round.year if report.round else plans[0]
         report.title = "Progress on the action plan"
     if last:
         report.body, report.author_post = last.body, last.author_post

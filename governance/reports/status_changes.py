@@ -73,9 +73,9 @@ def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) ->
         # With removed updates, because the previous report may have shown one.
         keys = [each.action.key for each in actions]
         updates = ProgressUpdate.objects.annotate(key=Coalesce("action__original", "action")).filter(key__in=keys)
-        for update in updates:
-            if previous.includes(update):
-                reported[update.key].append(update)
+        for row in updates:
+            if previous.includes(row):
+                reported[row.key].append(row)
     for progress in actions:
         last = next(iter(reported[progress.action.key]), None)
         status = last.status if last else NO_UPDATE

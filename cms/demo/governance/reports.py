@@ -65,7 +65,7 @@ def load(today: date) -> None:
     highlight = BoardReport(
         kind=BoardReport.Kind.HIGHLIGHT,
         body=Body.objects.get(slug="send-and-ap-partnership-board"),
-        title="Progress on the SEND and AP action plan",
+        title="Progress on the SEND reform plan",
         as_at=today,
         plan=default.plan,
         round=default.round,

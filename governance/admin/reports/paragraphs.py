@@ -1,6 +1,5 @@
 """List a briefing note's generated paragraphs, and reword one or leave it out."""
 
-from functools import partial
 from typing import Any
 
 from django import forms
@@ -76,7 +75,7 @@ def edit(request: HttpRequest, by: Person | None, pk: int, code: str) -> HttpRes
     return process_form(
         request,
         ParagraphForm(post_data(request), about=paragraph),
-        partial(actions.edit_paragraph, report=report, paragraph=paragraph, by=by),
+        lambda **values: by and actions.edit_paragraph(report=report, paragraph=paragraph, by=by, **values),
         title=paragraph.label,
         crumbs=[*_crumbs(report), (TITLE, index_url)],
         blocking_errors=errors,

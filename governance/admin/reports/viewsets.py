@@ -27,7 +27,7 @@ class ReportViewSet(LedgerViewSet):
     add_path, edit_path = "new/<slug:kind>/", "<int:pk>/edit/"
     blocked_status = HTTPStatus.FORBIDDEN
     form_class = ReportForm
-    list_display = list_export = ["title", "kind", "body", "as_at"]
+    list_display = list_export = ["title", "kind", "body", "as_at", "round"]
     export_headings = {"title": "Subject", "kind": "Type", "body": "To", "as_at": "Date"}
     search_fields = ["title", "body__name"]
     index_template_name = "governance/admin/reports/index.html"

@@ -174,6 +174,7 @@ def test_later_changes_reach_the_next_report_and_never_this_one(cast, year):
     content.edit_item(item=revised.priorities.get(), changes={"title": "Skills"}, by=BY)
     approval_rounds.adopt(cast, revised.edition)
     same_round = write(cast)
+    assert rows(write(cast, round=third), "Status")[0][0] == "1. Skills"
     rounds.close_round(round=third, by=BY)
     actions.save_report(report=report, by=BY)
 
