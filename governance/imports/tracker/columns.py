@@ -34,7 +34,7 @@ OTHER_HEADINGS = {
     "what we will do, what will we do",
     "description": "details, detail, action description, how we will do it",
     "owner": "lead, leads, action owner, action lead, lead officer, responsible officer, responsible, responsibility, "
-    "who, by whom, by who",
+    "accountable lead, accountable officer, led by, who, by whom, by who",
     "owner_title": "responsible post, post, team, owner title, job title, role",
     "due_on": "due, due on, due by, deadline, target date, timescale, timescales, timeframe, timeline, when, by when, "
     "end, end date, finish, completion date, target completion date",
@@ -69,7 +69,7 @@ def guess_columns(sheets: list[Sheet]) -> dict[str, str]:
     columns = {}
     for sheet in sheets:
         for heading in sheet.headings:
-            name = known.get(heading_key(BRACKETS.sub("", heading)), "")
+            name = known.get(heading_key(BRACKETS.sub("", heading).replace("#", "no")), "")
             is_urgency = name == "priority" and any(row.cells[heading].casefold() in URGENCY for row in sheet.rows)
             columns[heading] = "" if is_urgency else name
     return columns

@@ -1,7 +1,7 @@
 """Tell a tracker's actions from its banners, repeated headings and notes, and find the priority above each."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from governance.imports.tracker.cells import quote
@@ -10,10 +10,14 @@ from signpost.tables.sheets import Sheet, SheetRow
 
 PRIORITY_WORD = (
     r"(?:(?:strategic |area for )?priority(?: area| action)?|theme|work ?stream|area for improvement|"
-    r"improvement area|ws|pa?)"
+    r"improvement area|aim|ws|pa?)"
 )
-BANNER = re.compile(rf"{PRIORITY_WORD}(?: ?\d\d?(?!\.?\d)\b| [a-z]\b|:)", re.IGNORECASE)
-KEY = re.compile(r"(?:b?rag )?key ?:", re.IGNORECASE)
+NUMBER_WORDS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten")
+SPELT_NUMBER = re.compile(rf"^{PRIORITY_WORD} ({'|'.join(NUMBER_WORDS)})\b", re.IGNORECASE)
+BANNER = re.compile(rf"{PRIORITY_WORD}(?: ?\d\d?(?!\.?\d)\b| [a-z]\b|:)|{SPELT_NUMBER.pattern}", re.IGNORECASE)
+KEY = re.compile(r"(?:b?rag )?key ?:|n\.?b\b[.:]* [a-z]", re.IGNORECASE)
+# An action that is merged over several rows can have one of these on each.
+CONTINUED_FIELDS = ("description", "success_measure", "progress")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,46 +37,52 @@ class TrackerRow:
 
 def find_actions(
     sheet: Sheet, columns: Mapping[str, str], skipped: list[str], *, is_only_sheet: bool
-) -> Iterator[TrackerRow]:
-    """Yield the rows that are actions. Add each line that is neither an action nor a priority to `skipped`."""
+) -> list[TrackerRow]:
+    """Return the actions. Add each line that is neither an action nor the priority of one to `skipped`."""
     prefix = "Line" if is_only_sheet else f"{sheet.name}, line"
     headings = {columns[heading]: heading for heading in sheet.headings if columns.get(heading)}
     priority = sheet.name if BANNER.match(sheet.name) or not (is_only_sheet or "priority" in headings) else ""
-    for line, text in sheet.titles.items():
-        if BANNER.match(text):
-            priority = text
-        else:
-            skipped.append(f"{prefix} {line} is above the headings: {quote(text)}")
+    priority = next(filter(BANNER.match, reversed(sheet.titles.values())), priority)
+    others = [(line, "is above the headings", text) for line, text in sheet.titles.items()]
     references = [row.cells.get(headings.get("own_reference", ""), "") for row in sheet.rows]
     parents = {reference.rpartition(".")[0] for reference in references} - {""}
     # Where priorities are named as such, any other banner is a subheading.
     names_priorities = bool(priority) or "priority" in headings
+    actions: list[TrackerRow] = []
     for row, reference in zip(sheet.rows, references, strict=True):
         cells = {name: row.cells[heading] for name, heading in headings.items() if name != "priority"}
         filled = [cell for cell in row.cells.values() if cell]
-        text, place = " ".join(filled), f"{prefix} {row.line}"
+        text, reason = " ".join(filled), "is not an action"
         named = " ".join(cell for heading, cell in row.cells.items() if cell and columns.get(heading) == "priority")
         is_parent = reference.removesuffix(".0") in parents and filled == [reference, cells["title"]]
-        is_bare = not cells["due_on"] and len(filled) <= 2
-        reason = ""
+        is_bare = not cells["due_on"] and len(filled) <= 2  # a number and a title
         if _is_note(row, filled):
-            reason = "is not an action"
-        elif is_bare and BANNER.match(text) and not (named and cells["title"]):
+            reason = "is a heading or note"
+        elif is_bare and BANNER.match(text) and not named:
             priority, names_priorities = text, True
         elif is_bare and (is_parent or not cells["title"]):
             is_subheading = names_priorities or re.match(r"\w+\.[1-9]", text) or not any(list(row.cells.values())[:2])
-            if named or not is_subheading:
-                priority = named or text
-            else:
-                reason = "is not an action"
+            priority = named or (priority if is_subheading else text)
+        elif row.is_hidden or headings["title"] in row.struck_out:
+            priority, reason = named or priority, "is hidden or filtered out" if row.is_hidden else "is crossed out"
         else:
             priority = named or priority
-            if row.is_hidden or headings["title"] in row.struck_out:
-                reason = "is hidden or filtered out" if row.is_hidden else "is crossed out"
-            else:
-                yield TrackerRow(place, row.line, " ".join(priority.split()), cells, _status_colour(row, headings))
-        if reason:
-            skipped.append(f"{place} {reason}: {quote(text)}")
+            _add(actions, TrackerRow(f"{prefix} {row.line}", row.line, priority, cells, _status_colour(row, headings)))
+            continue
+        others.append((row.line, reason, text))
+    used = {action.priority for action in actions}
+    skipped += [f"{prefix} {line} {reason}: {quote(text)}" for line, reason, text in others if text not in used]
+    return actions
+
+
+def _add(actions: list[TrackerRow], row: TrackerRow) -> None:
+    """Add the row, or join it to the last action if it only continues that one."""
+    last = actions[-1].cells if actions and actions[-1].priority == row.priority else {}
+    different = {name: cell for name, cell in row.cells.items() if cell and cell != last.get(name)}
+    if row.cells["title"] and different.keys() <= set(CONTINUED_FIELDS):
+        last.update({name: f"{last[name]}\n{cell}".strip() for name, cell in different.items()})
+    else:
+        actions.append(row)
 
 
 def _is_note(row: SheetRow, filled: list[str]) -> bool:

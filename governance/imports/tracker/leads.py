@@ -15,8 +15,8 @@ POST_WORDS = frozenset(
     strategic adviser advisor analyst chair commissioner consultant coordinator co ordinator director head headteacher
     lead leader manager nurse officer paediatrician partner practitioner psychologist teacher therapist worker
     authority board cabinet college council department forum group hub member network office panel partnership
-    programme project provider service team trust unit workstream
-    ap asc camhs cyp dass dco dcs dmo dsco ehc ehcp hr icb la nhs pcf pfa semh sen senco send sendco sendiass
+    programme project provider service team trust unit workstream governor staff
+    ap asc camhs cyp dass dco dcs dmo dsco ehc ehcp ep hr icb la nhs pcf pfa semh sen senco send sendco sendiass slt
     access admission adult adulthood advice advisory all alternative area assessment attendance autism break business
     capital care career carer casework child children clinical commissioning communication community data development
     digital disabilities disability disabled early education educational employment engagement families family finance

@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 
 from governance.imports.tracker.cells import clean_text, match_key, quote
-from governance.imports.tracker.layout import PRIORITY_WORD, TrackerRow
+from governance.imports.tracker.layout import NUMBER_WORDS, PRIORITY_WORD, SPELT_NUMBER, TrackerRow
 from governance.imports.tracker.preview import Preview
 from governance.models import PlanAction, PlanYear, Priority
 from governance.plan import selectors, validators
@@ -90,6 +90,7 @@ class PriorityMatcher:
 
 def _split(text: str) -> tuple[int, str]:
     """Return a priority's number, or 0, and its title."""
+    text = SPELT_NUMBER.sub(lambda match: str(NUMBER_WORDS.index(match[1].casefold()) + 1), " ".join(text.split()))
     if numbered := NUMBERED.fullmatch(text):
         return int(numbered["number"]), numbered["title"] or ""
     return 0, re.sub(rf"^{PRIORITY_WORD}(?: [a-z])? ?[:.–—-] ", "", text, flags=re.IGNORECASE)

@@ -11,7 +11,7 @@ from governance.imports.tracker.leads import LeadReader
 from governance.imports.tracker.preview import ImportedAction, Preview
 from governance.imports.tracker.priorities import PriorityMatcher
 from governance.imports.tracker.timescales import read_timescale, suggest_timescale
-from governance.lib.due_dates import Due
+from governance.lib.due_dates import Due, format_due
 from governance.models import PlanAction, PlanYear
 from governance.plan import selectors
 from signpost.errors import ErrorDetail, error_codes
@@ -141,7 +141,7 @@ class _RowReader:
                 self._set(action, name, f"{action.values.get(name, '')}\n\n{text}".strip())
             case "due_on":
                 if text or not action.existing:
-                    action.values |= self._read_due(action.row)._asdict()
+                    action.values |= self._read_due(action)._asdict()
             case "owner" | "owner_title":
                 self._read_lead(action, name, text)
             case "status":
@@ -155,12 +155,14 @@ class _RowReader:
         if text:
             action.values[name] = cells.clean_value(FIELDS[name], text, self.parse_date)
 
-    def _read_due(self, row: TrackerRow) -> Due:
+    def _read_due(self, action: ImportedAction) -> Due:
+        row, existing = action.row, action.existing
         try:
             return read_timescale(row.cells["due_on"], self.year, self.parse_date)
         except ValueError as error:
             label = f"{row.place}: due date for {quote(row.cells['title'])}"
-            if answer := self.preview.ask(label, str(error), suggest_timescale(row.cells["due_on"])):
+            settled = format_due(existing.due_on, existing.due_period) if existing else ""
+            if answer := self.preview.ask(label, str(error), settled or suggest_timescale(row.cells["due_on"])):
                 return read_timescale(answer, self.year)
             raise
 

@@ -65,7 +65,7 @@ def outline(preview):
     [
         "Priority,Action,Due|Inclusion,Audit,Dec-27|,Train,Dec-27|0-25 health,Triage,Dec-27|Total,3,",
         "Priority no,Theme,Action,Due|1,Inclusion,Audit,Dec-27|1,,Train,Dec-27|2,0-25 health,Triage,Dec-27",
-        "Our plan|Priority 1: Inclusion|Action,Due|Audit,Dec-27|Train,Dec-27|Priority 2 - 0-25 health|Action,Due|Triage,Dec-27",
+        "Our plan|Priority 1: Inclusion|Action,Due|Audit,Dec-27|Train,Dec-27|PRIORITY TWO - 0-25 health|Action,Due|Triage,Dec-27",
         "Ref,Action,Due|1,Inclusion,|1.1,Audit,Dec-27|1.2,Train,Dec-27|2,0-25 health,|2.1,Triage,Dec-27|Key: R = late",
         "Ref,Action,Due,Priority|Inclusion|a,Audit,Dec-27,High|b,Train,Dec-27,Low|0-25 health|c,Triage,Dec-27,Low",
         "Ref,Action,Due|Theme A: Inclusion|a,Audit,Dec-27|Year 2|b,Train,Dec-27|Theme B: 0-25 health|c,Triage,Dec-27",
@@ -129,6 +129,13 @@ def test_a_name_is_not_taken_for_a_post():
     assert read("Jo Bloggs (Head of SEND)") == (None, "Head of SEND", True)
     for text in ("Jo Bloggs", "JB", "Jo Bloggs Head of SEND", "S Head", "Young, Sam", "send@example.org"):
         assert read(text) == (None, "", True)
+
+
+def test_an_action_can_continue_on_the_next_row_and_an_empty_banner_is_reported(year):
+    lines = "#,Action,Due,KPI|Health|1,Audit,Dec-27,Signed|1,Audit,,Funded|Subject to funding"
+    preview = read_actions(csv_file(lines), year)
+    assert [each.values["success_measure"] for each in preview.actions] == ["Signed\nFunded"]
+    assert [each[:6] for each in preview.skipped] == ["Line 5"]
 
 
 def test_a_long_action_keeps_all_its_text(year):
