@@ -2,9 +2,10 @@
 
 import textwrap
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from io import BytesIO
+from itertools import compress
 from typing import Any
 
 from signpost.exports.control_characters import strip_control_characters
@@ -47,7 +48,7 @@ def to_xlsx(title: str, subtitle: str, sheets: Sequence[Worksheet]) -> bytes:
         _write(sheet["A1"], f"{title}: {table.name.lower()}").font = Font(name="Calibri", size=14, bold=True)
         _write(sheet["A2"], subtitle)
         if table.rows:
-            _write_table(sheet, table)
+            _write_table(sheet, _without_empty_columns(table))
         else:
             _write(sheet.cell(HEADING_ROW, 1), table.if_empty)
         sheet.sheet_view.showGridLines = False
@@ -57,6 +58,12 @@ def to_xlsx(title: str, subtitle: str, sheets: Sequence[Worksheet]) -> bytes:
         sheet.oddFooter.center.text = "Page &P of &N"
     workbook.save(file)
     return file.getvalue()
+
+
+def _without_empty_columns(table: Worksheet) -> Worksheet:
+    used = [any(value not in (None, "") for value in column) for column in zip(*table.rows, strict=True)]
+    rows = [list(compress(row, used)) for row in table.rows]
+    return replace(table, columns=dict(compress(table.columns.items(), used)), rows=rows)
 
 
 def _write_table(sheet: Any, table: Worksheet) -> None:

@@ -30,7 +30,7 @@ class PriorityMatcher:
         for row in rows:
             groups[_split(row.priority) if row.priority else (_number_in_reference(row), "")].append(row)
         named = {match_key(title) for _, title in groups}
-        matched = {}
+        matched: dict[str, Priority] = {}
         # The fullest names go first, so that "2" and "Workforce" both find "2. Workforce".
         for number, title in sorted(groups, key=lambda name: (not name[1], not name[0])):
             group = groups[number, title]
