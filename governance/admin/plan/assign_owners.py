@@ -15,7 +15,6 @@ from governance.admin.form_pages import post_data, process_form
 from governance.admin.forms.fields import selectable_people
 from governance.admin.plan.navigation import crumbs_to
 from governance.models import Person, PlanAction, PlanYear
-from governance.permissions import validate_partnership_officer
 from governance.plan import selectors
 from governance.plan.actions import owners
 
@@ -83,6 +82,6 @@ def assign_owners(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         crumbs=crumbs_to(year),
         button="Save owners",
         success="Owners saved.",
-        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(owners.validate_assignment, by=by),
         template="plan/assign_owners",
     )
