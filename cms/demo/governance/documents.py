@@ -55,6 +55,7 @@ ROUTE_ASSUMPTION = (
     "The paper says only that the draft will “then be presented for approval”. The two boards are those that "
     "approved the self-evaluation in 2024, and are assumed here."
 )
+PLAN_ROUTE = "Board, then Health and Wellbeing Board"
 LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
 
@@ -64,7 +65,7 @@ def load(today: date) -> None:
     indicators.assign_owners(people)
     bodies = create_bodies(people)
     documents = _create_documents(bodies)
-    route = _create_route(bodies, name="Board, then Health and Wellbeing Board")
+    _create_route(bodies, name=PLAN_ROUTE)
     assumed = default_route.create_default_route(
         workshop_body=bodies["workshop"],
         partnership_board=bodies["board"],
@@ -73,7 +74,7 @@ def load(today: date) -> None:
         by=COMMAND,
     )
     _load_historic_records(bodies, documents, people)
-    _load_approved_plan(bodies, documents, route, people, today)
+    _load_approved_plan(documents, people, today)
     _load_draft_strategy(bodies, documents, assumed, people, today)
 
 
@@ -190,9 +191,7 @@ def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Documen
     )
 
 
-def _load_approved_plan(
-    bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
-) -> None:
+def _load_approved_plan(documents: dict[str, Document], people: dict[str, Person], today: date) -> None:
     """Load an invented action plan that both boards have approved."""
     year = AcademicYear.containing(today)
     first = today - timedelta(weeks=14)
@@ -208,16 +207,22 @@ def _load_approved_plan(
             author=people["lead"],
         )
         plan.draft_current_year(edition, year.begins, today, people)
-        submit.submit_edition(edition=edition, route=route, by=people["lead"])
-    for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
+    approve_plan(edition, people, first)
+    plan.report_current_year(edition, today)
+
+
+def approve_plan(edition: Edition, people: dict[str, Person], first: date) -> None:
+    """Submit a plan three weeks before its `first` meeting, and have both boards approve it."""
+    with as_of(moment(first - timedelta(weeks=3))):
+        submit.submit_edition(edition=edition, route=Route.objects.get(name=PLAN_ROUTE), by=people["lead"])
+    for chair, day in (("chair", first), ("hwb-chair", first + timedelta(weeks=3))):
         submission = edition.passages.get().submissions.latest("stage")
         item = _schedule_submission(
-            submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}"
+            submission, submission.body, day, people["clerk"], title=f"Approval of the {edition.title}"
         )
         _decide(
             item, people["clerk"], people[chair], wording=f"That the {edition.title} be approved.", late_member=True
         )
-    plan.report_current_year(edition, today)
 
 
 def _illustrated_strategy() -> Text:

@@ -8,14 +8,19 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from governance.ledger.actors import Actor, Command
-from governance.models import Edition, Indicator, Person, PlanAction, PlanYear, Priority, ProgressUpdate
+from governance.models import Edition, Indicator, Measure, Person, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.plan import selectors
 from governance.plan.actions import content, progress, years
 from localoffer.models import Service
+from signpost.dates import months_after
 
 BY = Command("demo")
 Status = ProgressUpdate.Status
 
+CURRENT_SUMMARY = (
+    "This school year’s main actions for children and young people with SEND. The SEND reform plan has our longer-term "
+    "work. Both are invented for the demonstration."
+)
 DEMAND = "This priority responds to growing demand and to the effect of the pandemic on children’s development."
 PRIORITIES = (
     ("School readiness - focus on child development in the pre-school years", DEMAND),
@@ -174,6 +179,15 @@ MEASURES = (
     (4, "specialist-places", (1240, 1380), (1320, 1450)),
     (6, "supported-internships", (48, 55), (58, 68)),
 )
+# The indicator of each priority's main measure, in order, and the change that is wanted each year.
+MAIN_MEASURES = (
+    ("speech-therapy-wait", -4.7),
+    ("staff-trained", 18),
+    ("send-attendance", 1),
+    ("out-of-city-placements", -15),
+    ("inclusive-activities", 13),
+    ("internship-employers", 5),
+)
 
 
 def load_2024(edition: Edition) -> None:
@@ -183,7 +197,7 @@ def load_2024(edition: Edition) -> None:
         "that note. Their dates, targets and progress are invented for the demonstration."
     )
     year = years.create_year(edition=edition, start_year=2024, summary=summary, by=BY)
-    priorities = _add_priorities(year, BY)
+    priorities = add_priorities(year, BY)
     for number, slug, figures, _ in MEASURES:
         _add_measure(priorities[number], slug, figures, BY)
     for source in ACTIONS_2024:
@@ -196,8 +210,9 @@ def draft_current_year(edition: Edition, start_year: int, today: date, people: d
     """Fill in the current year's draft, before it is submitted."""
     lead = people["lead"]
     year = years.create_year(edition=edition, start_year=start_year, by=lead)
-    years.edit_year(year=year, summary="This plan is invented for the demonstration.", update_interval_days=42, by=lead)
-    priorities = _add_priorities(year, lead)
+    years.edit_year(year=year, summary=CURRENT_SUMMARY, update_interval_days=42, by=lead)
+    priorities = add_priorities(year, lead)
+    add_main_measures(year, priorities, lead)
     for number, slug, _, figures in MEASURES:
         _add_measure(priorities[number], slug, figures, lead)
     recently = max(year.starts_on, today - timedelta(weeks=2))
@@ -226,7 +241,7 @@ def report_current_year(edition: Edition, today: date) -> None:
             )
 
 
-def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
+def add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
     for text in AMBITIONS:
         content.add_ambition(year=year, text=text, by=by)
     return {
@@ -235,9 +250,36 @@ def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
     }
 
 
+def add_main_measures(year: PlanYear, priorities: dict[int, Priority], by: Actor) -> None:
+    """Start each measure at its last reading before the plan, and give it a target for each year."""
+    year_ends = [months_after(year.starts_on, months) - timedelta(days=1) for months in (12, 24, 36)]
+    for priority, (slug, change) in zip(priorities.values(), MAIN_MEASURES, strict=True):
+        indicator = Indicator.objects.get(slug=slug)
+        baseline = float(indicator.readings.filter(published_on__lt=year.starts_on).latest("period_start").value or 0)
+        *interim, (_, target) = (
+            (day, round(baseline + change * count)) for count, day in enumerate(year_ends, 1) if day <= year.ends_on
+        )
+        content.add_measure(
+            priority=priority,
+            indicator=indicator,
+            direction=Measure.Direction.HIGHER if change > 0 else Measure.Direction.LOWER,
+            baseline=baseline,
+            interim_targets=Measure.serialize_targets(interim),
+            target=target,
+            by=by,
+        )
+
+
 def _add_measure(priority: Priority, slug: str, figures: tuple[float, float], by: Actor) -> None:
     indicator = Indicator.objects.get(slug=slug)
-    content.add_measure(priority=priority, indicator=indicator, baseline=figures[0], target=figures[1], by=by)
+    content.add_measure(
+        priority=priority,
+        indicator=indicator,
+        baseline=figures[0],
+        target=figures[1],
+        direction=Measure.Direction.HIGHER,
+        by=by,
+    )
 
 
 def _add_action(

@@ -4,9 +4,21 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.demo.governance import reform_plan
 from cms.models import User
 from governance.audit import integrity
-from governance.models import Access, Appointment, Basis, Body, Decision, Meeting, Post
+from governance.models import (
+    Access,
+    Appointment,
+    Basis,
+    Body,
+    Decision,
+    Meeting,
+    PlanAmendment,
+    PlanYear,
+    Post,
+    SubmittedUpdate,
+)
 from governance.rules import effective_dates
 from governance.states import CallInState
 from localoffer.listings.questionnaire import SCHOOL_QUESTIONS
@@ -89,3 +101,16 @@ def test_meetings_are_on_weekdays(demonstration):
 
     assert weekdays
     assert weekdays <= {1, 2, 3, 4, 5}
+
+
+def test_a_three_year_plan_is_in_its_fifth_round_beside_the_annual_plan(demonstration, client):
+    year = PlanYear.objects.get(edition__document__slug=reform_plan.SLUG)
+    *closed, current = year.rounds.all()
+    answers = SubmittedUpdate.objects.filter(round=current)
+
+    assert [bool(each.closed_on) for each in (*closed, current)] == [True, True, True, True, False]
+    assert {each.state for each in answers} == {"waiting", "returned", "published"}
+    assert answers.filter(author__organisation="NHS", author__user=None).exists()
+    assert {each.kind for each in PlanAmendment.objects.all()} == set(PlanAmendment.Kind)
+    assert year.get_absolute_url() in client.get("/plan/").text
+    assert "21 of 29 actions on track or complete" in officers.words(client.get(year.get_absolute_url()))
