@@ -1,9 +1,10 @@
-"""Count the queries and time each plan page, for a plan of 6 actions and one of 500.
+"""Count the queries and time each plan page, for 6 actions and 2 closed rounds, then for 500 actions and 12.
 
     python -m benchmarks.plan
 
-Each plan has six priorities. Each action has a milestone and a progress update. Exits with status 1 if the larger
-plan needs more queries. Times are the best of several runs on a temporary SQLite site.
+Each plan has six priorities, each with a measure. Each action has an owner, a milestone and an update in every closed
+round, and one in three is rescheduled. Caches are emptied before each request. Exits with status 1 if the larger plan
+needs more queries. Times are the best of several runs on a temporary SQLite site.
 """
 
 import os
@@ -12,8 +13,8 @@ import tempfile
 import time
 from typing import Any
 
-SIZES = (6, 500)
-PRIORITIES = 6
+# Actions and closed rounds.
+SIZES = ((6, 2), (500, 12))
 RUNS = 3
 
 
@@ -33,76 +34,35 @@ def _open_site(folder: str) -> None:
     setup_test_environment(debug=False)
 
 
-def _build_plans() -> list[Any]:
-    """Create one plan of each size, and take each through both boards."""
-    from django.db import transaction
-    from django.utils import timezone
-
-    from governance.documents.actions import editions
-    from governance.models import Document
-    from governance.plan import selectors
-    from governance.plan.actions import content, progress, years
-    from signpost.dates import AcademicYear
-    from tests.governance.support import approval_rounds
-
-    cast, plans = approval_rounds.boards(), []
-    document = editions.create_document(
-        title="Plan", slug="benchmark", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=cast.lead
-    )
-    for start_year, size in enumerate(SIZES, start=AcademicYear.containing(timezone.localdate()).begins):
-        with transaction.atomic():
-            year = years.start_year(document=document, start_year=start_year, copy_previous=False, by=cast.lead)
-            priorities = [content.add_priority(year=year, title="A priority", by=cast.lead) for _ in range(PRIORITIES)]
-            for number in range(size):
-                priority = priorities[number % PRIORITIES]
-                action = content.add_action(priority=priority, title="An action", due_on=year.ends_on, by=cast.lead)
-                content.add_milestone(action=action, title="A milestone", due_on=year.ends_on, by=cast.lead)
-            approval_rounds.adopt(cast, year.edition)
-            for action in selectors.actions().filter(priority__year=year):
-                progress.add_update(action=action, status="amber", text="Some progress.", by=cast.lead)
-        plans.append(year)
-    return plans
-
-
 def _measure(client: Any, url: str) -> tuple[int, float]:
-    """Return the number of queries for a page, and its best time in milliseconds."""
-    from django.db import connection
-    from django.test.utils import CaptureQueriesContext
+    """Return the number of queries for a page, and its best processor time in milliseconds."""
+    from tests.governance.support.large_plans import count_queries
 
     times = []
     for _ in range(RUNS):
-        started = time.perf_counter()
-        response = client.get(url, secure=True)
-        times.append(time.perf_counter() - started)
-        if response.status_code != 200:
-            sys.exit(f"{url} returned {response.status_code}")
-    with CaptureQueriesContext(connection) as queries:
-        client.get(url, secure=True)
-    return len(queries), min(times) * 1000
+        started = time.process_time()
+        queries = count_queries(client, url)
+        times.append(time.process_time() - started)
+    return queries, min(times) * 1000
 
 
 def _compare() -> bool:
-    from django.test import Client
-    from django.urls import reverse
+    from django.db import transaction
 
-    from governance.models import Person
-    from tests.governance.support import officers
+    from tests.governance.support import approval_rounds, large_plans
 
-    plans = _build_plans()
-    public, officer = Client(), officers.signed_in(Person.objects.get(user__email="lead@example.org"))
-    pages = {
-        "Public year": (public, lambda year: year.get_absolute_url()),
-        "Public priority": (public, lambda year: year.priorities.first().get_absolute_url()),
-        "Admin year": (officer, lambda year: reverse("plan_admin:year", args=[year.pk])),
-        "Admin priority": (officer, lambda year: reverse("plan_admin:priority", args=[year.priorities.first().pk])),
-    }
-    is_fixed = True
-    print(f"{'Page':16}" + "".join(f"{f'{size} actions':>22}" for size in SIZES))
-    for name, (client, url_of) in pages.items():
-        results = [_measure(client, url_of(year)) for year in plans]
-        print(f"{name:16}" + "".join(f"{f'{queries} queries, {ms:.0f} ms':>22}" for queries, ms in results))
-        is_fixed &= results[-1][0] <= results[0][0]
-    return is_fixed
+    cast, columns = approval_rounds.boards(), []
+    for actions, rounds in SIZES:
+        with transaction.atomic():
+            year = large_plans.build(cast, priorities=6, actions=actions, closed_rounds=rounds)
+        columns.append({name: _measure(*page) for name, page in large_plans.list_pages(cast, year).items()})
+    print(f"{'Page':16}" + "".join(f"{f'{actions} actions, {rounds} rounds':>26}" for actions, rounds in SIZES))
+    small, large = columns
+    for name in small:
+        print(
+            f"{name:16}" + "".join(f"{f'{count} queries, {ms:.0f} ms':>26}" for count, ms in (small[name], large[name]))
+        )
+    return all(large[name][0] <= small[name][0] for name in small)
 
 
 if __name__ == "__main__":

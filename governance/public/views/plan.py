@@ -1,4 +1,4 @@
-"""The public action plan. Only years whose edition has been approved are shown."""
+"""The public action plans. Only those whose edition has been approved are shown."""
 
 from datetime import date
 from typing import Any
@@ -9,9 +9,10 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import Ambition, PlanYear
+from governance.models import Ambition, Decision, PlanYear
 from governance.plan import listings, measures, selectors
 from governance.public.cache import cache_as_public
+from governance.public.presenters.plan import SHORT_LABELS, Overview, Timeline, group_origins
 
 
 @require_safe
@@ -29,14 +30,26 @@ def year(request: HttpRequest, year: str) -> HttpResponse:
 
 @require_safe
 def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
-    context = _load_priority_context(year, number, timezone.localdate())
-    progress = selectors.priority_progress(context["priority"])
-    linked = listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids})
-    return render(request, "governance/plan/priority.html", context | {"progress": progress, "listings": linked})
+    today = timezone.localdate()
+    context = _load_priority_context(year, number, today)
+    plan_year, progress = context["year"], selectors.priority_progress(context["priority"])
+    context = context | {
+        "progress": progress,
+        "overview": Overview(progress.actions, _load_rounds(plan_year)),
+        "timeline": Timeline(plan_year, today),
+        "measures": _load_measures(plan_year, today).get(progress.priority.pk, []),
+        "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
+        "decisions": _find_cited_decisions([progress]),
+        "labels": SHORT_LABELS,
+    }
+    return render(request, "governance/plan/priority.html", context)
 
 
 _load_all_years = cache_as_public(selectors.list_years)
 _load_progress = cache_as_public(selectors.priorities_with_progress)
+_load_rounds = cache_as_public(selectors.closed_rounds)
+_load_revisions = cache_as_public(selectors.revisions_of)
+_load_measures = cache_as_public(measures.for_plan)
 
 
 @cache_as_public
@@ -50,16 +63,21 @@ def _load_ambitions(year: PlanYear) -> list[Ambition]:
 
 
 @cache_as_public
+def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
+    return Decision.objects.open().current().in_bulk(ids)
+
+
+def _find_cited_decisions(plan: list[selectors.PriorityProgress]) -> dict[int, Decision]:
+    """Return the public decisions that amendments cite, by ID."""
+    return _load_decisions(frozenset(each.decision_id for each in selectors.amendments_in(plan) if each.decision_id))
+
+
+@cache_as_public
 def _load_priority_context(year: str, number: int, today: date) -> dict[str, Any]:
     """Return the parts of a priority's page that a progress update does not change."""
     plan_year = _find_year(year, _load_years(today))
     plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
-    return {
-        "year": plan_year,
-        "priority": plan_priority,
-        "evidence": get_priority_evidence(plan_priority, today),
-        "measures": measures.for_priority(plan_priority, today),
-    }
+    return {"year": plan_year, "priority": plan_priority, "evidence": get_priority_evidence(plan_priority, today)}
 
 
 def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
@@ -70,12 +88,22 @@ def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
 
 
 def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) -> HttpResponse:
+    today = timezone.localdate()
+    plan, rounds = _load_progress(year, today), _load_rounds(year)
+    running = [each for each in years if each.starts_on <= today <= each.ends_on]
     context = {
         "year": year,
-        "is_current": year == selectors.current_year(years=years),
-        "other_years": [each for each in years if each != year],
+        "has_ended": year.ends_on < today,
+        "running": running,
+        "other_years": [each for each in years if each != year and each not in running],
+        "overview": Overview([action for each in plan for action in each.actions], rounds),
+        "cards": [(each, Overview(each.actions, rounds)) for each in plan],
+        "measures": _load_measures(year, today),
+        "amendments": selectors.amendments_in(plan)[::-1],
+        "decisions": _find_cited_decisions(plan),
+        "revisions": _load_revisions(year, today) if year.original_id else [],
+        "origins": group_origins(plan),
         "ambitions": _load_ambitions(year),
-        "plan": _load_progress(year, timezone.localdate()),
-        "status_labels": selectors.STATUS_LABELS,
+        "labels": SHORT_LABELS,
     }
     return render(request, "governance/plan/year.html", context)

@@ -216,37 +216,6 @@ def test_an_officer_links_a_listing_by_its_url(client, lead, plan):
     assert listing.name not in officers.text(client.get(plan.priority.get_absolute_url()))
 
 
-@pytest.mark.slow
-def test_pages_use_the_same_number_of_queries_for_a_larger_plan(cast, client, lead, plan):
-    larger = next_year(cast, plan)
-    priority = larger.priorities.get()
-    for number in range(6):
-        parent = priority if number % 2 else content.add_priority(year=larger, title="Another", by=cast.lead)
-        action = content.add_action(
-            priority=parent, title="More", due_on=larger.ends_on, owner=cast.chair, by=cast.lead
-        )
-        content.add_milestone(action=action, title="Step", due_on=larger.ends_on, by=cast.lead)
-    approval_rounds.adopt(cast, larger.edition)
-    for action in selectors.actions():
-        report(action, "green", cast.lead)
-
-    def count(browser, url):
-        assert browser.get(url).status_code == 200
-        with CaptureQueriesContext(connection) as queries:
-            browser.get(url)
-        return len(queries)
-
-    def counts(year, priority):
-        return [
-            count(client, year.get_absolute_url()),
-            count(client, priority.get_absolute_url()),
-            count(lead, reverse("plan_admin:year", args=[year.pk])),
-            count(lead, reverse("plan_admin:priority", args=[priority.pk])),
-        ]
-
-    assert counts(larger, priority) == counts(plan.year, plan.priority)
-
-
 def test_public_pages_take_few_queries_after_an_update(client, plan, cast, second):
     urls = [plan.year.get_absolute_url(), plan.priority.get_absolute_url()]
     for url in urls:

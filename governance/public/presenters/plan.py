@@ -1,0 +1,106 @@
+"""The totals, timeline and status history that the public plan pages show."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+
+from governance.models import PlanYear, ProgressUpdate, ReportingRound
+from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress, Status
+
+# In the order of a progress bar, without the colour's name: "On track".
+SHORT_LABELS: dict[str, str] = {
+    status: STATUS_LABELS[status].rpartition(": ")[2].capitalize()
+    for status in (Status.COMPLETE, Status.GREEN, Status.AMBER, Status.RED, Status.NOT_STARTED, NO_UPDATE)
+}
+# As many columns as fit on a phone.
+ROUNDS_PER_TABLE = 4
+
+
+def count_statuses(statuses: Iterable[str]) -> dict[str, int]:
+    counts = Counter(statuses)
+    return {status: counts[status] for status in SHORT_LABELS if counts[status]}
+
+
+@dataclass(frozen=True)
+class Overview:
+    """The position of a plan's or a priority's actions. `rounds` are the plan's closed rounds, oldest first."""
+
+    actions: Sequence[ActionProgress]
+    rounds: Sequence[ReportingRound]
+
+    @cached_property
+    def counts(self) -> dict[str, int]:
+        return count_statuses(each.status for each in self.actions)
+
+    @property
+    def on_track_or_complete(self) -> int:
+        return self.counts.get(Status.GREEN, 0) + self.counts.get(Status.COMPLETE, 0)
+
+    @cached_property
+    def overdue(self) -> list[ActionProgress]:
+        return [each for each in self.actions if each.is_overdue]
+
+    @cached_property
+    def recently_updated(self) -> list[ActionProgress]:
+        """The actions that have an update, most recently updated first."""
+        updated = (each for each in self.actions if each.updates)
+        return sorted(updated, key=lambda each: (each.updates[0].dated, each.updates[0].pk), reverse=True)
+
+    @cached_property
+    def stale_keys(self) -> set[int]:
+        """The keys of the actions that missed the last closed round, and have had no update since."""
+        return {
+            each.action.key
+            for last in self.rounds[-1:]
+            for each in self.actions
+            if self.is_carried_over(each, last) and each.updates[0].pk <= last.last_update_id
+        }
+
+    @property
+    def round_groups(self) -> list[Sequence[ReportingRound]]:
+        """The rounds for each table, starting with the table of the latest ones."""
+        ends = range(len(self.rounds), 0, -ROUNDS_PER_TABLE)
+        return [self.rounds[max(end - ROUNDS_PER_TABLE, 0) : end] for end in ends]
+
+    def counts_in(self, round: ReportingRound) -> dict[str, int]:
+        return count_statuses(round.statuses.values())
+
+    def is_carried_over(self, progress: ActionProgress, round: ReportingRound) -> bool:
+        """Return whether an unfinished action's status in a round was reported before that round."""
+        if round.status_of(progress.action) in (None, NO_UPDATE, Status.COMPLETE):
+            return False
+        return not any(self._is_reported_in(update, round) for update in progress.updates)
+
+    def _is_reported_in(self, update: ProgressUpdate, round: ReportingRound) -> bool:
+        if update.round_id:
+            return update.round_id == round.pk
+        first_to_cover = next((each for each in self.rounds if update.pk <= each.last_update_id), None)
+        return first_to_cover == round and update.dated >= round.starts_on
+
+
+@dataclass(frozen=True, slots=True)
+class Timeline:
+    """Places dates along a plan's period."""
+
+    year: PlanYear
+    today: date
+
+    @property
+    def shows_today(self) -> bool:
+        return self.year.starts_on <= self.today <= self.year.ends_on
+
+    def position(self, day: date) -> str:
+        """Return how far through the plan a day is, such as "37.5%"."""
+        share = (day - self.year.starts_on).days / max((self.year.ends_on - self.year.starts_on).days, 1)
+        return f"{min(max(share, 0), 1):.1%}"
+
+
+def group_origins(plan: Iterable[PriorityProgress]) -> dict[str, list[int]]:
+    """Return the numbers of the priorities that share each origin."""
+    origins: dict[str, list[int]] = {}
+    for each in plan:
+        if each.priority.origin:
+            origins.setdefault(each.priority.origin, []).append(each.priority.number)
+    return origins

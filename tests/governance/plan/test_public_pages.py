@@ -1,0 +1,151 @@
+"""The public pages of a plan: its position, amendments, editions and status history."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from governance.indicators.actions import save_indicator
+from governance.models import Decision, Indicator, PlanYear, ReportingRound
+from governance.plan.actions import amendments, content, progress, revisions
+from governance.public.presenters.plan import Overview, Timeline
+from governance.rounds.actions import rounds
+from signpost.dates import format_date
+from tests.governance.support import approval_rounds, large_plans, officers, plans
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    cast = approval_rounds.boards()
+    plan, by = plans.draft_plan(cast), cast.lead
+    second = content.add_action(priority=plan.priority, title="Travel training", due_on=plan.year.ends_on, by=by)
+    content.add_priority(year=plan.year, title="Transport", origin=plan.priority.origin, by=by)
+    for title in ("Hidden", "Interns", "Employers"):
+        indicator = Indicator(slug=title.lower(), title=title, is_public=title != "Hidden")
+        save_indicator(indicator=indicator, by=by)
+        content.add_measure(priority=plan.priority, indicator=indicator, baseline=10, target=20, by=by)
+    approval_rounds.adopt(cast, plan.year.edition)
+    longer = large_plans.build(cast, priorities=1, actions=1, closed_rounds=2)
+    return {"cast": cast, "plan": plan, "second": second, "longer": longer}
+
+
+@pytest.fixture
+def plan(initial_data):
+    return initial_data["plan"]
+
+
+@pytest.fixture
+def second(initial_data):
+    return initial_data["second"]
+
+
+@pytest.fixture
+def read(client):
+    return lambda row: officers.words(client.get(row.get_absolute_url()))
+
+
+def report(action, status, **more):
+    progress.add_update(action=action, status=status, text="Progress.", by=approval_rounds.BY, **more)
+
+
+def test_the_plan_leads_with_its_position_and_gives_a_shared_origin_once(read, plan, second):
+    assert "2 actions with no progress reported yet" in read(plan.year)
+    report(plan.action, "complete")
+    report(second, "red")
+
+    page = read(plan.year)
+
+    assert page.index("1 of 2 actions on track or complete 1 complete 1 off track") < page.index("Priority 1")
+    assert "Priorities 1 and 2 Raised by families" in page
+    assert page.count("Raised by families") == 1
+
+
+def test_a_card_has_the_first_public_measure_and_the_priority_has_each_chart(client, read, plan):
+    page = read(plan.year)
+
+    assert f"Interns Start 10 {plan.year.ends_on.year} target 20 No figure yet" in page
+    assert "Employers" not in page
+    assert "Hidden" not in page + read(plan.priority)
+    assert client.get(plan.priority.get_absolute_url()).text.count('class="indicator-chart"') == 2
+
+
+def test_plans_that_run_together_link_to_each_other(client, plan, initial_data):
+    annual, longer = plan.year.get_absolute_url(), initial_data["longer"].get_absolute_url()
+
+    assert f'href="{longer}">Plan of 1<' in client.get("/plan/").text
+    assert f'href="{annual}">' in client.get(longer).text
+
+
+def test_amendments_appear_with_their_reasons_beside_what_was_approved(client, read, cast, plan, second):
+    approved, moved, decision = plan.year.ends_on, plan.year.ends_on - timedelta(1), Decision.objects.first()
+    amendments.reschedule_action(action=plan.action, due_on=moved, reason="Urgent.", decision=decision, by=cast.lead)
+    amendments.withdraw_action(action=second, reason="No trainer.", by=cast.lead)
+    amendments.add_action(priority=plan.priority, title="Job fair", due_on=moved, reason="<b>New</b>", by=cast.lead)
+
+    for row in (plan.year, plan.priority):
+        page, html = read(row), client.get(row.get_absolute_url()).text
+        assert f"Rescheduled from {format_date(approved)} to {format_date(moved)}. Urgent." in page
+        assert all(text in page for text in ("Travel training", "Withdrawn. No trainer.", "2 actions with no progress"))
+        assert "Added after approval.</strong> &lt;b&gt;New" in html
+        assert f'href="{decision.get_absolute_url()}"' in html
+    assert f"Due {format_date(moved)} Due in the approved plan {format_date(approved)}" in page
+
+
+def test_a_status_that_is_carried_over_is_marked_until_there_is_a_new_update(read, cast, plan, second):
+    autumn = large_plans.open_round(plan.year, "Autumn", cast.lead)
+    report(plan.action, "green", round=autumn)
+    report(second, "complete", round=autumn)
+    rounds.close_round(round=autumn, by=cast.lead)
+    rounds.close_round(round=large_plans.open_round(plan.year, "Spring", cast.lead), by=cast.lead)
+
+    assert "1 action had no update for Spring" in read(plan.year)
+    assert "There was no update for Spring." in read(plan.priority)
+
+    report(plan.action, "red")
+    assert "no update for Spring" not in read(plan.priority)
+
+    for name in ("Summer", "Holidays"):
+        rounds.close_round(round=large_plans.open_round(plan.year, name, cast.lead), by=cast.lead)
+    page = read(plan.priority)
+    assert "internships On track No update (was on track) Off track No update (was off track)" in page
+    assert "Travel training Complete Complete Complete Complete" in page
+
+
+def test_a_revised_plan_keeps_its_history_and_links_to_each_edition(client, read, cast, initial_data):
+    first = initial_data["longer"]
+    revised = revisions.start_revision(year=first, reason="Inspectors asked for more.", by=cast.lead)
+    assert "Inspectors" not in read(first)
+
+    approval_rounds.adopt(cast, revised.edition)
+
+    html = client.get(first.get_absolute_url()).text
+    assert "Inspectors asked for more." in html
+    assert f'href="{first.edition.get_absolute_url()}">Earlier edition' in html
+    assert f'href="{revised.edition.get_absolute_url()}">Current edition' in html
+    assert "An action At risk At risk" in read(revised.priorities.get())
+
+
+def test_the_latest_four_rounds_share_the_first_table():
+    groups = Overview([], [ReportingRound(pk=pk) for pk in range(1, 7)]).round_groups
+
+    assert [[each.pk for each in group] for group in groups] == [[3, 4, 5, 6], [1, 2]]
+
+
+@pytest.mark.parametrize(("day", "position"), [(1, "0.0%"), (15, "50.0%"), (30, "100.0%")])
+def test_a_timeline_keeps_dates_within_the_plan(day, position):
+    year = PlanYear(first_day=date(2030, 1, 10), last_day=date(2030, 1, 20))
+
+    assert Timeline(year, year.starts_on).position(date(2030, 1, day)) == position
+
+
+def test_a_larger_plan_needs_no_more_queries(cast, initial_data):
+    def count(year):
+        return {name: large_plans.count_queries(*page) for name, page in large_plans.list_pages(cast, year).items()}
+
+    larger = large_plans.build(cast, priorities=2, actions=7, closed_rounds=5)
+    count(initial_data["longer"])  # Django and Wagtail have caches of their own
+
+    large, small = count(larger), count(initial_data["longer"])
+
+    # An open round looks up the figures that are due for each indicator, and the larger plan has one more.
+    assert large.pop("Open round") <= small.pop("Open round") + 5
+    assert large == small
