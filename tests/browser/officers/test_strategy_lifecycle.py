@@ -66,7 +66,7 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     note, today = lead.locator("main"), format_date(timezone.localdate())
     expect(note).to_contain_text(PROGRESS)
     expect(note).to_contain_text(f"The current strategy is “{TITLE}”.")
-    expect(note).to_contain_text(f"then approved by the Health and Wellbeing Board on {today}")
+    expect(note).to_contain_text(f"then by the Health and Wellbeing Board on {today}")
 
 
 def click_link(page: Page, name: str) -> None:
