@@ -183,7 +183,7 @@ def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:
     rows = _model(name)._base_manager.order_by()
     own = rows.filter(pk=pk)
     others = rows.exclude(pk=pk).exclude(pk__in=by_kind(each for each in parts if "" in parts[each]).get(name, ()))
-    if kind.is_copied:  # a row with the same title is another year's copy
+    if kind.is_copied and "title" in kind.public:  # a row with the same title is another year's copy
         others = others.exclude(title__in=own.values("title"))
     versions = _model(name).history.filter(id=pk).order_by()
     borrowed = {text for column in kind.borrowed for text in versions.values_list(column, flat=True)}
