@@ -87,6 +87,7 @@ def test_amendments_appear_with_their_reasons_beside_what_was_approved(client, r
         assert all(text in page for text in ("Travel training", "Withdrawn. No trainer.", "2 actions with no progress"))
         assert "Added after approval.</strong> &lt;b&gt;New" in html
         assert f'href="{decision.get_absolute_url()}"' in html
+    assert "This leaves out 1 withdrawn action" in page
     assert f"Due {format_date(moved)} Due in the approved plan {format_date(approved)}" in page
 
 
