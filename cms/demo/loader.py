@@ -22,10 +22,10 @@ from cms.demo.governance import (
     indicators,
     meetings,
     oversight,
-    reform_plan,
     scrutiny,
 )
 from cms.demo.governance import reports as board_reports
+from cms.demo.governance.plans import reform
 from cms.demo.images import illustration
 from cms.demo.localoffer import (
     crisis_contacts,
@@ -126,7 +126,7 @@ def _load_records(report: Callable[[str], None]) -> None:
         oversight.load(real_today)
         meetings.load(real_today)
         scrutiny.load(real_today)
-        reform_plan.load(real_today)
+        reform.load(real_today)
         accounts.record_auditors_invitation()
     report("evidence")
     evidence.load()

@@ -11,8 +11,9 @@ from typing import Any
 from django.utils import timezone
 
 from cms.demo.dates import as_of, weekday
-from cms.demo.governance import engagement, indicators, plan, text_changes, workshops
+from cms.demo.governance import engagement, indicators, text_changes, workshops
 from cms.demo.governance.boards import COMMAND, INVENTED, LONDON, create_bodies, create_people, moment
+from cms.demo.governance.plans import annual
 from cms.demo.governance.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
@@ -179,7 +180,7 @@ def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Documen
         source=PAPER,
         by=COMMAND,
     )
-    plan.load_2024(plan_2024)
+    annual.load_2024(plan_2024)
     scrutiny = schedule.record_historic_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
     )
@@ -206,9 +207,9 @@ def _load_approved_plan(documents: dict[str, Document], people: dict[str, Person
             period_ends=year.last,
             author=people["lead"],
         )
-        plan.draft_current_year(edition, year.begins, today, people)
+        annual.draft_current_year(edition, year.begins, today, people)
     approve_plan(edition, people, first)
-    plan.report_current_year(edition, today)
+    annual.report_current_year(edition, today)
 
 
 def approve_plan(edition: Edition, people: dict[str, Person], first: date) -> None:

@@ -157,6 +157,7 @@ def begin_edition(
     by: Person,
     period_ends: date | None = None,
     copy_current: bool = False,
+    provenance: Edition.Provenance = Edition.Provenance.OURS,
 ) -> Edition:
     """Create a draft edition and its page. It follows the document's latest adopted edition.
 
@@ -176,6 +177,7 @@ def begin_edition(
             predecessor=predecessor,
             period=period,
             period_ends=period_ends,
+            provenance=provenance,
         )
 
 

@@ -60,7 +60,14 @@ def start_first_year(*, overseen_by: Body, by: Person, **values: Any) -> PlanYea
 
 
 def start_plan(
-    *, title: str, starts_on: date, ends_on: date, overseen_by: Body, by: Person, slug: str = ""
+    *,
+    title: str,
+    starts_on: date,
+    ends_on: date,
+    overseen_by: Body,
+    by: Person,
+    slug: str = "",
+    provenance: Edition.Provenance = Edition.Provenance.OURS,
 ) -> PlanYear:
     """Start an empty plan with its own dates, in a new document, so that it can run beside other plans."""
     slug = slug or slugify(title)[:60].strip("-")
@@ -80,7 +87,7 @@ def start_plan(
             title=title, slug=slug, kind=Document.Kind.ACTION_PLAN, overseen_by=overseen_by, by=by
         )
         year.edition = editions.begin_edition(
-            document=document, title=title, period=year.label, period_ends=ends_on, by=by
+            document=document, title=title, period=year.label, period_ends=ends_on, provenance=provenance, by=by
         )
         return chain.save_with_entry(year, action="planyear.created", by=by)
 

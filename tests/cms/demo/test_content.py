@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.demo.governance import reform_plan
+from cms.demo.governance.plans import reform
 from cms.models import User
 from governance.audit import integrity
 from governance.models import (
@@ -104,7 +104,7 @@ def test_meetings_are_on_weekdays(demonstration):
 
 
 def test_a_three_year_plan_is_in_its_fifth_round_beside_the_annual_plan(demonstration, client):
-    year = PlanYear.objects.get(edition__document__slug=reform_plan.SLUG)
+    year = PlanYear.objects.get(edition__document__slug=reform.SLUG)
     *closed, current = year.rounds.all()
     answers = SubmittedUpdate.objects.filter(round=current)
 

@@ -11,11 +11,11 @@ from typing import Any
 from django.utils.text import slugify
 
 from cms.demo.dates import as_of, weekday
-from cms.demo.governance import documents, plan
-from cms.demo.governance.boards import COMMAND, INVENTED, moment
+from cms.demo.governance import documents
+from cms.demo.governance.boards import COMMAND, moment
+from cms.demo.governance.plans import annual
 from governance.bodies.actions import registers
 from governance.indicators.periods import Period, list_periods
-from governance.ledger import chain
 from governance.lib.due_dates import format_due, parse_due
 from governance.models import Body, Edition, Person, PlanAction, PlanYear, ReportingRound
 from governance.plan.actions import amendments, content, years
@@ -78,11 +78,9 @@ def _start_plan(starts_on: date, lead: Person) -> PlanYear:
         starts_on=starts_on,
         ends_on=months_after(starts_on, 36) - timedelta(days=1),
         overseen_by=Body.objects.get(slug="send-and-ap-partnership-board"),
+        provenance=Edition.Provenance.INVENTED,
         by=lead,
     )
-    with chain.write_transaction():
-        year.edition.provenance, year.edition.source = Edition.Provenance.INVENTED, INVENTED
-        chain.save_with_entry(year.edition, action="edition.amended", by=COMMAND)
     documents.record_health_inequalities(year.edition, lead)
     return years.edit_year(year=year, summary=SUMMARY, update_interval_days=year.update_interval_days, by=lead)
 
@@ -100,7 +98,7 @@ class Loader:
         return self.people["lead"]
 
     def draft(self, rows: list[dict[str, str]]) -> None:
-        plan.add_main_measures(self.year, plan.add_priorities(self.year, self.lead), self.lead)
+        annual.add_main_measures(self.year, annual.add_priorities(self.year, self.lead), self.lead)
         for row in rows:
             self.rows[content.add_action(**self._read_action(row), by=self.lead)] = row
 
