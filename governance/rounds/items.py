@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import cached_property
 
@@ -14,6 +14,8 @@ from governance.plan.selectors import ActionProgress
 
 State = SubmittedUpdate.State
 Subject = PlanAction | Indicator
+# A figure is often not ready by its own round, so the next one asks for it again.
+LATE_FIGURES = timedelta(days=90)
 
 
 @dataclass
@@ -90,7 +92,8 @@ class Item:
         """The periods for which a figure can be sent or corrected."""
         due = []
         if self.round and isinstance(self.subject, Indicator):
-            due = periods_due(self.subject, self.round.starts_on, self.round.ends_on)
+            since = min(self.round.starts_on, max(self.round.starts_on - LATE_FIGURES, self.year.starts_on))
+            due = periods_due(self.subject, since, self.round.ends_on)
         return sorted({*due, *self.figures})
 
     def describe(self, update: SubmittedUpdate) -> list[tuple[str, str]]:

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet, prefetch_related_objects
 
 from governance.models import Indicator, Person, PlanAction, PlanYear, ReportingLink, ReportingRound, SubmittedUpdate
 from governance.plan import selectors as plans
-from governance.rounds.items import Item, State, Subject
+from governance.rounds.items import Item, State, Subject, get_key
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +44,16 @@ def list_updates(year: PlanYear) -> QuerySet[SubmittedUpdate]:
     return SubmittedUpdate.objects.filter(year__in=year.versions()).select_related("round", "author", "published_as")
 
 
+def find_subject(year: PlanYear, key: str) -> Subject | None:
+    """Return the plan's action or indicator with this `Item.key`, even if it has been withdrawn."""
+    versions = year.versions()
+    subjects: list[Subject] = [
+        *plans.actions().filter(priority__year__in=versions),
+        *Indicator.objects.filter(measures__priority__year__in=versions),
+    ]
+    return next((each for each in subjects if get_key(each) == key), None)
+
+
 def get_item(year: PlanYear, subject: Subject, round: ReportingRound | None) -> Item:
     """Load one item afresh, with all its updates, from the version of the plan that is in force."""
     year = plans.version_in_force(year)
@@ -62,7 +72,7 @@ def get_item_of(update: SubmittedUpdate) -> Item:
 
 def list_requested(round: ReportingRound, owner: Person | None = None) -> list[Item]:
     """Return what an open or unsaved round asks for today, in the plan's order."""
-    items = list_items(round.year, round)
+    items = _list_items(round.year, round)
     return [item for item in items if (owner is None or item.owner == owner) and item.is_requested]
 
 
@@ -70,7 +80,7 @@ def list_waiting(year: PlanYear) -> list[Item]:
     """Return the items whose answer is waiting for review, in the plan's order. Withdrawn actions are left out."""
     return [
         replace(item, round=item.pending.open_round)
-        for item in list_items(year, None)
+        for item in _list_items(year, None)
         if item.pending and item.pending.state == State.WAITING
     ]
 
@@ -83,7 +93,7 @@ def list_owned(person: Person) -> list[Item]:
     return [
         item
         for year in {each.key: each for each in years}.values()
-        for item in list_items(year, get_open_round(year))
+        for item in _list_items(year, get_open_round(year))
         if item.owner == person and (item.progress or (item.round and item.is_requested))
     ]
 
@@ -99,7 +109,7 @@ def group_by_owner(round: ReportingRound) -> list[OwnerItems]:
     return sorted(groups, key=lambda group: (not group.outstanding, str(group.owner or "")))
 
 
-def list_items(year: PlanYear, round: ReportingRound | None) -> list[Item]:
+def _list_items(year: PlanYear, round: ReportingRound | None) -> list[Item]:
     """Return every action and measured indicator in force. Use `get_item` for one that is to be edited."""
     year = plans.version_in_force(year)
     actions = [each for priority in plans.priorities_with_progress(year) for each in priority.actions]

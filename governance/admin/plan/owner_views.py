@@ -79,18 +79,19 @@ def update(request: HttpRequest, pk: int) -> HttpResponse:
 def answer(request: HttpRequest, pk: int, item_key: str) -> HttpResponse:
     """Report on an action or an indicator in one particular round."""
     round = get_object_or_404(ReportingRound, pk=pk)
-    listed = next((item for item in rounds.list_items(round.year, round) if item.key == item_key), None)
-    if listed is None:
+    subject = rounds.find_subject(round.year, item_key)
+    if subject is None:
         raise Http404
-    by = _reporter(request, listed.subject)
+    by = _reporter(request, subject)
     crumbs = round_navigation.crumbs_to(round) if can_view_governance(request.user) else _own_crumbs()
-    return process_update(request, rounds.get_item(round.year, listed.subject, round), by, crumbs)
+    return process_update(request, rounds.get_item(round.year, subject, round), by, crumbs)
 
 
 def process_update(
     request: HttpRequest, item: Item, by: Person | None, crumbs: list[Crumb], initial: dict[str, Any] | None = None
 ) -> HttpResponse:
     form = SignedInUpdateForm(post_data(request), item=item, initial=initial)
+    errors = get_blocking_errors(validate_submit, by=by, item=item)
     needs_review = by is None or permissions.needs_review(item, by)
     return process_form(
         request,
@@ -100,9 +101,10 @@ def process_update(
         crumbs=crumbs,
         button="Send for review" if needs_review else "Publish update",
         success="Update sent for review." if needs_review else "Progress update published.",
-        blocking_errors=get_blocking_errors(validate_submit, by=by, item=item),
+        blocking_errors=errors,
         template="plan/update",
         item=item,
+        can_report=not errors,
         progress=item.progress,
         needs_review=needs_review,
         is_lead=not get_blocking_errors(permissions.validate_lead, by=by, year=item.year),
@@ -138,7 +140,11 @@ def _reporter(request: HttpRequest, subject: Subject) -> Person | None:
     The result is never None for a POST, which is the only time that an action function is called.
     """
     by = get_current_person(request)
-    if not can_view_governance(request.user) and (by is None or subject.owner_id != by.pk):
+    is_owner = by is not None and subject.owner_id == by.pk
+    if by and not is_owner and request.method == "POST":
+        # Someone who was replaced while typing gets the action's error, with their text.
+        is_owner = subject.history.filter(owner=by).exists()
+    if not (is_owner or can_view_governance(request.user)):
         raise PermissionDenied
     if by is None and request.method == "POST":
         raise PermissionDenied(READ_ONLY_MESSAGE)

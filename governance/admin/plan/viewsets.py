@@ -21,7 +21,7 @@ from governance.plan import selectors
 from governance.plan.actions import content, progress, revisions, years
 from governance.plan.permissions import validate_plan_editor
 
-NO_EMAIL = "{name} has no email address, so a reporting round cannot reach them. Add one under Governance, then People."
+NO_EMAIL = "{name} has no email address, so a reporting round cannot reach them. Ask a clerk to add one."
 
 
 class PlanViewSet(LedgerViewSet):

@@ -69,6 +69,7 @@ def open_round(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         blocking_errors=get_blocking_errors(rounds.validate_open, by=by, year=year),
         template="rounds/open",
         year=year,
+        waiting=len(selectors.list_waiting(year)),
         is_early=round.starts_on > timezone.localdate(),
         emailed=[group for group in groups if group.can_be_emailed],
         unreachable=[group for group in groups if not group.can_be_emailed],

@@ -6,6 +6,7 @@ from django.utils import timezone
 from governance.documents import draft_diff
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors as plans
+from governance.plan.actions import amendments, progress
 from governance.rounds.actions import rounds, updates
 from tests.governance.support import officers
 
@@ -99,3 +100,15 @@ def test_imported_progress_is_held_once(cast, lead, plan):
     publish_all(lead, plan)
 
     assert published(plan.action) == [(updates.IMPORTED_STATUS, None)]
+
+
+def test_an_action_reassigned_or_withdrawn_during_typing_keeps_the_text(cast, lead, plan):
+    owner = officers.signed_in(plan.owner, role="Action owner")
+    url = reverse("rounds_admin:answer", args=[plan.round.pk, f"action-{plan.action.pk}"])
+    progress.assign_owner(action=plan.action, owner=plan.nurse, by=cast.lead)
+    reassigned = owner.post(url, answer())
+    amendments.withdraw_action(action=plan.action, reason="Unfunded.", by=cast.lead)
+
+    for refused in (reassigned, lead.post(url, answer())):
+        assert (refused.status_code, "No employers." in refused.text) == (422, True)
+    assert not SubmittedUpdate.objects.exists()

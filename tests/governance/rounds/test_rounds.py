@@ -10,6 +10,7 @@ from governance.exceptions import ActionError
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors as plans
 from governance.plan.actions import amendments, progress, reminders, revisions
+from governance.redaction.actions import withhold
 from governance.rounds import selectors
 from governance.rounds.actions import review, rounds, updates
 from tests.errors import raises_code
@@ -106,3 +107,25 @@ def test_a_round_carries_on_under_a_revised_edition(cast, client, plan, send):
     review.publish_updates(year=plan.year, update_ids=[SubmittedUpdate.objects.get().pk], by=cast.lead)
     closed = rounds.close_round(round=plan.round, by=cast.lead)
     assert (closed.year, closed.status_of(plan.therapy)) == (revised, "amber")
+
+
+def test_a_missed_figure_is_asked_for_in_the_next_round(cast, plan):
+    rounds.close_round(round=plan.round, by=cast.lead)
+    dates = {"starts_on": plan.round.ends_on + timedelta(1), "ends_on": plan.round.ends_on + timedelta(92)}
+    second = rounds.open_round(year=plan.year, name="Second", **plan.dates | dates, by=cast.lead)
+
+    assert [each.start.month for each in selectors.get_item(plan.year, plan.waits, second).periods] == [7, 10]
+
+
+def test_emails_and_links_follow_redactions(cast, client, plan, monitoring, sent_emails):
+    update = updates.submit_update(
+        year=plan.year, round=plan.round, subject=plan.therapy, status="red", text="Wombat left.", by=cast.lead
+    )
+    for row in (plan.therapy, update.published_as, plan.waits):
+        withhold(subject=row, ground="personal", by=monitoring)
+
+    [email] = sent_emails(lambda: rounds.email_owners(round=plan.round, owner=plan.nurse, by=cast.lead))
+
+    page = client.get(plan.action_url)
+    assert page.status_code == 200
+    assert not any(text in email.body + page.text for text in ("Speech", "Wombat", "18 weeks"))
