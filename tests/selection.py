@@ -30,6 +30,7 @@ RUN_ON_POSTGRESQL = (
     "tests/governance/consultations/",
     "tests/governance/imports/",
     "tests/governance/indicators/",
+    "tests/governance/rounds/test_links.py",
     "tests/localoffer/feedback/",
     "tests/localoffer/guides/test_importer.py",
     "tests/localoffer/imports/",

@@ -60,6 +60,8 @@ class Form:
     email: str
     path: str
     field: str
+    # Answers to the required fields that start empty.
+    answers: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +111,8 @@ class Visitor:
             while time.monotonic() < deadline:
                 if html := self._send(form.path):
                     text = f"Load test {uuid.uuid4().hex}"
-                    self._send(form.path, text, read_form(html, form.field) | {form.field: [text]})
+                    typed = {name: [value] for name, value in (*form.answers, (form.field, text))}
+                    self._send(form.path, text, read_form(html, form.field) | typed)
 
     def _send(self, path: str, text: str = "", data: dict[str, list[str]] | None = None) -> str:
         """Record a request, and return the page if it succeeded. It is never repeated."""
@@ -182,7 +185,7 @@ def _iter_forms() -> Iterator[Form]:
     """Alternate between an officer's progress update, which writes to the ledger, and an editor's change."""
     actions = selectors.actions().filter(priority__year=selectors.current_year())
     for action, organization in zip(cycle(actions), Organization.objects.order_by("name")):
-        yield Form("lead@example.org", reverse("plan_admin:update", args=[action.pk]), "text")
+        yield Form("lead@example.org", reverse("plan_admin:update", args=[action.pk]), "text", (("status", "green"),))
         yield Form("editor@example.org", reverse("organization:edit", args=[organization.pk]), "description")
 
 

@@ -59,6 +59,7 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     expect(resident.get_by_text(PRIORITY)).to_be_visible()
 
     update_progress(officer("owner", "phone"))
+    review_progress(lead)
     resident.goto("/plan/")
     expect(resident.get_by_text(PROGRESS)).to_be_visible()
 
@@ -182,9 +183,16 @@ def update_progress(owner: Page) -> None:
     owner.goto("/admin/")
     click_link(owner, "Update progress: Offer ten more supported internships")
     owner.get_by_label("Green: on track").check()
-    owner.get_by_label("Progress since the last update").fill(PROGRESS)
-    click_button(owner, "Publish update")
-    expect(owner.get_by_text("Progress update published.")).to_be_visible()
+    owner.get_by_label("Progress for the public").fill(PROGRESS)
+    click_button(owner, "Send for review")
+    expect(owner.get_by_text("Update sent for review.")).to_be_visible()
+
+
+def review_progress(lead: Page) -> None:
+    lead.goto("/admin/rounds/")
+    follow(lead.get_by_role("link", name="Review 1 update"))
+    lead.get_by_label("Offer ten more supported internships").check()
+    click_button(lead, "Publish selected")
 
 
 def write_briefing_note(lead: Page) -> None:
