@@ -87,6 +87,9 @@ def list_waiting(year: PlanYear) -> list[Item]:
 
 def list_owned(person: Person) -> list[Item]:
     """Return a person's actions in recent plans, and the figures that an open round asks them for."""
+    owned = person.plan_actions.order_by().values("pk").union(person.indicators.order_by().values("pk"))
+    if not owned.exists():  # most people own nothing, and every dashboard calls this
+        return []
     asking = ReportingRound.objects.filter(closed_on=None, year__priorities__measures__indicator__owner=person)
     years = [each.action.priority.year for each in plans.actions_owned_by(person)]
     years += [each.year for each in asking.select_related("year")]
