@@ -119,7 +119,8 @@ class ActionProgress:
         if self.is_complete or self.is_withdrawn:
             return None
         year = self.action.priority.year
-        last = self.updates[0].dated if self.updates else max(year.starts_on, year.edition.effective_on or date.min)
+        joined_on = self.amendments[0].dated if self.is_added else year.edition.effective_on
+        last = self.updates[0].dated if self.updates else max(year.starts_on, joined_on or date.min)
         regular = last + timedelta(days=year.update_interval_days)
         return min(regular, self.due_on) if last < self.due_on else regular
 
@@ -136,8 +137,15 @@ class PriorityProgress:
 
     @property
     def status(self) -> str:
-        """The worst status among the actions. A priority is complete only when all of them are."""
-        return next(iter(self.status_counts), NO_UPDATE)
+        """The worst status among the actions. A priority is complete only when all of them are.
+
+        One with a complete action has started, so it is on track unless an action is overdue.
+        """
+        counts = self.status_counts
+        worst = next(iter(counts), NO_UPDATE)
+        if worst == Status.NOT_STARTED and Status.COMPLETE in counts:
+            return Status.AMBER if any(each.is_overdue for each in self.actions) else Status.GREEN
+        return worst
 
     @property
     def status_label(self) -> str:

@@ -105,6 +105,9 @@ class YearViewSet(PlanViewSet):
     def get_queryset(self, request: HttpRequest) -> QuerySet[PlanYear]:
         return PlanYear.objects.select_related("edition")
 
+    def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_index_view_kwargs(verbose_name_plural="plans", **kwargs)
+
     def plan_column(self, row: PlanYear) -> str:
         return str(row)
 

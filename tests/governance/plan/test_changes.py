@@ -10,11 +10,13 @@ from cms.demo.dates import as_of
 from governance.audit import integrity
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.models import Decision, PlanAmendment
+from governance.models import Decision, PlanAmendment, Post
 from governance.plan import selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
+from governance.redaction.actions import withhold
 from tests.errors import raises_code
+from tests.factories.governance import council_officer
 from tests.governance.support import approval_rounds, plans
 
 
@@ -160,3 +162,27 @@ def test_amendments_made_while_a_revision_is_drafted_carry_over(cast, plan, why)
         (days_in(plan, 50), False),
         (plan.year.ends_on, True),
     ]
+
+
+def test_an_added_action_is_not_late_with_its_first_update(plan, why):
+    with as_of(timezone.now() + timedelta(days=100)):
+        assert not selectors.action_progress(add(plan, why)).is_update_due
+
+
+def test_a_priority_with_a_complete_action_has_started(cast, plan, why):
+    for action, status in ((plan.action, "complete"), (add(plan, why), "not_started")):
+        progress.add_update(action=action, status=status, text="As planned.", by=cast.lead)
+
+    assert current().status == "green"
+
+
+@pytest.mark.parametrize("version", [0, 1])
+def test_redacting_an_action_reaches_every_edition(cast, client, plan, why, version):
+    revised = approval_rounds.adopt(cast, revisions.start_revision(year=plan.year, **why).edition)
+    subject = plan.action.versions()[version]
+
+    withhold(subject=subject, part="", ground="personal", by=council_officer(Post.MONITORING_OFFICER))
+
+    for page in (plan.priority, plan.year.edition, revised):
+        text = client.get(page.get_absolute_url()).text
+        assert (plan.priority.title in text, plan.action.title in text) == (True, False)
