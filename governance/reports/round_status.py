@@ -38,7 +38,12 @@ class RoundStatus:
     def overview(self) -> Iterator[Part]:
         earlier = selectors.progress_in_round(self.previous) if self.previous else []
         before = {each.priority.key: each.status for each in earlier}
-        directions = [describe_direction(before.get(each.priority.key), each.status) for each in self.plan]
+        directions = [
+            "Not reported"
+            if each.actions and all(map(self._is_unreported, each.actions))
+            else describe_direction(before.get(each.priority.key), each.status)
+            for each in self.plan
+        ]
         yield sections.overall_position(self.plan)
         if self.previous:
             yield Paragraph(f"Direction is the change since the last round, {self.previous}.")

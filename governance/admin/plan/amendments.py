@@ -18,6 +18,7 @@ from governance.models import Decision, Person, PlanAction, PlanAmendment, Prior
 from governance.plan import selectors
 from governance.plan.actions import amendments
 from governance.plan.permissions import validate_plan_amender
+from governance.rounds.selectors import get_open_round
 from signpost.dates import format_date
 
 Kind = PlanAmendment.Kind
@@ -52,6 +53,11 @@ class AmendmentForm(BaseActionForm):
 
 class AddForm(AmendmentForm, ActionForm):
     intro = "The public plan will show this action as added after approval. Check the wording before you save it."
+
+    def configure(self, about: PlanAction) -> None:
+        super().configure(about)
+        if get_open_round(about.priority.year):
+            self.intro += " A reporting round is open. Afterwards, email the owner from the round’s page."
 
 
 class RescheduleForm(AmendmentForm, DueForm):

@@ -186,4 +186,4 @@ class _RowReader:
         written = text or action.row.status_colour
         action.status = cells.read_status(written)
         if written and not action.status:
-            self.preview.skipped.append(f"{action.row.place} has a status that is not clear: {quote(written)}")
+            self.preview.skipped.append(f"{action.row.place}: only its status, {quote(written)}, which is not clear")
