@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -14,6 +14,7 @@ from governance.indicators.selectors import load_series
 from governance.indicators.series import Point, Series
 from governance.indicators.values import format_value, suppress
 from governance.models import Indicator, Measure, PlanYear, Priority, ReportingRound, RoundFigures
+from governance.plan.selectors import revisions_of
 from governance.plan.trajectory import Target, Trajectory, Verdict
 
 # Shown for context, from before the plan began.
@@ -30,6 +31,8 @@ class MeasureProgress:
     # The council's readings, oldest first.
     points: tuple[Point, ...]
     verdict: Verdict
+    # Whether a revised edition changed the targets. The verdict then gives the first ones.
+    is_revised: bool = False
 
     @property
     def title(self) -> str:
@@ -113,10 +116,30 @@ def build_trajectory(measure: Measure, year: PlanYear, unit: str, *, public: boo
     return Trajectory(build(year.starts_on, measure.baseline), targets, measure.direction, unit)
 
 
+def list_earlier_measures(year: PlanYear) -> list[Measure]:
+    """Return the measures in the public editions before a revised one, oldest first."""
+    earlier = [each for each in revisions_of(year) if each.pk < year.pk] if year.original_id else []
+    return list(Measure.objects.filter(priority__year__in=earlier, is_removed=False).select_related("priority__year"))
+
+
+def describe_revision(measure: Measure, now: Trajectory, earlier: Iterable[Measure], *, public: bool = True) -> str:
+    """Give the targets as first approved, or "" if they are unchanged. An eased target must not pass for progress."""
+    same = (each for each in earlier if each.indicator_id == measure.indicator_id)
+    first = min(same, key=lambda each: each.priority.key != measure.priority.key, default=None)
+    was = build_trajectory(first, first.priority.year, now.unit, public=public) if first else now
+    if (was.baseline, was.targets) == (now.baseline, now.targets):
+        return ""
+    targets = ", then ".join(map(str, was.targets))
+    return (
+        f"The targets have been revised. They were first approved as {targets}, from a baseline of {was.baseline.text}."
+    )
+
+
 def _group(
     year: PlanYear, measures: Iterable[Measure], all_series: dict[int, Series], as_at: date, public: bool
 ) -> ByPriority:
     grouped = defaultdict(list)
+    earlier_measures = list_earlier_measures(year)
     for measure in measures:
         series = all_series[measure.indicator_id]
         if public and not (measure.indicator.is_public and series.indicator.is_public):
@@ -127,5 +150,9 @@ def _group(
         points = (*earlier[-EARLIER_READINGS:], *during)
         trajectory = build_trajectory(measure, year, series.indicator.unit, public=public)
         verdict = trajectory.judge(points[-1] if points else None, as_at)
-        grouped[measure.priority_id].append(MeasureProgress(measure, series.indicator, trajectory, points, verdict))
+        if revision := describe_revision(measure, trajectory, earlier_measures, public=public):
+            verdict = replace(verdict, reason=f"{verdict.reason} {revision}")
+        grouped[measure.priority_id].append(
+            MeasureProgress(measure, series.indicator, trajectory, points, verdict, bool(revision))
+        )
     return grouped

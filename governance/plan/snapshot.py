@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.models import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority
 from governance.models.redaction.reader import unredacted
-from governance.plan.measures import build_trajectory, list_measures
+from governance.plan.measures import build_trajectory, describe_revision, list_earlier_measures, list_measures
 from signpost.errors import ErrorDetail
 
 Row = dict[str, Any]
@@ -74,9 +74,16 @@ def _read_measures(plan: PlanYear, *, for_display: bool) -> dict[int, list[Row]]
         fields = ("baseline", "target", "interim_targets", "direction", "indicator__slug")
         return _group(Measure.objects.filter(priority__year=plan).select_related("indicator"), "priority", *fields)
     grouped = defaultdict(list)
+    earlier = list_earlier_measures(plan)
     for measure in list_measures(plan):
         trajectory = build_trajectory(measure, plan, measure.indicator.unit)
-        grouped[measure.priority_id].append({"title": measure.indicator.title, "trajectory": trajectory})
+        grouped[measure.priority_id].append(
+            {
+                "title": measure.indicator.title,
+                "trajectory": trajectory,
+                "revision": describe_revision(measure, trajectory, earlier),
+            }
+        )
     return grouped
 
 

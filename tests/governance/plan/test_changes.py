@@ -10,8 +10,9 @@ from cms.demo.dates import as_of
 from governance.audit import integrity
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.models import Decision, PlanAmendment, Post
-from governance.plan import selectors
+from governance.indicators.actions import save_indicator
+from governance.models import Decision, Indicator, PlanAmendment, Post
+from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
 from governance.redaction.actions import withhold
@@ -186,3 +187,23 @@ def test_redacting_an_action_reaches_every_edition(cast, client, plan, why, vers
     for page in (plan.priority, plan.year.edition, revised):
         text = client.get(page.get_absolute_url()).text
         assert (plan.priority.title in text, plan.action.title in text) == (True, False)
+
+
+def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why):
+    waits = save_indicator(indicator=Indicator(title="Waits", slug="waits", unit="number"), by=cast.lead)
+    first = revisions.start_revision(year=plan.year, **why)
+    content.add_measure(priority=first.priorities.get(), indicator=waits, baseline=70, target=18, by=cast.lead)
+    approval_rounds.adopt(cast, first.edition)
+    eased = revisions.start_revision(year=first, **why)
+    [unchanged] = measures.for_priority(eased.priorities.get())
+    assert not unchanged.is_revised
+
+    content.edit_item(item=unchanged.measure, changes={"target": 30}, by=cast.lead)
+    approval_rounds.adopt(cast, eased.edition)
+
+    assert "targets revised" in client.get("/plan/").text
+    for page in (plan.priority, eased.edition):
+        assert "first approved as 18 by 31 August" in client.get(page.get_absolute_url()).text
+    waits.is_public = False
+    save_indicator(indicator=waits, by=cast.lead)
+    assert "first approved as" not in client.get(eased.edition.get_absolute_url()).text
