@@ -36,20 +36,13 @@ def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table
         rows.append(
             (
                 f"{action.reference} {action.title}",
-                _describe_approved(each),
+                f"Due: {action.due_text}" if action.in_snapshot else "Not in the plan",
                 f"{format_date(each.dated)}: {each.summary}{due}",
                 each.reason + (f" (Decision of the {sections.who_and_when(decision)}.)" if decision else ""),
             )
         )
     if rows:
         yield Table(caption, ("Action", "As approved", "Change", "Reason"), tuple(rows))
-
-
-def _describe_approved(amendment: PlanAmendment) -> str:
-    action = amendment.action
-    if amendment.pk <= action.priority.year.last_amendment_id:
-        return "Change included in the revised edition"
-    return f"Due: {action.due_text}" if action.in_snapshot else "Not in the plan"
 
 
 def measures(by_priority: ByPriority) -> Iterator[Part]:
