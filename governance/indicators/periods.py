@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
 
-from signpost.dates import AcademicYear
+from signpost.dates import AcademicYear, months_after
 
 MONTHS = "january february march april may june july august september october november december".split()  # noqa: SIM905
 CALENDAR_YEARS = ("calendar year", "reporting year")
@@ -62,8 +62,7 @@ class Period:
         if " week " in label:
             return self.start + timedelta(days=6)
         months = next((length for pattern, length in LENGTHS.items() if re.search(pattern, label)), 12)
-        years, month = divmod(self.start.month - 1 + months, 12)
-        return date(self.start.year + years, month + 1, 1) - timedelta(days=1)
+        return months_after(self.start.replace(day=1), months) - timedelta(days=1)
 
     @property
     def length(self) -> timedelta:

@@ -8,9 +8,10 @@ from django.utils import timezone
 
 from governance.admin.forms.base import ActionModelForm
 from governance.admin.forms.fields import DayInput, set_choices, textarea
-from governance.models import AgendaItem, BoardReport, Document, Indicator, Person, ReportingRound
+from governance.models import AgendaItem, BoardReport, Document, Indicator, Person
 from governance.plan import selectors as plan_selectors
 from governance.reports import actions, selectors
+from governance.rounds.selectors import list_rounds
 
 PARAGRAPHS = "Each line becomes a paragraph. Start a line with “- ” for a bullet point. Write a link as [its text](https://www.example.org)."
 NOTE_ONLY = ("national_context", "local_context", "progress", "strategy_review", "health_inequalities")
@@ -92,7 +93,7 @@ class ReportForm(ActionModelForm):
         labels = {} if is_highlight and report.plan else {"": "The main plan on the report’s date"}
         self.scopes: dict[str, dict[str, Any]] = {"": {"plan": None, "round": None}}
         for year in plan_selectors.approved_years():
-            rounds = ReportingRound.objects.filter(year__in=year.versions()).reverse() if is_highlight else ()
+            rounds = list_rounds(year).reverse() if is_highlight else ()
             for each in rounds:
                 labels[f"round-{each.pk}"] = f"{year}: {each} ({'closed' if each.closed_on else 'still open'})"
                 self.scopes[f"round-{each.pk}"] = {"round": each}

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from governance.indicators.series import Series
-from governance.indicators.values import Unit
+from governance.indicators.values import TOTAL_UNITS
 from governance.reports import sections
 from governance.reports.note.paragraphs import GeneratedParagraph
 
@@ -41,7 +41,7 @@ def _trend(series: Series) -> str:
     invented = " (invented example data)" if series.indicator.is_invented else ""
     text = f"{series.indicator.title}{invented}: {last.marked_text} in {own.label} in {last.period.label}"
     earlier = f"{first.marked_text} in {first.period.label}"
-    if series.indicator.unit in (Unit.COUNT, Unit.POUNDS) and first != last and first.value:
+    if series.indicator.unit in TOTAL_UNITS and first != last and first.value:
         growth = {
             line.label: _growth(line.known[first.period], line.known[last.period])
             for line in lines
