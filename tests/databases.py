@@ -16,6 +16,7 @@ from functools import cache
 from pathlib import Path
 
 from django.conf import settings
+from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import connection, connections, transaction
 
@@ -53,6 +54,7 @@ def use(name: str) -> None:
     connections.close_all()
     settings.DATABASES["default"]["NAME"] = name
     connection.settings_dict["NAME"] = name
+    ContentType.objects.clear_cache()  # each site numbers its content types differently
 
 
 @contextmanager

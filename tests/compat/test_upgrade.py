@@ -13,7 +13,6 @@ import pytest
 from django.apps import apps
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
-from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
@@ -114,7 +113,6 @@ def upgraded(release, django_db_setup, django_db_blocker, tmp_path_factory):
         override_settings(DATA_DIR=folder, MEDIA_ROOT=folder / "media", STATIC_ROOT=folder / "static"),
     ):
         name = restore(folder, release)
-        ContentType.objects.clear_cache()  # each site numbered its content types differently
         try:
             # set_up withdraws these on purpose: whoever can edit a group can give themselves any permission.
             Group.permissions.through.objects.filter(
@@ -128,7 +126,6 @@ def upgraded(release, django_db_setup, django_db_blocker, tmp_path_factory):
         finally:
             databases.drop(name)
             databases.use(usual)
-            ContentType.objects.clear_cache()
 
 
 def test_every_row_is_unchanged(upgraded, release):
