@@ -66,6 +66,7 @@ PAGE_SIZE = 20
 SORTS = ("best", "near", "soonest", "az")
 BACKFILL_THRESHOLD = 10
 MAX_RELATED_DECISIONS = 5
+MAX_NEAR_MISSES = 5
 MAX_TOPIC_CONCEPTS, NARRATIVE_WORDS = 2, 8
 
 # Inclusive date ranges.
@@ -158,6 +159,19 @@ def codes_of(preferences: Iterable[Preference], facet: str, *, refused: bool = F
 
 
 @dataclass(frozen=True, slots=True)
+class Cutoff:
+    """The IDs of the documents worth showing for a request.
+
+    Only `relevant` documents can be results; None means any. `near_misses` are the only partial matches. `is_guess`
+    means that there are no results, and that the near misses may well be unrelated.
+    """
+
+    relevant: frozenset[str] | None
+    near_misses: frozenset[str]
+    is_guess: bool
+
+
+@dataclass(frozen=True, slots=True)
 class SearchRequest:
     """A request to a search backend.
 
@@ -171,6 +185,8 @@ class SearchRequest:
     - `question`: the original query, for crisis detection unless `in_danger` is already set.
     - `full_question`: the whole query, if `question` is truncated, for naming the kind of danger.
     - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
+    - `describes_a_need`: the query tells of a need, as opposed to just naming it or listing filters.
+    - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
 
     Filters:
 
@@ -179,6 +195,7 @@ class SearchRequest:
     - `demands`: other hard filters, such as "not Sundays".
     - `preferences`: soft filters. Documents that match them all rank first.
     - `excluded`: the IDs of documents to leave out.
+    - `cutoff`: leaves out the documents that are not worth showing.
     - `access_gaps`: for each access need, the IDs of documents that meet it only at a venue that does not match.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
     """
@@ -204,6 +221,9 @@ class SearchRequest:
     excluded: frozenset[str] = frozenset()
     access_gaps: Mapping[AccessNeed, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     full_question: str = ""
+    describes_a_need: bool = False
+    names_a_type: bool = False
+    cutoff: Cutoff | None = None
 
     def wanted_codes(self, facet: str) -> tuple[str, ...]:
         """Return the facet's selected codes, or else those parsed from the query."""

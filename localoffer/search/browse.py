@@ -3,18 +3,15 @@
 Each link is a filtered search. The home page uses the need and age links too.
 """
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import lru_cache
 
-from localoffer.listings.related import GUIDE_KINDS
 from localoffer.models import GuidePage
 from localoffer.search.query_string import QueryString
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
-from search.pipeline.more_like_this import find_related
-from search.query import Hit, SearchRequest
+from search.query import SearchRequest
 from signpost.caching.lookups import cache_until_changed
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
@@ -26,14 +23,6 @@ COMMON_NEEDS = (
     "speech-language-and-communication",
     "social-emotional-and-mental-health",
     "no-diagnosis-needed",
-)
-# The most common queries, phrased as the guides phrase them.
-COMMON_QUERIES = (
-    "help at school without a plan SEN support",
-    "ask for an EHC needs assessment",
-    "claim disability living allowance DLA",
-    "short breaks respite",
-    "waiting for an autism or ADHD assessment",
 )
 
 
@@ -90,18 +79,6 @@ def get_common_need_links() -> tuple[BrowseLink, ...]:
     names = {term.code: term.name for term in registry.vocabulary("need")}
     needs = (BrowseLink(names[code], QueryString((("need", code),)).href) for code in COMMON_NEEDS if code in names)
     return (*needs, BrowseLink("All needs", QueryString().href))
-
-
-def get_common_guides() -> tuple[Hit, ...]:
-    """Return the best guide for each of `COMMON_QUERIES`."""
-    return _get_common_guides(engine().version())
-
-
-@lru_cache(maxsize=1)
-def _get_common_guides(version: Hashable) -> tuple[Hit, ...]:
-    """Cached per index version, because the results are the same for everyone."""
-    results = [find_related(SearchRequest(query), kinds=GUIDE_KINDS)[:1] for query in COMMON_QUERIES]
-    return tuple({hit.id: hit for hits in results for hit in hits}.values())
 
 
 @cache_until_changed

@@ -7,7 +7,8 @@ from itertools import islice
 
 from localoffer.listings.sessions import Day, SessionFilters, find_slots, group_by_day, present_slots
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.presenters import DISTANCES, SearchLink
+from localoffer.search.changes import DISTANCES
+from localoffer.search.query_string import SearchLink
 from localoffer.whats_on.filters import FILTERS, DateRange, ParsedSelection, Selection, get_named_ranges
 from search import registry
 from search.pipeline.relaxations import MAX_RELAXATIONS

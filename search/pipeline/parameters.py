@@ -224,10 +224,14 @@ def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) ->
         keywords = " ".join(word for word in keywords.split() if analysis.stem(word) not in danger.said)
     if danger and danger.said and not keywords:
         return replace(request, concepts=(any_of(danger.names),), themes=crisis_themes, meant=" ".join(danger.names))
+    facets = {preference.filter for preference in parsed.preferences if not (preference.weak or preference.refused)}
     return replace(
         request,
         verbatim=verbatim(text_query) if semantic_text else None,
         concepts=thesaurus.concepts(keywords),
+        # "My 3 year old is not talking", but not "autism" or "autism clubs on Saturday".
+        describes_a_need={"need"} <= facets <= {"need", "age", "topic"} and len(text_query.split()) > 2,
+        names_a_type="kind" in facets,
         themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
     )
 

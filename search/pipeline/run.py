@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from search.backends import engine
+from search.backends import engine, find_cutoff
 from search.crisis import detection as crisis_detection
 from search.indexing import daily_refresh, outbox
 from search.pipeline import bullying, urgent_results
@@ -34,8 +34,11 @@ class SearchResponse:
         return (DEGRADED_NOTICE,) if self.result.stood_in or self.is_incomplete else ()
 
 
-def execute_search(request: SearchRequest) -> SearchResponse:
-    """Apply the latest edits to the local index, then run the search."""
+def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> SearchResponse:
+    """Apply the latest edits to the local index, then run the search.
+
+    `relevant_only` leaves out passing mentions, from the total and facets too, and all but a few partial matches.
+    """
     outbox.drain_if_needed()
     text = request.full_text
     urgent = crisis_detection.build_panel(text) if request.in_danger else crisis_detection.urgent(text)
@@ -50,10 +53,12 @@ def execute_search(request: SearchRequest) -> SearchResponse:
         support = bullying.find_guide(guide_names)
     selected = request
     request = rank_for_browsing(require_same_venue(require_same_session(request)))
+    if relevant_only and request.question:
+        request = replace(request, cutoff=find_cutoff(request))
     # With no results to sort, show partial matches by relevance.
     keeps_sort = request.sort == "best" or engine().totals([request])[0]
     result = engine().search(request if keeps_sort else replace(request, sort="best"))
-    result = recount_facets(result, replace(selected, excluded=request.excluded))
+    result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
     result = urgent_results.put_first(support, promote_title_matches(result, request))
     return SearchResponse(
         request,
@@ -69,7 +74,7 @@ def iter_full_matches(first: SearchResponse) -> Iterator[Hit]:
     """Yield the full matches from every page, starting with the response `first`. Partial matches are skipped."""
     result = first.result
     while True:
-        whole = [hit for hit in result.hits if hit.fits_all]
+        whole = [hit for hit in result.hits if not hit.only_fills and (hit.fits_all or first.request.cutoff)]
         yield from whole
         # On page 1, partial matches may push full matches onto the next page.
         if result.page >= min(result.pages, MAX_PAGES) or (result.page > 1 and not whole):

@@ -173,7 +173,7 @@ class ClusterEngine:
             )
         query_vector = embeddings.embed_query(request.meant) if request.sort == "best" and score_at == 2 else None
         similar = None
-        if query_vector is not None and queries.count_with_fill(counted) < BACKFILL_THRESHOLD:
+        if query_vector is not None and not request.cutoff and queries.count_with_fill(counted) < BACKFILL_THRESHOLD:
             similar = semantic_query(queries.others(counted), query_vector)
             tier_searches.append(self._search(similar, BACKFILL_THRESHOLD, _RELEVANCE_SORT))
         tier_searches = [search.extra(post_filter=queries.named_parts) for search in tier_searches]

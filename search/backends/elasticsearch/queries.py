@@ -196,7 +196,7 @@ class RequestQueries:
     def to_count(self) -> list[Query]:
         """Return the queries whose counts are needed for matching and for IDF."""
         queries = self.to_count_results() if self.concepts or self.request.meant else []
-        if self.request.may_be_filled:
+        if self.request.may_be_filled and not self.request.cutoff:
             queries.append(and_(self.whole, self.fitting))
             if self.request.meant:
                 queries.append(self._full_or_partial)
@@ -225,6 +225,9 @@ class RequestQueries:
 
     def fill(self, counts: Counts) -> Query | None:
         """Return the query for the partial matches shown below too few results, or None."""
+        if cutoff := self.request.cutoff:
+            near_misses = and_(Q("terms", id=sorted(cutoff.near_misses)), not_(self.results(counts)))
+            return near_misses if cutoff.near_misses and self.request.sort == "best" else None
         if not self.request.may_be_filled:
             return None
         results = self.results(counts)
@@ -320,6 +323,8 @@ def _limits(request: SearchRequest) -> list[Query]:
     gaps = (request.access_gaps.get((code,), ()) for code in request.filters.get("access", ()))
     if excluded := request.excluded.union(*gaps):
         limits.append(not_(Q("terms", id=sorted(excluded))))
+    if request.cutoff and request.cutoff.relevant is not None:
+        limits.append(Q("terms", id=sorted(request.cutoff.relevant)))
     return limits if request.miles is None else [*limits, _within(request.near, request.miles)]
 
 

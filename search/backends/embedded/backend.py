@@ -22,6 +22,7 @@ from search.backends.base import IndexedDocument, Lexicon, Title
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
 from search.backends.embedded.columns import Columns, count, rows_of, unpacked
+from search.backends.embedded.cutoff import Assessment
 from search.backends.embedded.evaluation import Evaluation, Matches, find_matches
 from search.backends.embedded.ordering import (
     get_first_page,
@@ -32,6 +33,7 @@ from search.documents import SearchDocument
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
+    Cutoff,
     Hit,
     SearchRequest,
     SearchResult,
@@ -46,6 +48,7 @@ _CARD_COLUMNS = (*embedded_hits.SINGLE, *embedded_hits.MANY)
 _CARDS_BY_ID = f"""
 SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))
 """  # noqa: S608 constant column names
+_IDS = "SELECT id FROM document WHERE row IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _TITLES = """
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
@@ -126,6 +129,15 @@ class EmbeddedEngine:
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
         with self._snapshot() as (db, columns):
             return [count(Evaluation(db, columns, request).results) for request in requests]
+
+    @_recover_from_corruption
+    def find_cutoff(self, request: SearchRequest) -> Cutoff:
+        """Return the documents worth showing for the request. Either backend can then search with it."""
+        with self._snapshot() as (db, columns):
+            assessment = Assessment(db, columns, request)
+            near_misses, is_guess = assessment.find_near_misses()
+            relevant = _read_ids(db, rows_of(assessment.relevant)) if assessment.leaves_some_out else None
+            return Cutoff(relevant, _read_ids(db, near_misses), is_guess)
 
     @_recover_from_corruption
     def cards(self, fingerprints: Mapping[str, str]) -> dict[str, embedded_hits.Card]:
@@ -286,6 +298,10 @@ def _hits(
         )
         for card, has in zip(_read_cards(db, columns, rows.tolist()), having, strict=True)
     )
+
+
+def _read_ids(db: sqlite3.Connection, rows: NDArray[np.int64]) -> frozenset[str]:
+    return frozenset(document_id for (document_id,) in db.execute(_IDS, (str(rows.tolist()),)))
 
 
 def _read_cards(

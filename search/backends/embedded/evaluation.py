@@ -18,6 +18,7 @@ from search.backends.embedded.columns import Bits, Columns, count, packed, row_b
 from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.lib import analysis
+from search.lib.request_cache import cache_per_request
 from search.query import (
     BACKFILL_THRESHOLD,
     FacetCount,
@@ -29,6 +30,8 @@ from search.query import (
 from search.semantic import embeddings
 
 _ROWS = "SELECT row FROM document WHERE id IN (SELECT value FROM json_each(?))"
+# One page evaluates the same words several times, and a matcher keeps the scores that it has worked out.
+_get_matcher = cache_per_request(ConceptMatcher)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +70,8 @@ class Evaluation:
         self.limits = _all_of(self.scope, _limits(columns, request))
         if request.excluded:
             self.limits = self.limits & ~_with_ids(db, columns, request.excluded)
+        if request.cutoff and request.cutoff.relevant is not None:
+            self.limits = self.limits & _with_ids(db, columns, request.cutoff.relevant)
         gaps = {need: _with_ids(db, columns, ids) for need, ids in request.access_gaps.items()}
         for code in self.filters.get("access", ()):
             self.limits = self.limits & ~gaps.get((code,), columns.nobody)
@@ -78,11 +83,11 @@ class Evaluation:
         }
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or literal_concepts(request.words)
-        self.matcher = ConceptMatcher(
+        self.matcher = _get_matcher(
             db,
             columns,
             concepts,
-            analysis.query_terms(request.hints),
+            tuple(analysis.query_terms(request.hints)),
             request.asides,
             request.themes,
             request.verbatim,
@@ -109,7 +114,11 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
     whole = (
         evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
     )
-    if request.may_be_filled and count(results & whole) < BACKFILL_THRESHOLD:
+    if request.cutoff:
+        whole &= results
+        if request.sort == "best":
+            fill = _with_ids(db, columns, request.cutoff.near_misses) & evaluation.scope & ~results
+    elif request.may_be_filled and count(results & whole) < BACKFILL_THRESHOLD:
         # A document with none of the words may still be relevant if it matches a soft filter.
         fill = matcher.with_some() | some_fitting(columns, fits) | matcher.with_a_theme()
         fill = fill & evaluation.scope & evaluation.fitting & ~results
@@ -120,7 +129,7 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
         decisions &= matcher.with_all(naming=True)
     is_ranked = request.sort == "best" and (matcher or fits)
     query_vector = embeddings.embed_query(request.meant) if request.meant and is_ranked else None
-    others = evaluation.fitting & evaluation.scope & ~(results | fill)
+    others = columns.nobody if request.cutoff else evaluation.fitting & evaluation.scope & ~(results | fill)
     return Matches(
         results,
         fill,

@@ -48,8 +48,9 @@ def test_passing_mentions_are_not_counted_as_results(client):
 
     soup = page(client, q="chess")
 
-    assert soup.h1.get_text().startswith("chess: 2 results, and 1 page that mentions it")
-    assert titles(soup.find("h2", string="Pages that mention your search").find_next("ul")) == ["Minibus"]
+    assert soup.h1.get_text().startswith("chess: 2 results, page")
+    assert sorted(titles(soup)) == ["Chess club", "Rooks"]
+    assert "Minibus" in titles(page(client, soup.find("a", string="Show every page that mentions “chess”")["href"]))
     assert get_json(client, q="chess")["total"] == 3
 
 
