@@ -80,6 +80,7 @@ urlpatterns = [
     # The listing page has print styles that expand its collapsed sections.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),
     path("services/<slug:slug>/calendar.ics", listing_views.service_calendar, name="service-calendar"),
+    path("services/<slug:slug>/thumbnail/", listing_views.service_thumbnail, name="service-thumbnail"),
     path("services/<slug:slug>/map.json", map_views.service_map, name="service-map"),
     path("services/<slug:slug>/similar.json", listing_views.similar_listings_json, name="similar-json"),
 ]

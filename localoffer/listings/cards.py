@@ -4,9 +4,11 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from django.template.defaultfilters import pluralize
+from django.urls import reverse
 
 from localoffer.lib.formatting import format_age_range, format_price
-from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.facets import SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.presenters.text import opening_sentences
 from localoffer.models import (
     AccessFact,
     Answer,
@@ -53,7 +55,10 @@ SCHOOL_DATES = "School dates may differ. Call first"
 
 def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
+    has_photo = service.photo_id and service.kind in SESSION_KINDS
     fields = {
+        "opening": opening_sentences(service.description),
+        "photo": reverse("localoffer:service-thumbnail", args=[service.slug]) if has_photo else "",
         "cost": format_cost(service, on),
         "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
@@ -63,7 +68,6 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "diagnosis": DIAGNOSES.get(Diagnosis(service.diagnosis), ""),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
         "doubt": FLAGGED_WARNING if service.flagged_on else "",
-        "confirmed_by": service.get_checked_by_display() if service.checked_on else "",
         "outside": format_outside_area(service),
         "places": format_venue_count(service),
         "organisation": service.organization.name if service.organization else "",

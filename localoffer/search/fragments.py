@@ -33,7 +33,6 @@ class _Content(NamedTuple):
     summary: str
     place: str
     next: datetime | None
-    confirmed_on: date | None
     closed: bool
     details: tuple[tuple[str, str], ...]
     kind_name: str
@@ -106,7 +105,6 @@ def _get_content(card: Card) -> _Content:
         summary=hit.summary,
         place=hit.place,
         next=hit.next,
-        confirmed_on=hit.confirmed_on,
         closed=hit.closed,
         details=tuple(hit.card.items()),
         kind_name=card.kind_name,

@@ -423,14 +423,14 @@ def parsed_filter_text(soup):
 
 
 @pytest.mark.parametrize(
-    ("kind", "lead", "has_hours"),
+    ("kind", "lead"),
     [
-        ("service", "Waiting list: about 2 years", True),
-        ("helpline", "Call 01632 960301", True),
-        ("activity", "Next: Monday 30 November, 9am", False),
+        ("service", "Waiting list: about 2 years"),
+        ("helpline", "Call 01632 960301"),
+        ("activity", "Next: Monday 30 November, 9am"),
     ],
 )
-def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead, has_hours):
+def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead):
     hours = {"id": key("mondays"), "freq": "WEEKLY", "byday": "MO", "opens_at": "09:00", "closes_at": "17:00"}
     listing = a_service("Yoga", send={"kind": kind}, schedules=[hours], phones=[{"number": "01632 960301"}])
     import_services([listing], source="yoga")
@@ -440,7 +440,7 @@ def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead, has_ho
     card = page(client, q="yoga").select_one(".card")
 
     assert text(card.select_one(".card__lead strong")) == lead
-    assert ("Open: Every Monday, 9am to 5pm" in text(card)) == has_hours
+    assert "9am to 5pm" not in text(card)
     assert bool(card.select("a[href^='tel:']")) == (kind == "helpline")
 
 
@@ -471,11 +471,11 @@ def test_card_shows_key_details(client):
         "Free",
         "Ages 5 to 11",
         "CV6",
-        "Full, with a wait of about 3 months (Nov 2026)",
+        "Full, with a wait of about 3 months",
         "No diagnosis needed",
-        "Confirmed by the provider 3 weeks ago",
     ):
         assert expected in content
+    assert "Confirmed" not in content
 
 
 def test_unconfirmed_listing_is_labelled(client):
