@@ -28,6 +28,7 @@ class Entry:
     title: str
     url: str
     summary: str
+    illustration: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,10 +45,10 @@ class TopicContent:
 @cache_until_changed
 def get_topic_pages() -> list[Entry]:
     """Return links to the public topic pages, in the editors' order."""
-    summaries = _get_summaries(TopicPage)
-    return [
-        Entry(page.title, page.get_path(), summaries.get(page.pk, "")) for page in get_page_tree().get_public(TopicPage)
-    ]
+    rows = TopicPage.objects.order_by().values_list("pk", "summary", "illustration")
+    details = {pk: (summary, illustration) for pk, summary, illustration in rows}
+    pages = get_page_tree().get_public(TopicPage)
+    return [Entry(page.title, page.get_path(), *details[page.pk]) for page in pages if page.pk in details]
 
 
 @cache_until_changed

@@ -24,6 +24,7 @@ def load() -> None:
             title=topic["title"],
             slug=topic["slug"],
             summary=topic["summary"],
+            illustration=topic["illustration"],
             body=topic["body"],
             search_words=topic.get("search_words", ""),
             **{facet: Term.objects.of(facet).get(code=topic[facet]) for facet in ("topic", "need") if facet in topic},

@@ -6,6 +6,7 @@ from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
 from wagtail.models import Orderable, Page
 
+from localoffer.models.browse.illustrations import Illustration
 from localoffer.models.fields import MarkdownContentField
 from localoffer.models.pages import GuidePage
 from localoffer.models.services.listing import Service
@@ -36,6 +37,9 @@ class TopicPage(Page):
     subpage_types: list[str] = []
 
     summary = models.CharField(max_length=200, help_text="One short sentence. Shown under the title and in links.")
+    illustration = models.CharField(
+        "picture", max_length=20, choices=Illustration, blank=True, help_text="Shown in links to this page."
+    )
     body = MarkdownContentField(blank=True)
     topic = models.ForeignKey(
         Term,
@@ -60,6 +64,7 @@ class TopicPage(Page):
     content_panels = [
         *Page.content_panels,
         FieldPanel("summary"),
+        FieldPanel("illustration"),
         FieldPanel("body", heading="Introduction"),
         InlinePanel("key_guides", heading="Key guides", label="guide"),
         InlinePanel("key_services", heading="Key services", label="service"),
