@@ -131,6 +131,7 @@ SCHEMAS: dict[str, Values] = {
     "Answer": _object(
         {
             "query": TEXT,
+            "query_language": TEXT,
             "total": INTEGER | {"description": "The number of full matches. `results` may continue with partial matches."},
             "page": INTEGER,
             "pages": INTEGER,

@@ -62,6 +62,7 @@ class SearchParameters:
     `query`, `near`, `miles` and `age` are as typed, for redisplay. `understood` holds the filters parsed from the
     `corrected` query, and `without` the keys of those that the user removed. `demanded` holds hard filters from the
     URL, and `related` suggests other searches. `near_problem` is the message about the location, if any.
+    `language` is the code of the language that the query is written in.
     """
 
     request: SearchRequest
@@ -76,6 +77,7 @@ class SearchParameters:
     without: tuple[str, ...] = ()
     demanded: tuple[HardFilter, ...] = ()
     problems: tuple[Problem, ...] = ()
+    language: str = "en"
 
     @property
     def parameters(self) -> tuple[tuple[str, str], ...]:

@@ -26,6 +26,7 @@ def as_json(asked: SearchParameters, answer: SearchResponse, *, page: str = "") 
 
     data = {
         "query": asked.query,
+        "query_language": asked.language,
         "total": result.total,
         "page": result.page,
         "pages": result.pages,

@@ -30,7 +30,15 @@ def search_json(text):
 
 
 def test_empty_response_has_required_keys(source):
-    assert search_json("") == {"query": "", "total": 0, "page": 1, "pages": 1, "results": [], "facets": {}}
+    assert search_json("") == {
+        "query": "",
+        "query_language": "en",
+        "total": 0,
+        "page": 1,
+        "pages": 1,
+        "results": [],
+        "facets": {},
+    }
 
 
 def test_full_response_format(source):
@@ -51,6 +59,7 @@ def test_full_response_format(source):
 
     assert json.loads(json.dumps(shape)) == {
         "query": "saturday sunbeams",
+        "query_language": "en",
         "total": 1,
         "page": 1,
         "pages": 1,
