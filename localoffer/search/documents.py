@@ -169,7 +169,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)
     summary = summarise(service.description)
-    hidden_codes = _focus((link.term for link in service.terms.all()), service.name, summary, service.minimum_age)
+    hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)
@@ -205,14 +205,15 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     )
 
 
-def _focus(terms: Iterable[Term], title: str, summary: str, minimum_age: float | None) -> dict[str, frozenset[str]]:
-    """Return the `focus` facet, which ranks searches that have no words. Empty if there are no such codes."""
+def _focus(
+    item: Service | GuidePage, title: str, summary: str, ages: tuple[float | None, float | None]
+) -> dict[str, frozenset[str]]:
+    """Return the `focus` facet, which ranks searches that have no words."""
     subjects: dict[str, list[Subject]] = {}
-    for term in terms:
+    for term in (link.term for link in item.terms.all()):
         if term.vocabulary.code in FOCUS_FACETS:
             subjects.setdefault(term.vocabulary.code, []).append(Subject(term.codes, (*_names(term), *term.aliases)))
-    codes = get_focus_codes(subjects, title=title, summary=summary, minimum_age=minimum_age)
-    return {"focus": codes} if codes else {}
+    return {"focus": get_focus_codes(subjects, title=title, summary=summary, kind=item.kind, ages=ages)}
 
 
 def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str]) -> Mapping[str, frozenset[str]]:
@@ -369,7 +370,7 @@ def build_guide_document(guide: GuidePage) -> SearchDocument:
         terms=_join_lines(name for link in guide.terms.all() for name in _names(link.term)),
         body=_join_lines((guide.summary, guide.plain_text)),
         codes={facet: frozenset(values) for facet, values in facet_codes.items()}
-        | _focus((link.term for link in guide.terms.all()), guide.title, guide.summary, guide.min_age),
+        | _focus(guide, guide.title, guide.summary, (guide.min_age, guide.max_age)),
         reach="city",
         minimum_age=guide.min_age,
         maximum_age=guide.max_age,
