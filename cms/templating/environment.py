@@ -125,6 +125,7 @@ def environment(**options: Any) -> Environment:
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "section_links": topic_selectors.get_section_links,
+        "key_services": topic_selectors.get_key_services,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,

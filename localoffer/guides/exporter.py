@@ -59,6 +59,7 @@ def render_guide_file(guide: GuidePage, path_of: PathOf) -> str:
         "min_age": _age(guide.min_age),
         "max_age": _age(guide.max_age),
         "also_called": list(guide.also_called),
+        "services": [link.service.slug for link in guide.key_services.select_related("service")],
         "statutory": list(guide.statutory),
         "reviewed_on": guide.reviewed_on,
         "review_by": guide.review_by,

@@ -17,7 +17,7 @@ from localoffer.models.imports import (
 )
 from localoffer.models.locations import AccessFact, Answer, Location, LocationType
 from localoffer.models.organisations import Organization, OrganizationIdentifier, Sector
-from localoffer.models.pages import GuideIndexPage, GuideKind, GuidePage, GuideTerm, LocalOfferPage
+from localoffer.models.pages import GuideIndexPage, GuideKind, GuidePage, GuideService, GuideTerm, LocalOfferPage
 from localoffer.models.providers import (
     ChangeRule,
     Claim,
@@ -124,6 +124,7 @@ __all__ = [
     "GuideIndexPage",
     "GuideKind",
     "GuidePage",
+    "GuideService",
     "GuideTerm",
     "ImportPlan",
     "KeyGuide",

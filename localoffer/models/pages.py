@@ -10,12 +10,12 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.html import strip_tags
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.models import Page, PageManager
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
+from wagtail.models import Orderable, Page, PageManager
 from wagtail.query import PageQuerySet
 
 from localoffer.models.fields import GuideBodyField, Lines
-from localoffer.models.services.listing import AGE
+from localoffer.models.services.listing import AGE, Service
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
 from signpost.blocks.panels import WordImportPanel
@@ -129,6 +129,12 @@ class GuidePage(CachedPrivacyMixin, Page):
         WordImportPanel(),
         FieldPanel("summary"),
         FieldPanel("body"),
+        InlinePanel(
+            "key_services",
+            heading="Services that help",
+            label="service",
+            help_text="If you choose none, the guide lists services that share its topics.",
+        ),
         FieldPanel("is_about_danger"),
         MultiFieldPanel(
             [
@@ -218,6 +224,21 @@ class GuidePage(CachedPrivacyMixin, Page):
             _is_crisis_service((self.title, *self.also_called)) if override is None else override
         )
         return super().get_context(request, *args, **kwargs) | context
+
+
+class ChosenService(Orderable):
+    """A listing that an editor chose for a page."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
+
+    panels = [FieldPanel("service", help_text="Shown only while the listing is public.")]
+
+    class Meta(Orderable.Meta):
+        abstract = True
+
+
+class GuideService(ChosenService):
+    page = ParentalKey(GuidePage, on_delete=models.CASCADE, related_name="key_services")
 
 
 class GuideTerm(models.Model):

@@ -2,9 +2,11 @@
 
 from dataclasses import dataclass
 from urllib.parse import urlencode
+from uuid import UUID
 
 from django.http import QueryDict
 
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import summarise
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
 from localoffer.models import GlossaryPage, GuidePage, KeyGuide, Service, TopicIndexPage, TopicPage, YoungPeoplePage
@@ -29,6 +31,7 @@ class Entry:
     url: str
     summary: str
     illustration: str = ""
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +83,7 @@ def _get_first_key_guides() -> list[tuple[int, int]]:
 
 @request_cache_scope()
 def get_topic_content(page: TopicPage) -> TopicContent:
-    guides, services = _get_key_guides(page), _get_key_services(page)
+    guides, services = _get_key_guides(page), get_key_services(page) or []
     filters = [(facet, term.current.code) for facet, term in (("topic", page.topic), ("need", page.need)) if term]
     if page.search_words:
         filters.append(("q", page.search_words))
@@ -102,13 +105,23 @@ def _get_key_guides(page: TopicPage) -> list[Entry]:
     return [Entry(guide.title, guide.address, guide.summary) for pk in chosen if (guide := public.get(pk))]
 
 
-def _get_key_services(page: TopicPage) -> list[Entry]:
-    chosen = dict.fromkeys(link.service_id for link in page.key_services.all())
-    public = Service.objects.published().with_secrets().in_bulk(chosen)
+def get_key_services(page: TopicPage | GuidePage) -> list[Entry] | None:
+    """Return the public listings among those that the editor chose, or None if the editor chose none."""
+    chosen = tuple(dict.fromkeys(link.service_id for link in page.key_services.all()))
+    return _get_public_services(chosen) if chosen else None
+
+
+@cache_until_changed
+def _get_public_services(ids: tuple[UUID, ...]) -> list[Entry]:
+    public = Service.objects.published().with_secrets().in_bulk(ids)
     entries = []
-    for service in filter(None, map(public.get, chosen)):
+    for service in filter(None, map(public.get, ids)):
         mask = get_text_masker(service)
-        entries.append(Entry(mask(service.name), service.get_absolute_url(), summarise(mask(service.description))))
+        ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        note = "Temporarily closed" if service.is_closed else ages
+        entries.append(
+            Entry(mask(service.name), service.get_absolute_url(), summarise(mask(service.description)), note=note)
+        )
     return entries
 
 
@@ -118,7 +131,7 @@ def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: 
     shown = {entry.url for entry in without}
     hits = execute_search(query.request).result.hits
     return [
-        Entry(hit.title, hit.url, hit.summary)
+        Entry(hit.title, hit.url, hit.summary, note=hit.card.get("ages", ""))
         for hit in hits
         if hit.fits_all and hit.kind in kinds and not hit.closed and hit.url not in shown
     ]

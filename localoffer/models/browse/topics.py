@@ -8,8 +8,7 @@ from wagtail.models import Orderable, Page
 
 from localoffer.models.browse.illustrations import Illustration
 from localoffer.models.fields import MarkdownContentField
-from localoffer.models.pages import GuidePage
-from localoffer.models.services.listing import Service
+from localoffer.models.pages import ChosenService, GuidePage
 from localoffer.models.taxonomy import Term
 
 
@@ -101,8 +100,5 @@ class KeyGuide(Orderable):
     panels = [FieldPanel("guide")]
 
 
-class KeyService(Orderable):
+class KeyService(ChosenService):
     page = ParentalKey(TopicPage, on_delete=models.CASCADE, related_name="key_services")
-    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
-
-    panels = [FieldPanel("service", help_text="Shown only while the listing is public.")]

@@ -51,11 +51,11 @@ def test_a_preview_shows_the_draft_and_not_the_published_guide(client):
     assert "Services that help" not in html
 
 
-def test_guide_reads_only_the_versions_itself_and_its_terms(client, django_assert_max_num_queries):
+def test_guide_reads_only_the_versions_itself_its_terms_and_its_services(client, django_assert_max_num_queries):
     for _ in range(2):  # the first request may create the site settings
         client.get("/local-offer/guides/sleep/")
 
-    with django_assert_max_num_queries(3):
+    with django_assert_max_num_queries(4):
         client.get("/local-offer/guides/sleep/")
 
 
