@@ -13,15 +13,15 @@ from numpy.typing import NDArray
 from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
 from search.backends.embedded.evaluation import Evaluation
 from search.backends.embedded.ordering import score_rows
-from search.query import BACKFILL_THRESHOLD, MAX_NEAR_MISSES, SearchRequest
+from search.query import BACKFILL_THRESHOLD, MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS, SearchRequest
 from search.semantic import embeddings
 
 # The similarity that a result needs, as a share of the best in the directory, by where it has the query's words.
 NAMED_SHARE, BODY_SHARE, SOME_WORDS_SHARE = 0.5, 0.6, 0.75
-# A near miss needs these shares of the best similarity and of the best score.
-NEAR_MISS_SHARE, NEAR_MISS_SCORE = 0.4, 0.25
+# A near miss needs this share of the best score.
+NEAR_MISS_SCORE = 0.2
 # Without the words in its name, a document below the first similarity is a guess, and below the second is unrelated.
-CONFIDENT_SIMILARITY, MIN_SIMILARITY = 0.33, 0.25
+CONFIDENT_SIMILARITY, MIN_SIMILARITY = 0.33, 0.23
 # A result with only some of the words needs this similarity.
 SOME_WORDS_SIMILARITY = 0.45
 MAX_GUESSES = 3
@@ -71,7 +71,7 @@ class Assessment:
         results = evaluation.results & self.relevant
         if count(results) >= BACKFILL_THRESHOLD:
             return rows_of(columns.nobody), False
-        candidates = self._similar(NEAR_MISS_SHARE, MIN_SIMILARITY) | (evaluation.full & self._similar(BODY_SHARE))
+        candidates = self._similar(0, MIN_SIMILARITY) | (evaluation.full & self._similar(BODY_SHARE))
         if self.is_a_name and self.relevant.any():
             candidates &= evaluation.matcher.with_some(naming=True) | self._similar(BODY_SHARE, CONFIDENT_SIMILARITY)
         # These are on the subject whatever they score, such as the same sport on another day.
@@ -99,9 +99,14 @@ class Assessment:
         matcher, allowed = self.evaluation.matcher, self.columns.alive
         for fit in self.evaluation.fits:
             preference = fit.preference
-            if preference.refused and (preference.concepts or preference.filter == "kind"):
+            if preference.refused and preference.concepts:
                 allowed = allowed & fit.fits
-            elif preference.filter == "kind" and not preference.weak:
+            # With many other words, the type is part of a story: "he gags on lumps and nursery are worried".
+            elif (
+                preference.filter == "kind"
+                and not (preference.weak or preference.refused)
+                and matcher.number <= MAX_TOPIC_CONCEPTS
+            ):
                 # A feed without types calls everything a service.
                 others = fit.silent & matcher.named_directly() if matcher.number else self.columns.nobody
                 if not set(INTERCHANGEABLE_KINDS).isdisjoint(preference.codes):
