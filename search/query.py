@@ -183,6 +183,7 @@ class SearchRequest:
     - `hints` (words) and `asides` (concepts): optional terms that add to the score.
     - `themes`: topic words, which affect the order and supply partial matches.
     - `question`: the original query, for crisis detection unless `in_danger` is already set.
+    - `corrected_question`: the query after spelling correction, for finding pages and definitions.
     - `full_question`: the whole query, if `question` is truncated, for naming the kind of danger.
     - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
     - `describes_a_need`: the query tells of a need, as opposed to just naming it or listing filters.
@@ -198,6 +199,7 @@ class SearchRequest:
     - `cutoff`: leaves out the documents that are not worth showing.
     - `access_gaps`: for each access need, the IDs of documents that meet it only at a venue that does not match.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
+    - `page_ids`: the documents of `PAGE_KINDS` to include. They match every soft filter.
     """
 
     words: str = ""
@@ -224,6 +226,8 @@ class SearchRequest:
     describes_a_need: bool = False
     names_a_type: bool = False
     cutoff: Cutoff | None = None
+    corrected_question: str = ""
+    page_ids: frozenset[str] = frozenset()
 
     def wanted_codes(self, facet: str) -> tuple[str, ...]:
         """Return the facet's selected codes, or else those parsed from the query."""
@@ -276,6 +280,14 @@ class SearchRequest:
         return (
             self.sort == "near" or self.miles is not None or any(preference.within for preference in self.preferences)
         )
+
+
+class Definition(NamedTuple):
+    """A glossary entry."""
+
+    term: str
+    text: str
+    url: str
 
 
 class Hit(NamedTuple):

@@ -2,11 +2,12 @@
 
 from localoffer.models import GuidePage, Service, Term
 from search import registry
+from search.documents import PAGE_KINDS
 from search.pipeline.more_like_this import find_similar
 from search.query import Hit, Near
 
 # Result types that are pages to read, as opposed to services.
-INFORMATION_KINDS = frozenset({"guide", "apply", "contact", "decision"})
+INFORMATION_KINDS = frozenset({"guide", "apply", "contact", "decision", *PAGE_KINDS})
 # The subset that is guidance for families.
 GUIDE_KINDS = ("guide", "apply", "contact")
 

@@ -148,6 +148,7 @@ SCHEMAS: dict[str, Values] = {
             links=_list(_object({"theme": _THEME, "text": TEXT, "url": URL})),
         ),
         helpline=_CONTACT | {"description": "One helpline, for a query about bullying or loneliness without danger."},
+        definition=_object({"term": TEXT, "text": TEXT, "url": URL}) | {"description": "The glossary entry that answers the query."},
         problems=_list(TEXT),
         decisions=_RESULTS,
         relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": URL})),

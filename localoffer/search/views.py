@@ -41,7 +41,9 @@ def search(request: HttpRequest) -> HttpResponse:
     answer = execute_search(query.request, relevant_only=True)
     page = build_results(query, answer, today=today(), calendar=school_calendar())
     return render(
-        request, "localoffer/search/results.html", {"results": page, "today": today(), "told": request.GET.get("told")}
+        request,
+        "localoffer/search/results.html",
+        {"results": page, "definition": answer.definition, "today": today(), "told": request.GET.get("told")},
     )
 
 

@@ -149,6 +149,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     request = replace(
         SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query, count_only=count_only),
         question=truncated,
+        corrected_question=corrected_query,
         full_question="" if query == truncated else query,
         in_danger=_is_in_danger(parameters, query),
         preferences=tuple(item for item in parsed.preferences if not hard.replaces(item)),

@@ -10,7 +10,9 @@ from search.pipeline import bullying, urgent_results
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
-from search.query import Hit, SearchRequest, SearchResult
+from search.pipeline.site.definitions import find_definition
+from search.pipeline.site.pages import include_pages, place_pages
+from search.query import Definition, Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.
 MAX_PAGES = 25
@@ -27,6 +29,7 @@ class SearchResponse:
     is_incomplete: bool = False  # The index was lost and is being refilled.
     support_ids: frozenset[str] = frozenset()  # the support services that lead the results
     helpline: crisis_detection.Contact | None = None  # one quiet line, for bullying or loneliness without danger
+    definition: Definition | None = None
 
     @property
     def notices(self) -> tuple[str, ...]:
@@ -51,7 +54,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
         request = urgent_results.restrict_request(request)
     elif guide_names and "kind" not in request.filters:
         support = bullying.find_guide(guide_names)
-    selected = request
+    selected = request = request if urgent else include_pages(request)
     request = rank_for_browsing(require_same_venue(require_same_session(request)))
     if relevant_only and request.question:
         request = replace(request, cutoff=find_cutoff(request))
@@ -59,7 +62,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     keeps_sort = request.sort == "best" or engine().totals([request])[0]
     result = engine().search(request if keeps_sort else replace(request, sort="best"))
     result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
-    result = urgent_results.put_first(support, promote_title_matches(result, request))
+    result = urgent_results.put_first(support, place_pages(promote_title_matches(result, request), request))
     return SearchResponse(
         request,
         result,
@@ -67,6 +70,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
         daily_refresh.is_filling_the_index(),
         frozenset(hit.id for hit in support),
         bullying.get_helpline() if guide_names and not urgent else None,
+        None if urgent else find_definition(request),
     )
 
 

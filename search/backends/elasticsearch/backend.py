@@ -52,7 +52,7 @@ from search.backends.embedded import storage
 from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.embedded.ordering import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
-from search.documents import FACETS, SearchDocument
+from search.documents import FACETS, SITE_KINDS, SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.lib import dates
 from search.query import (
@@ -358,7 +358,7 @@ class ClusterEngine:
         *whole, prefix = words
         query = Bool(
             filter=[*(Term(name=word) for word in whole), Q("prefix", name=prefix), Term(closed=False)],
-            must_not=[Q("terms", **{"codes.kind": ["decision"]})],
+            must_not=[Q("terms", **{"codes.kind": ["decision", *SITE_KINDS]})],
         )
         with translate_errors():
             search = self._search(query, limit, ["title_length", "title", "id"]).source(["shown"])

@@ -29,7 +29,7 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.embedded.ordering import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.next_occurrence import windows
-from search.documents import CONJUNCTIVE_FACETS, FACETS, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SITE_KINDS, half_hours, slots
 from search.lib import analysis, dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -150,7 +150,8 @@ class RequestQueries:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         decisions = any_of("kind", ["decision"])
-        self.scope = and_() if self.with_decisions else not_(decisions)
+        pages = Q("terms", id=sorted(request.page_ids))
+        self.scope = or_(pages, not_(any_of("kind", SITE_KINDS if self.with_decisions else (*SITE_KINDS, "decision"))))
         demanded = (_fit(demand, request.near).as_filter() for demand in request.demands)
         self.limits = and_(self.scope, *_limits(request), *demanded)
         self.having = {
@@ -162,7 +163,9 @@ class RequestQueries:
         self.fitting = and_(self.limits, *self.having.values())
         # A document that contains the query verbatim matches, however the query was parsed.
         self.saying_it = _match_variant(request.verbatim, TEXT) if request.verbatim else MatchNone()
-        self.fits = [_fit(preference, request.near).also(self.saying_it) for preference in request.preferences]
+        self.fits = [
+            _fit(preference, request.near).also(or_(self.saying_it, pages)) for preference in request.preferences
+        ]
         self.fits = [
             fit.without(_falling_short(fit.preference.codes, request)) if fit.preference.is_access_need else fit
             for fit in self.fits

@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 
 from search.backends.base import IndexedDocument, Lexicon, Title
 from search.backends.embedded import hits as embedded_hits
-from search.backends.embedded import storage
+from search.backends.embedded import site_pages, storage
 from search.backends.embedded.columns import Columns, count, rows_of, unpacked
 from search.backends.embedded.cutoff import Assessment
 from search.backends.embedded.evaluation import Evaluation, Matches, find_matches
@@ -29,11 +29,13 @@ from search.backends.embedded.ordering import (
     order_rows,
 )
 from search.backends.next_occurrence import occurrence_filter
-from search.documents import SearchDocument
+from search.documents import SITE_KINDS, SearchDocument
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
+    Concept,
     Cutoff,
+    Definition,
     Hit,
     SearchRequest,
     SearchResult,
@@ -50,10 +52,12 @@ SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone 
 """  # noqa: S608 constant column names
 _IDS = "SELECT id FROM document WHERE row IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
-_TITLES = """
+_DEFINITIONS = "SELECT title, summary, url FROM document WHERE row IN (SELECT value FROM json_each(?))"
+_TITLES = f"""
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
-WHERE name MATCH ? AND NOT closed AND kind <> 'decision' ORDER BY length(document.title), document.title LIMIT ?
-"""
+WHERE name MATCH ? AND NOT closed AND kind NOT IN {("decision", *SITE_KINDS)}
+ORDER BY length(document.title), document.title LIMIT ?
+"""  # noqa: S608 constant kinds
 
 logger = logging.getLogger(__name__)
 Params = ParamSpec("Params")
@@ -148,6 +152,19 @@ class EmbeddedEngine:
             for document_id, fingerprint, *values in rows
             if fingerprint == fingerprints[document_id]
         }
+
+    @_recover_from_corruption
+    def find_pages(self, request: SearchRequest, concepts: Sequence[Concept]) -> frozenset[str]:
+        """Return the IDs of the site's other pages that are about the query. Either backend can then rank them."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
+
+    @_recover_from_corruption
+    def find_definitions(self, concepts: Sequence[Concept]) -> list[Definition]:
+        """Return the glossary entries that may answer a query."""
+        with self._snapshot() as (db, columns):
+            rows = rows_of(site_pages.match_definitions(db, columns, concepts)).tolist()
+            return [Definition(*row) for row in db.execute(_DEFINITIONS, (str(rows),))] if rows else []
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
         db = self._connection()

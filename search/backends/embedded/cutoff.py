@@ -38,12 +38,12 @@ class Assessment:
         vector = embeddings.embed_query(request.meant) if request.meant else None
         self.similarity = None if vector is None else embeddings.cosine_similarity(vector, columns.meanings)
         ages = (fit.fits for fit in evaluation.fits if fit.preference.ages)
-        self.right_age = reduce(np.bitwise_and, ages, evaluation.scope)
+        self.right_age = reduce(np.bitwise_and, ages, evaluation.scope & ~evaluation.pages)
         self.best = 0 if self.similarity is None else self.similarity[rows_of(self.right_age)].max(initial=0)
         # The words are the whole subject, as in "swimming on Saturday" but not "dyslexia test".
         self.is_a_name = request.names_a_topic and not request.asides
         # Independent of the selected filters, so that a filter's count is the number of results that it gives.
-        self.relevant = self._find_relevant() & evaluation.base & evaluation.scope
+        self.relevant = (self._find_relevant() | evaluation.pages) & evaluation.base & evaluation.scope
         self.leaves_some_out = count(self.relevant) < count(evaluation.base & evaluation.scope)
 
     def _find_relevant(self) -> Bits:

@@ -16,7 +16,7 @@ from search.backends.embedded.boosts import (
 )
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits
 from search.backends.embedded.matching import ConceptMatcher, having_all
-from search.documents import CONJUNCTIVE_FACETS, FACETS
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SITE_KINDS
 from search.lib import analysis
 from search.lib.request_cache import cache_per_request
 from search.query import (
@@ -57,6 +57,8 @@ class Evaluation:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         self.scope = columns.alive if self.with_decisions else columns.alive & ~columns.decisions
+        self.pages = _with_ids(db, columns, request.page_ids) if request.page_ids else columns.nobody
+        self.scope = self.scope & (self.pages | ~columns.having("kind", SITE_KINDS, all_of_them=False))
 
         def fits_to(preferences: Sequence[Preference]) -> list[Fit]:
             return match_preferences(
@@ -93,7 +95,7 @@ class Evaluation:
             request.verbatim,
         )
         # A document that contains the query verbatim matches, however the query was parsed.
-        self.fits = [fit.also(self.matcher.saying_it) for fit in fits_to(request.preferences)]
+        self.fits = [fit.also(self.matcher.saying_it | self.pages) for fit in fits_to(request.preferences)]
         for at, fit in enumerate(self.fits):
             if fit.preference.is_access_need:
                 need = fit.preference.codes
