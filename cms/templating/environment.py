@@ -23,6 +23,7 @@ from cms.templating.linkify import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from governance.files import snapshot_html
+from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
@@ -109,6 +110,7 @@ def environment(**options: Any) -> Environment:
         "render_cached": render_cached,
         "site_settings": _context_site_settings,
         "header_links": navigation.header_links,
+        "footer_sections": navigation.footer_sections,
         "footer_links": navigation.footer_links,
         "contents": contents,
         "translation_language": translations.translation_language,
@@ -121,6 +123,9 @@ def environment(**options: Any) -> Environment:
         "result_card": render_card,
         "filter_choices": render_choices,
         "browse_links": browse.get_browse_links,
+        "age_links": browse.get_age_links,
+        "category_links": topic_selectors.get_category_links,
+        "latest_change": get_latest_change,
         "guides_by_topic": browse.group_guides_by_topic,
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import cache
-from itertools import islice
 from types import MappingProxyType
 from uuid import UUID
 
@@ -16,7 +15,7 @@ from localoffer.models import Flag, Kind, Location, Reach, Service, Status
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
-from localoffer.schedules.slots import Slot, limit_to_locations, load_slots
+from localoffer.schedules.slots import Recurrence, Slot, limit_to_locations, load_slots
 from search.areas.current import Area, area
 from search.query import Near
 from signpost.caching.lookups import cache_until_changed
@@ -46,6 +45,7 @@ class ListingSession:
     is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""
     is_cancelled: bool = False
+    recurrence: Recurrence = Recurrence.REGULAR
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,20 +71,6 @@ class SessionFilters:
 
 
 NO_FILTERS = SessionFilters()
-
-
-def count_listings_this_week(now: datetime, calendar: SchoolCalendar) -> int:
-    """Return the number of listings with a session from now to six days ahead."""
-    slots = _get_week_slots(now.date(), calendar, area())
-    return len({slot.service_id for slot in slots if not slot.is_cancelled and not _has_ended(slot, now)})
-
-
-def get_weekend_sessions(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
-    """Return the next session this weekend of each of the first `limit` listings."""
-    next_slots: dict[UUID, Slot] = {}
-    for slot in find_slots(*get_weekend_dates(now.date()), now=now, calendar=calendar):
-        next_slots.setdefault(slot.service_id, slot)
-    return present_slots(list(islice(next_slots.values(), limit)), calendar)
 
 
 def get_weekend_dates(today: date) -> tuple[date, date]:
@@ -142,6 +128,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
                 doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
                 is_cancelled=slot.is_cancelled,
+                recurrence=slot.recurrence,
             )
         )
     return sessions

@@ -49,10 +49,6 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
     class Meta:
         verbose_name = "Local Offer"
 
-    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        guides = GuidePage.objects.descendant_of(self).live().public().prefetch_related("terms__term__vocabulary")
-        return super().get_context(request, *args, **kwargs) | {"guides": guides}
-
 
 class GuideIndexPage(Page):
     """The parent page of all guides."""

@@ -1,7 +1,4 @@
-"""Browse links by topic, need, age and kind, and guides grouped by topic.
-
-Each link is a filtered search. The home page uses the need and age links too.
-"""
+"""Browse links by topic, need and age, and guides grouped by topic."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -12,18 +9,8 @@ from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
 from search.query import SearchRequest
-from signpost.caching.lookups import cache_until_changed
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
-# The most common needs.
-COMMON_NEEDS = (
-    "autism",
-    "adhd",
-    "learning-disability",
-    "speech-language-and-communication",
-    "social-emotional-and-mental-health",
-    "no-diagnosis-needed",
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,16 +24,6 @@ class BrowseLink:
 
 
 @dataclass(frozen=True, slots=True)
-class BrowseLinks:
-    """The links on the Local Offer's landing page."""
-
-    topics: tuple[BrowseLink, ...]
-    needs: tuple[BrowseLink, ...]
-    ages: tuple[BrowseLink, ...]
-    kinds: tuple[BrowseLink, ...]
-
-
-@dataclass(frozen=True, slots=True)
 class GuideGroup:
     """The guides about one topic, by title."""
 
@@ -55,36 +32,17 @@ class GuideGroup:
 
 
 @request_cache_scope()
-def get_browse_links() -> BrowseLinks:
-    """Return the landing page's links. Topics and needs always appear; kinds appear only if they have results."""
+def get_browse_links() -> dict[str, tuple[BrowseLink, ...]]:
+    """Return a link to every topic and need, by facet."""
     counts = {
         facet: {item.value: item.count for item in values}
         for facet, values in engine().search(SearchRequest()).facets.items()
     }
-    return BrowseLinks(
-        topics=_build_links("topic", counts.get("topic", {})),
-        needs=_build_links("need", counts.get("need", {})),
-        ages=get_age_links(),
-        kinds=tuple(entry for entry in _build_links("kind", counts.get("kind", {})) if entry.count),
-    )
+    return {facet: _build_links(facet, counts.get(facet, {})) for facet in ("topic", "need")}
 
 
 def get_age_links() -> tuple[BrowseLink, ...]:
     return tuple(BrowseLink(text, QueryString((("age", age),)).href) for text, age in AGES)
-
-
-@cache_until_changed
-def get_common_need_links() -> tuple[BrowseLink, ...]:
-    """Return links to the most common needs, then a link to all needs."""
-    names = {term.code: term.name for term in registry.vocabulary("need")}
-    needs = (BrowseLink(names[code], QueryString((("need", code),)).href) for code in COMMON_NEEDS if code in names)
-    return (*needs, BrowseLink("All needs", QueryString().href))
-
-
-@cache_until_changed
-def get_need_area_links() -> tuple[BrowseLink, ...]:
-    """Return links to the broad areas of need, each with its needs as children."""
-    return tuple(entry for entry in _build_links("need", {}) if entry.parts)
 
 
 def group_guides_by_topic(guides: Iterable[GuidePage]) -> tuple[GuideGroup, ...]:

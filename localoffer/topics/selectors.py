@@ -4,12 +4,22 @@ from dataclasses import dataclass
 from urllib.parse import urlencode
 from uuid import UUID
 
+from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import summarise
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
-from localoffer.models import GlossaryPage, GuidePage, KeyGuide, Service, TopicIndexPage, TopicPage, YoungPeoplePage
+from localoffer.models import (
+    GlossaryPage,
+    GuideIndexPage,
+    GuidePage,
+    Service,
+    TopicIndexPage,
+    TopicPage,
+    YoungPeoplePage,
+)
+from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS
 from localoffer.privacy.masking import get_text_masker
 from localoffer.search.query_string import QueryString
 from search import registry
@@ -20,7 +30,12 @@ from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
 
 MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 10
-MAX_FEATURED_GUIDES = 6
+SECTIONS = {
+    "topics": TopicIndexPage,
+    "guides": GuideIndexPage,
+    "young_people": YoungPeoplePage,
+    "glossary": GlossaryPage,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,37 +63,32 @@ class TopicContent:
 @cache_until_changed
 def get_topic_pages() -> list[Entry]:
     """Return links to the public topic pages, in the editors' order."""
-    rows = TopicPage.objects.order_by().values_list("pk", "summary", "illustration")
-    details = {pk: (summary, illustration) for pk, summary, illustration in rows}
+    rows = TopicPage.objects.order_by().values_list(
+        "pk", "summary", "illustration", Coalesce("topic__code", "need__code")
+    )
+    details = {pk: (summary, chosen or TERM_ILLUSTRATIONS.get(code, "")) for pk, summary, chosen, code in rows}
     pages = get_page_tree().get_public(TopicPage)
     return [Entry(page.title, page.get_path(), *details[page.pk]) for page in pages if page.pk in details]
 
 
 @cache_until_changed
-def get_section_links() -> list[Entry]:
-    """Return links to the page for young people, the topic index and the glossary, if they are public."""
-    pages = get_page_tree().get_public(YoungPeoplePage, TopicIndexPage, GlossaryPage)
-    return [Entry(page.title, page.get_path(), "") for page in pages]
+def get_category_links() -> list[Entry]:
+    """Return a search link for each top-level topic category."""
+    return [
+        Entry(term.name, QueryString((("topic", term.code),)).href, "", TERM_ILLUSTRATIONS.get(term.code, ""))
+        for term in registry.vocabulary("topic")
+        if not term.parent
+    ]
 
 
 @cache_until_changed
-def get_featured_guides() -> list[Entry]:
-    """Return the first key guide of each published topic, then other guides by title if there is room."""
-    tree, summaries = get_page_tree(), _get_summaries(GuidePage)
-    live = {page.pk for page in tree.nodes if page.live}
-    leading = {guide_id for topic_id, guide_id in _get_first_key_guides() if topic_id in live}
-    guides = sorted(tree.get_public(GuidePage), key=lambda guide: (guide.pk not in leading, guide.title))
-    return [Entry(guide.title, guide.get_path(), summaries.get(guide.pk, "")) for guide in guides[:MAX_FEATURED_GUIDES]]
-
-
-@cache_until_changed
-def _get_summaries(page_type: type[TopicPage | GuidePage]) -> dict[int, str]:
-    return dict(page_type.objects.order_by().values_list("pk", "summary"))
-
-
-@cache_until_changed
-def _get_first_key_guides() -> list[tuple[int, int]]:
-    return list(KeyGuide.objects.filter(sort_order=0).values_list("page_id", "guide_id"))
+def get_section_links() -> dict[str, Entry]:
+    """Return links to those of the `SECTIONS` that are public."""
+    return {
+        name: Entry(page.title, page.get_path(), "")
+        for name, page_type in SECTIONS.items()
+        for page in get_page_tree().get_public(page_type)[:1]
+    }
 
 
 @request_cache_scope()

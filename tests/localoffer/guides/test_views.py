@@ -83,11 +83,10 @@ def test_unpublished_guide_is_not_listed(client):
     GuidePage.objects.get(slug="sleep").unpublish()
 
     assert "Sleep" not in text(page(client, "/local-offer/guides/").main)
-    assert "Sleep" not in [text(link) for link in page(client, "/local-offer/").select(".shelf a")]
 
 
-def test_landing_page_counts_match_search_results(client):
-    soup = page(client, "/local-offer/")
+def test_topic_index_counts_match_search_results(client):
+    soup = page(client, "/local-offer/topics/")
 
     entries = soup.select(".browse li")
     assert len(entries) > 30
