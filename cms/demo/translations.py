@@ -34,7 +34,7 @@ ADVICE = {
         (
             "Talk to your child’s nursery or school. You do not need a diagnosis.",
             "Ask for an interpreter before any meeting.",
-            "For free, independent advice, call SENDIASS on 01632 960110.",
+            "For free, independent advice, call SENDIASS on 01632 960474.",
         ),
     ),
     "pl": (
@@ -44,7 +44,7 @@ ADVICE = {
         (
             "Porozmawiaj z przedszkolem lub szkołą dziecka. Diagnoza nie jest potrzebna.",
             "Przed każdym spotkaniem poproś o tłumacza.",
-            "Aby uzyskać bezpłatną, niezależną poradę, zadzwoń do SENDIASS pod numer 01632 960110.",
+            "Aby uzyskać bezpłatną, niezależną poradę, zadzwoń do SENDIASS pod numer 01632 960474.",
         ),
     ),
     "ur": (
@@ -54,7 +54,7 @@ ADVICE = {
         (
             "اپنے بچے کی نرسری یا اسکول سے بات کریں۔ تشخیص کی ضرورت نہیں ہے۔",
             "کسی بھی میٹنگ سے پہلے ترجمان کی درخواست کریں۔",
-            "مفت اور غیر جانبدار مشورے کے لیے SENDIASS کو اس نمبر پر فون کریں: 01632 960110",
+            "مفت اور غیر جانبدار مشورے کے لیے SENDIASS کو اس نمبر پر فون کریں: 01632 960474",
         ),
     ),
 }
