@@ -11,7 +11,7 @@ from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.loading import load_with_prices
-from localoffer.models import Flag, Kind, Location, Reach, Service, Status
+from localoffer.models import Flag, Kind, Location, LocationType, Reach, Service, Status
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
@@ -46,6 +46,7 @@ class ListingSession:
     doubt: str = ""
     is_cancelled: bool = False
     recurrence: Recurrence = Recurrence.REGULAR
+    addresses: tuple[str, ...] = ()  # the public address of each venue
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,9 +130,17 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
                 is_cancelled=slot.is_cancelled,
                 recurrence=slot.recurrence,
+                addresses=tuple(map(mask, filter(None, map(_format_address, slot.locations)))),
             )
         )
     return sessions
+
+
+def _format_address(location: Location) -> str:
+    if location.location_type == LocationType.POSTAL:
+        return ""
+    address = ", ".join(filter(None, (location.public_name, *location.public_address)))
+    return f"{address} (ask the provider for the address)".strip() if location.mask_exact_address else address
 
 
 def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[ListingSession]:

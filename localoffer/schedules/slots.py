@@ -19,7 +19,10 @@ TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
     "except_dates",
 )  # fmt: skip
-LOCATION_FIELDS = ("location_type", "name", "city", "postal_code", "latitude", "longitude", "mask_exact_address")
+LOCATION_FIELDS = (
+    "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",
+    "longitude", "mask_exact_address",
+)  # fmt: skip
 # A listing is daily if it runs on this many days of the week.
 MIN_DAILY_DAYS = 5
 

@@ -5,11 +5,13 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from localoffer.listings.cards import build_card, summarise
+from localoffer.listings.cards import build_card
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
 from localoffer.listings.presenters.listing import is_about_danger
+from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.wording import Wording, choose_wording
 from localoffer.models import Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import Cancellation, get_cancellations
@@ -30,6 +32,7 @@ class SavedListing:
     is_closed: bool
     notice: str
     facts: Mapping[str, str]
+    wording: Wording
     cancelled: tuple[Cancellation, ...]
     places: tuple[str, ...]
     ways: tuple[ContactMethod, ...]
@@ -69,7 +72,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
     return SavedListing(
         id=str(service.pk),
         name=service.name,
-        summary=summarise(service.description),
+        summary=opening_sentences(service.description),
         href=service.get_absolute_url(),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
@@ -77,6 +80,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         is_closed=service.is_closed,
         notice=service.alert,
         facts=build_card(service, on=today),
+        wording=choose_wording(service),
         cancelled=get_cancellations(service, today),
         places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),

@@ -195,7 +195,7 @@ def test_calendar_file_matches_the_page(client: Client) -> None:
 
     [entry] = calendar.vevent_list
     assert entry.summary.value == "Saturday swimming"
-    assert entry.location.value == "Quill Pool, CV6"
+    assert entry.location.value == "Quill Pool, 1 Hall Street, Coventry, CV6 1AA"
     assert entry.dtstart.value == on(28, hour=10)
     assert entry.dtend.value == on(28, hour=12)
     assert "Free" in entry.description.value
