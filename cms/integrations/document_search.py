@@ -68,11 +68,10 @@ def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocu
                 kind=CONSULTATION,
                 url=each.get_absolute_url(),
                 title=each.title,
-                summary=summarise(each.introduction),
+                summary=f"Have your say by {format_date(each.closes_on)}. {summarise(each.introduction)}",
                 terms="Open public consultation\nHave your say\nSurvey",
                 body=each.introduction,
                 reach="city",
-                card={"when": f"Closes on {format_date(each.closes_on)}"},
             )
             for each in (consultations if pks is None else consultations.filter(pk__in=pks))
             if each.is_open and not each.is_withheld

@@ -22,7 +22,7 @@ from search.parser import Part
 from search.pipeline.explanations import access_caveats, lacks_words, unmatched_filters
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
-from search.query import Hit
+from search.query import Definition, Hit
 from search.unmet_needs.summary import sign_summary, summarize_search
 
 # Facet headings, in the order of the filters column: the most important to families first.
@@ -160,7 +160,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
-        count_text=_count_text(result.total, sum(card.hit.only_fills for card in cards), support),
+        count_text=_count_text(result.total, sum(card.hit.only_fills for card in cards), support, answer.definition),
         wider_radius=find_wider_radius(asked, answer),
         page=result.page,
         pages=result.pages,
@@ -199,10 +199,12 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     )
 
 
-def _count_text(total: int, near_miss_count: int, support: Iterable[Card]) -> str:
+def _count_text(total: int, near_miss_count: int, support: Iterable[Card], definition: Definition | None) -> str:
     """Count the cards. Support services are listed whether they match or not, so no number would be right then."""
     if any(card.hit.only_fills for card in support):
         return "best matches"
+    if definition and not total:
+        return "1 definition"
     if not total:
         return "no exact matches" if near_miss_count else "no results"
     text = f"{total:,} result{pluralize(total)}"
