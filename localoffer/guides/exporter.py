@@ -64,6 +64,7 @@ def render_guide_file(guide: GuidePage, path_of: PathOf) -> str:
         "reviewed_on": guide.reviewed_on,
         "review_by": guide.review_by,
         "owner": guide.looked_after_by,
+        "letter": str(guide.letter),
     }
     fields = {name: value for name, value in front_matter.items() if value not in (None, "", [])}
     lines = yaml.safe_dump(fields, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)

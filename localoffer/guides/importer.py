@@ -22,7 +22,7 @@ from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.lib.guide_body.body_writer import write_body
 from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.lib.text import strip_control_characters
-from localoffer.models import GuideIndexPage, GuideKind, GuidePage, GuideService, GuideTerm, Service
+from localoffer.models import GuideIndexPage, GuideKind, GuideLetter, GuidePage, GuideService, GuideTerm, Service
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 from signpost.tables.dates import parse_uk_date
@@ -32,7 +32,7 @@ from signpost.transactions import batch_transaction
 FRONT_MATTER = re.compile(
     r"\A\ufeff?\s*---[ \t]*\r?\n(?P<front>.*?)^---[ \t]*(?:\r?\n|\Z)(?P<body>.*)\Z", re.DOTALL | re.MULTILINE
 )
-FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "services", "statutory", "reviewed_on", "review_by", "owner")  # fmt: skip
+FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "services", "statutory", "reviewed_on", "review_by", "owner", "letter")  # fmt: skip
 SLUG = re.compile(r"^[-a-z0-9_]+$")
 # Word processors put a no-break space after a heading or list marker, where Markdown needs an ordinary space.
 MARKER_WITH_NO_BREAK_SPACE = re.compile(r"^( *(?:#{1,6}|[-*+>]|\d{1,9}[.)]))\xa0", re.MULTILINE)
@@ -165,6 +165,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
             "reviewed_on": _parse_date(front, "reviewed_on"),
             "review_by": _parse_date(front, "review_by"),
             "looked_after_by": _parse_text(front, "owner", 200),
+            "letter": _parse_choice(front, "letter", GuideLetter.values),
             "body": body.strip() + "\n",
         },
         *_match_terms(front, terms),

@@ -17,7 +17,15 @@ from localoffer.models.imports import (
 )
 from localoffer.models.locations import AccessFact, Answer, Location, LocationType
 from localoffer.models.organisations import Organization, OrganizationIdentifier, Sector
-from localoffer.models.pages import GuideIndexPage, GuideKind, GuidePage, GuideService, GuideTerm, LocalOfferPage
+from localoffer.models.pages import (
+    GuideIndexPage,
+    GuideKind,
+    GuideLetter,
+    GuidePage,
+    GuideService,
+    GuideTerm,
+    LocalOfferPage,
+)
 from localoffer.models.providers import (
     ChangeRule,
     Claim,
@@ -123,6 +131,7 @@ __all__ = [
     "Ground",
     "GuideIndexPage",
     "GuideKind",
+    "GuideLetter",
     "GuidePage",
     "GuideService",
     "GuideTerm",

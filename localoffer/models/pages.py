@@ -4,6 +4,7 @@ import re
 from functools import lru_cache
 from html import unescape
 from typing import Any
+from uuid import UUID
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
@@ -26,6 +27,8 @@ _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
 _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
 _LINE_BREAK = re.compile(r"<br/?>\n?|\n?<[uo]l\b[^>]*>\n?")
 _GLOSSARY = '<h2 id="words-used-here">'
+# My list holds UUIDs. A guide's is this one plus its primary key, so it survives a change of slug.
+_LIST_ID_BASE = UUID("7c1f52e6-93ab-8d40-b5e7-61a400000000").int
 # A guide's names are public, unlike the other text that is checked for crisis phrases.
 _is_crisis_service = lru_cache(maxsize=512)(crisis_detection.is_crisis_service)
 
@@ -80,6 +83,10 @@ class GuideKind(models.TextChoices):
     CONTACT = "contact", "Team or person"
 
 
+class GuideLetter(models.TextChoices):
+    EHC_NEEDS_ASSESSMENT = "ehc-needs-assessment", "EHC needs assessment request letter"
+
+
 class GuideQuerySet(PageQuerySet):
     def in_english(self) -> "GuideQuerySet":
         """Exclude translations, which share their slug with the English guide and are reached from it."""
@@ -117,6 +124,13 @@ class GuidePage(CachedPrivacyMixin, Page):
         "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
     body = GuideBodyField()
+    letter = models.CharField(
+        "letter to download",
+        max_length=40,
+        choices=GuideLetter,
+        blank=True,
+        help_text="Offers a Word letter for parents to fill in. Say in the guide where to send it.",
+    )
 
     objects = PageManager.from_queryset(GuideQuerySet)()
 
@@ -131,6 +145,7 @@ class GuidePage(CachedPrivacyMixin, Page):
             label="service",
             help_text="If you choose none, the guide lists services that share its topics.",
         ),
+        FieldPanel("letter"),
         FieldPanel("is_about_danger"),
         MultiFieldPanel(
             [
@@ -191,6 +206,22 @@ class GuidePage(CachedPrivacyMixin, Page):
         return parts[2] if parts and parts[2] else ""
 
     @property
+    def list_id(self) -> UUID:
+        return UUID(int=_LIST_ID_BASE + self.pk)
+
+    @staticmethod
+    def get_pk_from_list_id(list_id: UUID) -> int | None:
+        """Return None for an ID that is not a guide's."""
+        pk = list_id.int - _LIST_ID_BASE
+        return pk if 0 < pk < 2**31 else None
+
+    @property
+    def needs_quick_exit(self) -> bool:
+        """Whether the guide is about danger or abuse, as the editor chose or else as its names suggest."""
+        override: bool | None = self.is_about_danger
+        return _is_crisis_service((self.title, *self.also_called)) if override is None else override
+
+    @property
     def html(self) -> str:
         """The rendered body. External links send no referrer, which could reveal what a family was reading."""
         return _EXTERNAL_LINK.sub('<a rel="noopener noreferrer" ', self.body.render_as_block())
@@ -215,10 +246,7 @@ class GuidePage(CachedPrivacyMixin, Page):
             models.prefetch_related_objects([self], models.Prefetch("terms", links))
         text, heading, glossary = self.html.partition(_GLOSSARY)
         context = {"guide": self, "text": text, "words": heading + glossary}
-        override = self.is_about_danger
-        context["is_about_danger"] = (
-            _is_crisis_service((self.title, *self.also_called)) if override is None else override
-        )
+        context["is_about_danger"] = self.needs_quick_exit
         return super().get_context(request, *args, **kwargs) | context
 
 

@@ -380,5 +380,5 @@ def build_guide_document(guide: GuidePage) -> SearchDocument:
         minimum_age=guide.min_age,
         maximum_age=guide.max_age,
         confirmed_on=guide.reviewed_on,
-        card={name: text for name, text in card_fields.items() if text},
+        card={name: text for name, text in card_fields.items() if text} | {"list_id": str(guide.list_id)},
     )
