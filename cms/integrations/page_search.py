@@ -43,7 +43,7 @@ def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument
                 kind=TRANSLATION if language else TOPIC if isinstance(page, TopicPage) else PAGE,
                 url=path,
                 title=page.title,
-                summary=summarise(lead or text),
+                summary=summarise(lead or next((line for line in text.splitlines() if "." in line), "")),
                 other_names=f"{page.seo_title}\n{'' if language else page.slug}",
                 body=text,
                 reach="city",

@@ -203,11 +203,9 @@ def _count_text(total: int, near_miss_count: int, support: Iterable[Card], defin
     """Count the cards. Support services are listed whether they match or not, so no number would be right then."""
     if any(card.hit.only_fills for card in support):
         return "best matches"
-    if definition and not total:
-        return "1 definition"
-    if not total:
+    if not (total or definition):
         return "no exact matches" if near_miss_count else "no results"
-    text = f"{total:,} result{pluralize(total)}"
+    text = f"{total:,} result{pluralize(total)}" if total else "1 definition"
     return f"{text} and {near_miss_count} partial match{pluralize(near_miss_count, 'es')}" if near_miss_count else text
 
 

@@ -23,10 +23,11 @@ def place_pages(result: SearchResult, request: SearchRequest) -> SearchResult:
     if not request.page_ids or request.sort != "best" or result.page > 1:
         return result
     words = set(analysis.query_terms(request.corrected_question))
-    others = [hit for hit in result.hits if hit.kind not in PAGE_KINDS and hit.fits_all]
+    others = [hit for hit in result.hits if hit.kind not in PAGE_KINDS]
     is_contested = not request.with_decisions and any(words <= _title_words(hit) for hit in others)
     named = [] if is_contested else [hit for hit in result.hits if hit.kind in PAGE_KINDS and _is_named(hit, words)]
-    leading = [*sorted(named, key=lambda hit: hit.kind != STRATEGY), *others[:RESERVED_PLACES]]
+    reserved = others[:RESERVED_PLACES] if any(hit.fits_all for hit in others) else []
+    leading = [*sorted(named, key=lambda hit: hit.kind != STRATEGY), *reserved]
     return replace(result, hits=(*leading, *(hit for hit in result.hits if hit not in leading)))
 
 
