@@ -15,7 +15,7 @@ from governance.ledger import visibility
 from governance.models import Consultation, Decision, Document, Edition, Erasure, Pin, Withholding
 from governance.models.redaction import reader
 from governance.signals import record_changed
-from localoffer.listings.cards import summarise
+from localoffer.listings.presenters.text import opening_sentences
 from search import registry
 from search.documents import CONSULTATION, STRATEGY, SearchDocument
 from search.indexing import outbox
@@ -68,7 +68,7 @@ def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocu
                 kind=CONSULTATION,
                 url=each.get_absolute_url(),
                 title=each.title,
-                summary=f"Have your say by {format_date(each.closes_on)}. {summarise(each.introduction)}",
+                summary=f"Have your say by {format_date(each.closes_on)}. {opening_sentences(each.introduction)}",
                 terms="Open public consultation\nHave your say\nSurvey",
                 body=each.introduction,
                 reach="city",

@@ -13,7 +13,7 @@ from wagtail.query import PageQuerySet
 from cms.models import HomePage, StrategiesPage
 from cms.translations.selectors import translation_language
 from governance.documents.pages import GovernedPage
-from localoffer.listings.cards import summarise
+from localoffer.listings.presenters.text import opening_sentences
 from localoffer.models import GlossaryEntry, GlossaryPage, GuidePage, TopicPage
 from search import registry
 from search.documents import DEFINITION, PAGE, TOPIC, TRANSLATION, SearchDocument
@@ -43,7 +43,7 @@ def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument
                 kind=TRANSLATION if language else TOPIC if isinstance(page, TopicPage) else PAGE,
                 url=path,
                 title=page.title,
-                summary=summarise(lead or next((line for line in text.splitlines() if "." in line), "")),
+                summary=lead or opening_sentences(next((line for line in text.splitlines() if "." in line), "")),
                 other_names=f"{page.seo_title}\n{'' if language else page.slug}",
                 body=text,
                 reach="city",

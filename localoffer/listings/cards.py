@@ -104,7 +104,7 @@ def _format_caveat(fact: AccessFact) -> str:
 
 
 def summarise(text: str) -> str:
-    """Truncate text at a sentence boundary if possible, otherwise at a word."""
+    """Truncate text for the index, at a sentence if possible. Cards show `opening_sentences()`, which never cuts one."""
     text = " ".join(text.split())
     if len(text) <= MAX_SUMMARY_LENGTH:
         return text

@@ -9,9 +9,8 @@ from localoffer.listings.cards import build_card
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
-from localoffer.listings.presenters.listing import is_about_danger
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.presenters.wording import Wording, choose_wording
+from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
 from localoffer.models import GuidePage, Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import Cancellation, get_cancellations

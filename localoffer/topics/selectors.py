@@ -8,7 +8,7 @@ from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
 from localoffer.lib.formatting import format_age_range
-from localoffer.listings.cards import summarise
+from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
 from localoffer.models import (
     GlossaryPage,
@@ -130,7 +130,9 @@ def _get_public_services(ids: tuple[UUID, ...]) -> list[Entry]:
         ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
         note = "Temporarily closed" if service.is_closed else ages
         entries.append(
-            Entry(mask(service.name), service.get_absolute_url(), summarise(mask(service.description)), note=note)
+            Entry(
+                mask(service.name), service.get_absolute_url(), opening_sentences(mask(service.description)), note=note
+            )
         )
     return entries
 

@@ -20,13 +20,12 @@ from localoffer.listings.presenters.registrations import Registration, find_char
 from localoffer.listings.presenters.schedules import Session, Time, present_sessions, present_times
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
-from localoffer.listings.presenters.wording import Wording, choose_wording
+from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
-from search.crisis import detection as crisis_detection
 
 DATES_SHOWN_FIRST = 3
 MAX_DATES = 30
@@ -213,16 +212,6 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         charity_numbers=find_charity_numbers(service),
         provenance=present_provenance(service),
     )
-
-
-def is_about_danger(service: Service) -> bool:
-    """Return whether this is a crisis service that users may need to browse discreetly.
-
-    An editor's choice takes priority. Otherwise it is inferred from the listing's names.
-    """
-    if service.is_about_danger is not None:
-        return service.is_about_danger
-    return crisis_detection.is_crisis_service((service.name, service.alternate_name, *service.also_called))
 
 
 def get_related_search_links(service: Service) -> tuple[Link, ...]:

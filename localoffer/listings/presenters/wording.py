@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_weekdays
 from localoffer.models import Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
+from search.crisis import detection as crisis_detection
 
 REFERRERS = {
     Referral.SCHOOL: "your school",
@@ -21,7 +22,7 @@ DIAGNOSES: dict[str, str] = {
 CARERS: dict[str, str] = {
     Carer.FREE: "A carer comes free.",
     Carer.PAYS: "A carer pays too.",
-    Carer.MUST_STAY: "A parent or carer must stay with their child.",
+    Carer.MUST_STAY: "A parent or carer needs to stay.",
     Carer.NOT_NEEDED: "A parent or carer does not need to stay.",
 }
 # A service that runs on more days of the week than this has opening hours, not sessions.
@@ -58,6 +59,16 @@ def choose_wording(service: Service) -> Wording:
         looks_after_children=is_club or service.kind in (Kind.ACTIVITY, Kind.CHILDCARE) or bool(service.short_break),
         has_disclaimer=sector not in (Sector.COUNCIL, Sector.NHS, Sector.SCHOOL),
     )
+
+
+def is_about_danger(service: Service) -> bool:
+    """Return whether this is a crisis service that users may need to browse discreetly.
+
+    An editor's choice takes priority. Otherwise it is inferred from the listing's names.
+    """
+    if service.is_about_danger is not None:
+        return service.is_about_danger
+    return crisis_detection.is_crisis_service((service.name, service.alternate_name, *service.also_called))
 
 
 def needs_no_reassurance(service: Service) -> bool:
@@ -118,7 +129,8 @@ def _describe_referral(service: Service) -> str:
         return f"You need a referral from {referrers}." if referrers else ""
     if service.kind == Kind.SETTING:
         return ""  # places are given through admissions
-    if service.kind == Kind.SERVICE and service.tier in (Tier.TARGETED, Tier.SPECIALIST):
+    takes_referrals = service.kind == Kind.SERVICE and service.tier in (Tier.TARGETED, Tier.SPECIALIST)
+    if takes_referrals and not is_about_danger(service):
         return f"You can refer yourself, or ask {referrers}." if referrers else "You can refer yourself."
     return "You do not need a referral."
 

@@ -107,7 +107,7 @@ def test_summary_shows_the_key_details(client):
     assert list(summary) == ["Who", "When", "Where", "Cost"]
     assert summary["Who"] == (
         "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis "
-        "or an EHC plan. A parent or carer must stay with their child."
+        "or an EHC plan. A parent or carer needs to stay."
     )
     assert summary["Cost"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
     assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"

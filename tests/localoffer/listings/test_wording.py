@@ -77,6 +77,13 @@ def test_opening_hours_are_not_offered_as_dates(client, values, has_dates):
     assert bool(page(client, publish(**values)).select("a[href^='webcal:']")) == has_dates
 
 
+def test_service_about_danger_sends_nobody_to_ask_for_a_referral(client):
+    url = publish(tier="specialist", referral=["self", "school"])
+    Service.objects.update(is_about_danger=True)
+
+    assert "call 999. You do not need a referral." in text(page(client, url).select_one(".listing__contact"))
+
+
 def test_council_helpline_has_no_text_meant_for_a_club(client):
     url = publish(kind="helpline", waiting={"open": True})
     Organization.objects.update(sector=Sector.COUNCIL)
