@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from search.documents import CONJUNCTIVE_FACETS, Point
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 
 # The longest query that is also matched as a phrase.
 MAX_VERBATIM_WORDS = 6
@@ -184,7 +185,8 @@ class SearchRequest:
     - `themes`: topic words, which affect the order and supply partial matches.
     - `question`: the original query, for crisis detection unless `in_danger` is already set.
     - `corrected_question`: the query after spelling correction, for finding pages and definitions.
-    - `full_question`: the whole query, if `question` is truncated, for naming the kind of danger.
+    - `full_question`: the whole query, if `question` is truncated or translated, for crisis detection.
+    - `language`: the code of the language that the query was typed in.
     - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
     - `describes_a_need`: the query tells of a need, as opposed to just naming it or listing filters.
     - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
@@ -223,6 +225,7 @@ class SearchRequest:
     excluded: frozenset[str] = frozenset()
     access_gaps: Mapping[AccessNeed, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     full_question: str = ""
+    language: str = ENGLISH
     describes_a_need: bool = False
     names_a_type: bool = False
     cutoff: Cutoff | None = None

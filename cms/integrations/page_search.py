@@ -45,9 +45,10 @@ def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument
                 title=page.title,
                 summary=lead or opening_sentences(next((line for line in text.splitlines() if "." in line), "")),
                 other_names=f"{page.seo_title}\n{'' if language else page.slug}",
-                body=text,
+                body=f"{text}\n{_get_english_title(page)}" if language else text,
+                codes={"language": frozenset({language.query_code})} if language else {},
                 reach="city",
-                card={"language": language.code} if language else {},
+                card={"language": language.code, "direction": language.direction} if language else {},
             )
 
 
@@ -80,6 +81,12 @@ def _get_path(page: Page) -> str:
     """Return the page's path, or "" if it is outside the site."""
     parts = page.get_url_parts()
     return parts[2] or "" if parts else ""
+
+
+def _get_english_title(page: Page) -> str:
+    """A query's translated terms match this, whichever word endings or script the family typed."""
+    originals = page.get_translations().live().filter(locale__language_code=settings.LANGUAGE_CODE)
+    return originals.values_list("title", flat=True).first() or ""
 
 
 def _iter_text(page: Page) -> Iterator[str]:

@@ -29,6 +29,7 @@ from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shortlist.cookie import MyList, my_list
 from localoffer.topics import selectors as topic_selectors
+from search.languages.interpreter import get_interpreter_line
 from signpost.blocks import contents
 
 CACHE_KEY = "cms.site-settings"
@@ -115,6 +116,9 @@ def environment(**options: Any) -> Environment:
         "contents": contents,
         "translation_language": translations.translation_language,
         "language_versions": translations.language_versions,
+        "language_links": translations.language_links,
+        "pages_by_language": translations.pages_by_language,
+        "interpreter_line": get_interpreter_line,
         "document_versions": translations.document_versions,
         "is_public_document": translations.is_public_document,
         "page_metadata": page_metadata,

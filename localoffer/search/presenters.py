@@ -97,6 +97,8 @@ class Results:
     """The context for a results page."""
 
     query: str
+    language: str
+    translation: str  # the English terms of a query in another language
     heading: str
     total: int
     count_text: str  # the number of results, or what is shown instead
@@ -158,6 +160,8 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     chosen = _active_filters(query_string, asked, terms)
     return Results(
         query=asked.query,
+        language=asked.language,
+        translation=asked.translation,
         heading=_heading(asked, answer),
         total=result.total,
         count_text=_count_text(result.total, sum(card.hit.only_fills for card in cards), support, answer.definition),

@@ -7,6 +7,7 @@ from search.crisis import classifier
 from search.crisis import detection as crisis_detection
 from search.crisis.contact_choice import Contact
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 from search.models import CrisisTheme
 from search.query import Hit, SearchRequest, any_of
 
@@ -30,6 +31,8 @@ LONELY_PARENT = re.compile(r"\blonely (?:\w+ ){0,2}(?:mum|dad|mother|father|pare
 
 def find_guide_names(request: SearchRequest) -> tuple[str, ...]:
     """Return the names of the guide to look for, or nothing if the query is about neither bullying nor loneliness."""
+    if request.language != ENGLISH:
+        return ()  # The classifiers could not rule out danger in the rest of it.
     # `request.meant` has its spelling corrected.
     text = LONELY_PARENT.sub("", " ".join(analysis.plain(f"{request.full_text} {request.meant}")))
     return next((names for names, pattern in PATTERNS.items() if pattern.search(text)), ())

@@ -12,8 +12,11 @@ from search.areas.current import area
 from search.crisis import detection as crisis_detection
 from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.geography import find_place
+from search.languages.detection import detect_language
+from search.languages.translation import apply_translation, translate_query
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
+from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
 from search.parser import HAPPENING, MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
@@ -62,7 +65,7 @@ class SearchParameters:
     `query`, `near`, `miles` and `age` are as typed, for redisplay. `understood` holds the filters parsed from the
     `corrected` query, and `without` the keys of those that the user removed. `demanded` holds hard filters from the
     URL, and `related` suggests other searches. `near_problem` is the message about the location, if any.
-    `language` is the code of the language that the query is written in.
+    `language` is the query's language code. If it is not English, `translation` has the terms that were searched for.
     """
 
     request: SearchRequest
@@ -77,7 +80,8 @@ class SearchParameters:
     without: tuple[str, ...] = ()
     demanded: tuple[HardFilter, ...] = ()
     problems: tuple[Problem, ...] = ()
-    language: str = "en"
+    language: str = ENGLISH
+    translation: str = ""
 
     @property
     def parameters(self) -> tuple[tuple[str, str], ...]:
@@ -118,7 +122,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     truncated = query[:MAX_QUERY_LENGTH]
     typed = {name: _clean(parameters.get(name, ""), 100) for name in ("near", "miles", "age", "sort", "page")}
     words = analysis.plain(query[: 2 * MAX_QUERY_LENGTH])
-    if len(words) > analysis.MAX_QUERY_WORDS:
+    language = find_language(truncated)
+    if language == ENGLISH and len(words) > analysis.MAX_QUERY_WORDS:
         problems.append(Problem("q", f"That is a lot of words. We looked for the first {analysis.MAX_QUERY_WORDS}."))
     elif len(query) > MAX_QUERY_LENGTH:
         problems.append(Problem("q", f"That is very long. We looked at the first {MAX_QUERY_LENGTH:,} letters."))
@@ -134,8 +139,10 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     ]
     if query and not words:
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
-    correction = None if literal else correct_query(truncated)
-    corrected_query = correction.text if correction else truncated
+    is_translated = language != ENGLISH and not literal
+    correction = None if literal or is_translated else correct_query(truncated)
+    translation = translate_query(truncated, language) if is_translated else ""
+    corrected_query = translation if is_translated else correction.text if correction else truncated
     parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     age = None if any(item.filter == "age" for item in demanded) else _age(typed["age"], problems)
@@ -161,7 +168,10 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         sort=_sort(typed["sort"], near or typed["near"], problems),
         page=_page(typed["page"], problems),
         with_decisions=asks_about_decisions(corrected_query),
+        language=language,
     )
+    if is_translated:
+        request = apply_translation(request, translation)
     return SearchParameters(
         request=_nearest_first(request, parts) if near else request,
         query=query,
@@ -175,7 +185,15 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         without=without,
         demanded=demanded,
         problems=tuple(problems),
+        language=language,
+        translation=translation,
     )
+
+
+@cache_per_request
+def find_language(text: str) -> str:
+    """Return the code of the language that a query is written in."""
+    return detect_language(text, lambda: correction.changes if (correction := correct_query(text)) else ())
 
 
 @cache_per_request

@@ -12,6 +12,7 @@ from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
 from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_pages
+from search.pipeline.site.translations import lead_with_translations
 from search.query import Definition, Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.
@@ -62,7 +63,8 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     keeps_sort = request.sort == "best" or engine().totals([request])[0]
     result = engine().search(request if keeps_sort else replace(request, sort="best"))
     result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
-    result = urgent_results.put_first(support, place_pages(promote_title_matches(result, request), request))
+    result = place_pages(promote_title_matches(result, request), request)
+    result = urgent_results.put_first(support, lead_with_translations(result, request))
     return SearchResponse(
         request,
         result,

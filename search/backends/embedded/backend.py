@@ -160,6 +160,12 @@ class EmbeddedEngine:
             return _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
 
     @_recover_from_corruption
+    def find_translations(self, language: str) -> frozenset[str]:
+        """Return the IDs of the pages that have been translated into a language."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(site_pages.match_translations(columns, language)))
+
+    @_recover_from_corruption
     def find_definitions(self, concepts: Sequence[Concept]) -> list[Definition]:
         """Return the glossary entries that may answer a query."""
         with self._snapshot() as (db, columns):

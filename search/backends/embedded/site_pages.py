@@ -10,6 +10,7 @@ from search.backends.embedded.columns import Bits, Columns
 from search.backends.embedded.matching import ConceptMatcher
 from search.documents import CONSULTATION, DEFINITION, PAGE_KINDS, SITE_KINDS, STRATEGY, TRANSLATION
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 from search.query import Concept, SearchRequest, any_of, verbatim
 
 # This many of a strategy's title words are unlikely to be about something else.
@@ -27,6 +28,8 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     matcher = ConceptMatcher(db, columns, concepts if has_subject else [any_of([text])], verbatim=verbatim(text))
     full = matcher.with_all()
     pages = full & _of_kind(columns, *PAGE_KINDS)
+    if request.language != ENGLISH:
+        pages &= ~_of_kind(columns, TRANSLATION)  # These come from `match_translations`.
     if not pages.any():
         return pages
     named, word_count = matcher.with_all(naming=True), len(analysis.query_terms(text))
@@ -40,6 +43,10 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     if not request.words or (full & _directory(columns)).any():
         pages &= _of_kind(columns, STRATEGY, CONSULTATION) if request.with_decisions else columns.nobody
     return pages if word_count == 1 else pages & (matcher.with_some(naming=True) | matcher.saying_it)
+
+
+def match_translations(columns: Columns, language: str) -> Bits:
+    return _of_kind(columns, TRANSLATION) & columns.having("language", (language,), all_of_them=False)
 
 
 def match_definitions(db: sqlite3.Connection, columns: Columns, concepts: Sequence[Concept]) -> Bits:

@@ -6,6 +6,7 @@ from itertools import pairwise
 from search.backends import embedded_engine
 from search.lexicon import thesaurus
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 from search.query import Concept, Definition, SearchRequest, Variant
 
 MAX_WORDS = 12
@@ -25,7 +26,7 @@ def find_definition(request: SearchRequest) -> Definition | None:
     A query that only uses a term, such as "the SENCO never replies", gets none.
     """
     words = analysis.plain(request.corrected_question)
-    if request.page > 1 or len(words) > MAX_WORDS:
+    if request.page > 1 or request.language != ENGLISH or len(words) > MAX_WORDS:
         return None
     entries = _find_named(" ".join(words)) or _find_described(request)
     return entries[0] if len(entries) == 1 else None
