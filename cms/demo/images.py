@@ -1,4 +1,4 @@
-"""Illustrations for the demo site, drawn with Pillow when the demo loads."""
+"""Illustrations for the demo site. The scenes are drawn with Pillow when the demo loads."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -10,6 +10,7 @@ from PIL.ImageDraw import ImageDraw
 from wagtail.images.models import Image
 
 from signpost.blocks.media import IMAGE_RENDITIONS
+from signpost.resources import package_path
 
 SIZE = (1600, 900)
 NAVY, TEAL, CORAL, GOLD, PLUM = "#23395b", "#1b8a8f", "#e4674f", "#f6c445", "#7b4b94"
@@ -279,6 +280,13 @@ def illustration(name: str) -> Image:
     # Pillow does not anti-alias shapes, so scale down to smooth their edges.
     canvas.resize((1200, 675), PillowImage.Resampling.LANCZOS).save(output, "PNG")
     return Image.objects.create(title=title, description=alt, file=ImageFile(output, name=f"{name}.png"))
+
+
+def easy_read_picture(name: str, sentence: str) -> Image:
+    """Add the picture that was drawn for an easy read sentence to the image library."""
+    content = BytesIO(package_path("cms.demo", f"data/easy-read/{name}.png").read_bytes())
+    title = f"Easy read: {name.replace('-', ' ')}"
+    return Image.objects.create(title=title, description=sentence, file=ImageFile(content, name=f"{name}.png"))
 
 
 def image_block(name: str, caption: str = "") -> dict[str, Any]:

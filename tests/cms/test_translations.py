@@ -213,6 +213,10 @@ def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, set
 
     assert "not the approved text" in page.main.text
     assert page.main.find(href=document.get_absolute_url())
-    assert len(page.select(".easy-read__row img")) == len(page.select(".easy-read__row p")) == 8
+    assert (
+        len({picture["src"] for picture in page.select(".easy-read__row img")})
+        == len(page.select(".easy-read__row p"))
+        == 8
+    )
     assert read(client, document.get_absolute_url()).main.find(href="/easy-read-strategy/")
     assert "machine-written" in read(client, "/pl/help-in-your-language/").main.text
