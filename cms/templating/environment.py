@@ -29,6 +29,7 @@ from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shortlist.cookie import MyList, my_list
 from localoffer.topics import selectors as topic_selectors
+from localoffer.topics import young_people
 from search.languages.interpreter import get_interpreter_line
 from signpost.blocks import contents
 
@@ -134,6 +135,9 @@ def environment(**options: Any) -> Environment:
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "section_links": topic_selectors.get_section_links,
+        "young_people_services": young_people.get_services,
+        "young_people_topics": young_people.get_topics,
+        "key_guides": topic_selectors.get_key_guides,
         "key_services": topic_selectors.get_key_services,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,

@@ -1,7 +1,9 @@
 """Models for the directory, based on Open Referral UK 3.0, and for its pages."""
 
+from localoffer.models.browse.ages import AgePage
 from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
 from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
+from localoffer.models.browse.young_people import YoungPeopleTopicPage
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (
     Choice,
@@ -101,6 +103,7 @@ from localoffer.models.webhooks import (
 __all__ = [
     "PUBLIC_STATUSES",
     "AccessFact",
+    "AgePage",
     "AnnualReport",
     "Answer",
     "BankHoliday",
@@ -203,4 +206,5 @@ __all__ = [
     "Webhook",
     "WebhookMessage",
     "YoungPeoplePage",
+    "YoungPeopleTopicPage",
 ]

@@ -41,6 +41,7 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
     subpage_types = [
         "localoffer.GuideIndexPage",
         "localoffer.TopicIndexPage",
+        "localoffer.AgePage",
         "localoffer.YoungPeoplePage",
         "localoffer.GlossaryPage",
     ]

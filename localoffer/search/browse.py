@@ -3,14 +3,14 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from localoffer.models import GuidePage
+from localoffer.models import AgePage, GuidePage
 from localoffer.search.query_string import QueryString
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
 from search.query import SearchRequest
-
-AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
+from signpost.caching.lookups import cache_until_changed
+from signpost.caching.page_tree import get_page_tree
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +21,7 @@ class BrowseLink:
     href: str
     count: int | None = None
     parts: tuple["BrowseLink", ...] = ()
+    illustration: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,8 +42,15 @@ def get_browse_links() -> dict[str, tuple[BrowseLink, ...]]:
     return {facet: _build_links(facet, counts.get(facet, {})) for facet in ("topic", "need")}
 
 
+@cache_until_changed
 def get_age_links() -> tuple[BrowseLink, ...]:
-    return tuple(BrowseLink(text, QueryString((("age", age),)).href) for text, age in AGES)
+    """Return links to the public age pages, youngest first."""
+    paths = {page.pk: page.get_path() for page in get_page_tree().get_public(AgePage)}
+    rows = AgePage.objects.filter(pk__in=paths).order_by("min_age", "max_age")
+    return tuple(
+        BrowseLink(f"{youngest} to {oldest}", paths[pk], illustration=illustration)
+        for pk, youngest, oldest, illustration in rows.values_list("pk", "min_age", "max_age", "illustration")
+    )
 
 
 def group_guides_by_topic(guides: Iterable[GuidePage]) -> tuple[GuideGroup, ...]:

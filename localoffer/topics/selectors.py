@@ -9,7 +9,7 @@ from django.http import QueryDict
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
+from localoffer.listings.related import GUIDE_KINDS, get_service_kinds
 from localoffer.models import (
     GlossaryPage,
     GuideIndexPage,
@@ -25,11 +25,12 @@ from localoffer.search.query_string import QueryString
 from search import registry
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import execute_search
+from search.pipeline.run import SearchResponse, execute_search
+from search.query import Hit
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
 
-MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 10
+MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 6
 SECTIONS = {
     "topics": TopicIndexPage,
     "guides": GuideIndexPage,
@@ -61,13 +62,13 @@ class TopicContent:
 
 
 @cache_until_changed
-def get_topic_pages() -> list[Entry]:
-    """Return links to the public topic pages, in the editors' order."""
+def get_topic_pages(page_type: type[TopicPage] = TopicPage) -> list[Entry]:
+    """Return links to the public topic pages of exactly this type, in the editors' order."""
     rows = TopicPage.objects.order_by().values_list(
         "pk", "summary", "illustration", Coalesce("topic__code", "need__code")
     )
     details = {pk: (summary, chosen or TERM_ILLUSTRATIONS.get(code, "")) for pk, summary, chosen, code in rows}
-    pages = get_page_tree().get_public(TopicPage)
+    pages = get_page_tree().get_public(page_type)
     return [Entry(page.title, page.get_path(), *details[page.pk]) for page in pages if page.pk in details]
 
 
@@ -93,23 +94,20 @@ def get_section_links() -> dict[str, Entry]:
 
 @request_cache_scope()
 def get_topic_content(page: TopicPage) -> TopicContent:
-    guides, services = _get_key_guides(page), get_key_services(page) or []
-    filters = [(facet, term.current.code) for facet, term in (("topic", page.topic), ("need", page.need)) if term]
-    if page.search_words:
-        filters.append(("q", page.search_words))
+    guides, services = get_key_guides(page), get_key_services(page) or []
+    filters = page.get_search_filters()
     if not filters:
         return TopicContent(guides, services, [], [], "")
-    service_kinds = tuple(term.code for term in registry.vocabulary("kind") if term.code not in INFORMATION_KINDS)
     return TopicContent(
         guides,
         services,
         _search(filters, GUIDE_KINDS, without=guides)[:MAX_OTHER_GUIDES],
-        _search(filters, service_kinds, without=services)[:MAX_OTHER_SERVICES],
+        _search(filters, get_service_kinds(), without=services)[:MAX_OTHER_SERVICES],
         QueryString(tuple(filters)).href,
     )
 
 
-def _get_key_guides(page: TopicPage) -> list[Entry]:
+def get_key_guides(page: TopicPage) -> list[Entry]:
     chosen = dict.fromkeys(link.guide_id for link in page.key_guides.all())
     public = GuidePage.objects.live().public().defer("body").in_bulk(chosen)
     return [Entry(guide.title, guide.address, guide.summary) for pk in chosen if (guide := public.get(pk))]
@@ -137,13 +135,21 @@ def _get_public_services(ids: tuple[UUID, ...]) -> list[Entry]:
     return entries
 
 
+def search_page_filters(filters: list[tuple[str, str]], kinds: tuple[str, ...]) -> SearchResponse:
+    query = read_parameters(QueryDict(urlencode([*filters, *(("kind", kind) for kind in kinds)])))
+    return execute_search(query.request)
+
+
+def build_entry(hit: Hit) -> Entry:
+    return Entry(hit.title, hit.url, hit.summary, note=hit.card.get("ages", ""))
+
+
 def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: list[Entry]) -> list[Entry]:
     """Return the first page of full matches, in the search page's order."""
-    query = read_parameters(QueryDict(urlencode([*filters, *(("kind", kind) for kind in kinds)])))
     shown = {entry.url for entry in without}
-    hits = execute_search(query.request).result.hits
+    hits = search_page_filters(filters, kinds).result.hits
     return [
-        Entry(hit.title, hit.url, hit.summary, note=hit.card.get("ages", ""))
+        build_entry(hit)
         for hit in hits
         if hit.fits_all and hit.kind in kinds and not hit.closed and hit.url not in shown
     ]

@@ -33,6 +33,8 @@ PUBLIC = [
     "/local-offer/topics/",
     "/local-offer/topics/autism/",
     "/local-offer/young-people/",
+    "/local-offer/young-people/health/",
+    "/local-offer/ages-0-to-4/",
     "/local-offer/glossary/",
     "/local-offer/guides/",
     "/local-offer/guides/sleep-and-eating/",

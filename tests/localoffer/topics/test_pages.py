@@ -10,6 +10,7 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data, strea
 
 from localoffer.bootstrap import set_up_pages
 from localoffer.models import (
+    AgePage,
     GlossaryEntry,
     GlossaryPage,
     GuidePage,
@@ -21,6 +22,7 @@ from localoffer.models import (
     TopicIndexPage,
     TopicPage,
     YoungPeoplePage,
+    YoungPeopleTopicPage,
 )
 from localoffer.models.browse.illustrations import Illustration
 from tests.localoffer.support.council import page, text
@@ -123,9 +125,9 @@ def test_an_editor_publishes_a_topic(editor_client):
     assert "Sleep clinic" in editor_client.get(edit).content.decode()
 
 
-@pytest.mark.parametrize("model", [TopicIndexPage, YoungPeoplePage, GlossaryPage])
+@pytest.mark.parametrize("model", [TopicIndexPage, AgePage, YoungPeoplePage, YoungPeopleTopicPage, GlossaryPage])
 def test_an_editor_can_open_the_initial_pages(editor_client, model):
-    initial = model.objects.get()
+    initial = model.objects.first()
 
     assert editor_client.get(reverse("wagtailadmin_pages:edit", args=[initial.pk])).status_code == 200
     assert text(page(editor_client, initial.get_url_parts()[2]).h1) == initial.title
