@@ -2,7 +2,7 @@ landing:
   title: For young people
   slug: young-people
   illustration: headphones
-  summary: It is your life. Find out what you can do, and who can help, up to age 25.
+  summary: It is your life. Find out what you can do and who can help.
   body: |
     ## If you need to talk now
 
@@ -59,6 +59,7 @@ pages:
     illustration: money
     summary: Find out what you can get, and keep it safe.
     topic: money-and-benefits
+    search_words: PIP
     sections:
       - heading: Get help with the forms
         picture: plan
@@ -89,6 +90,7 @@ pages:
     illustration: megaphone
     summary: Make your own choices, and be listened to.
     topic: your-rights-and-disagreements
+    search_words: advocacy
     sections:
       - heading: It is your plan
         picture: plan

@@ -141,7 +141,7 @@ def search_page_filters(filters: list[tuple[str, str]], kinds: tuple[str, ...]) 
 
 
 def build_entry(hit: Hit) -> Entry:
-    return Entry(hit.title, hit.url, hit.summary, note=hit.card.get("ages", ""))
+    return Entry(hit.title, hit.url, hit.card.get("opening", hit.summary), note=hit.card.get("ages", ""))
 
 
 def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: list[Entry]) -> list[Entry]:

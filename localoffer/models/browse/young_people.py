@@ -36,7 +36,7 @@ class YoungPeopleTopicPage(TopicPage):
         MultiFieldPanel(
             TopicPage.filter_panels,
             heading="Other services",
-            help_text="If you choose no key services, the page lists matching ones that are only for ages 11 and over.",
+            help_text="If you choose no key services, the page lists matching ones for teenagers and young adults.",
         ),
     ]
 

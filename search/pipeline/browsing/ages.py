@@ -15,8 +15,8 @@ Years = tuple[int, int]
 OLDEST = 25
 # A range of this many years is fully specific, even to a single age.
 NARROW_YEARS = 5
-GOOD = 0.6
-LEVELS = (0.8, GOOD, 0.5, 0.4, 0.3, 0.25, 0.15)
+CLOSE, GOOD = 0.8, 0.6
+LEVELS = (CLOSE, GOOD, 0.5, 0.4, 0.3, 0.25, 0.15)
 # Speech therapy for 0 to 18 that is filed under early years has an offer for 0 to 4, so it counts as that range too.
 LIFE_STAGE_TOPICS = {"early-years-and-childcare": (0, 4), "preparing-for-adulthood-and-work": (14, OLDEST)}
 # The code prefixes: the stated range, the part of it in a life stage, and either of those for a support service.
@@ -44,7 +44,8 @@ def get_age_preferences(ages: tuple[float, float], *, has_subject: bool) -> list
     if has_subject:
         return [stated]
     # A support service is for the whole area, so it goes before one nursery or club that fits as well.
-    return [stated, _prefer(wanted, GOOD, SUPPORT), *(_prefer(wanted, level, STATED, STAGE) for level in LEVELS)]
+    support = (_prefer(wanted, level, SUPPORT) for level in (CLOSE, GOOD))
+    return [stated, *support, *(_prefer(wanted, level, STATED, STAGE) for level in LEVELS)]
 
 
 def _prefer(wanted: Years, level: float, *prefixes: str) -> Preference:

@@ -104,7 +104,9 @@ def test_age_link_finds_overlapping_ranges(client, name, youngest, oldest):
 
     [link] = page(client, "/local-offer/").select(f"[aria-labelledby=by-age] a:-soup-contains('{name}')")
 
-    assert "For some" in titles(page(client, link["href"]))
+    everything = page(client, link["href"]).find("a", string=re.compile("^See everything"))
+
+    assert "For some" in titles(page(client, everything["href"]))
 
 
 def test_landing_page_has_search_form(client):

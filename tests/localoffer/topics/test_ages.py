@@ -72,6 +72,13 @@ def test_young_people_get_services_for_their_age_until_an_editor_chooses(client)
     assert services(client, f"{YOUNG_PEOPLE}friends/") == ["Family play"]
 
 
+def test_a_service_that_continues_to_25_is_offered_when_none_is_for_teenagers(client):
+    money = topics("Money and benefits")
+    add(a_service("PIP advice", attributes=money), a_service("PIP for children", maximum_age=17, attributes=money))
+
+    assert services(client, f"{YOUNG_PEOPLE}money/") == ["PIP advice"]
+
+
 @pytest.mark.parametrize("live", [True, False])
 def test_set_up_adds_young_peoples_pages_as_public_as_their_parent(live):
     YoungPeopleTopicPage.objects.all().delete()
