@@ -89,7 +89,7 @@ def test_only_the_most_specific_menu_link_is_highlighted(client, home, path, sec
 def test_pages_outside_the_menu_are_linked_from_their_section_and_the_footer(client, home, section, paths):
     page = read(client, section)
 
-    assert paths <= {link["href"] for link in page.select("main a")}
+    assert paths <= {link["href"].partition("#")[0] for link in page.select("main a")}
     assert paths <= {link["href"] for link in page.select("footer a")}
 
 
