@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from django.conf import settings
+from django.db import DatabaseError
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import get_language_info
@@ -97,9 +98,13 @@ def pages_by_language() -> dict[Language, list[PageNode]]:
 
 def language_links(versions: Iterable[Version], path: str) -> list[tuple[Language, str]]:
     """Return each of the site's languages with its URL, which is empty for the language of the page at `path`."""
-    pages, english = pages_by_language(), _get_language(ENGLISH)
+    try:
+        pages = pages_by_language()
+    except DatabaseError:
+        return []  # Error pages use the header too.
     if not pages:
         return []
+    english = _get_language(ENGLISH)
     lists = {language: reverse("language_pages", args=[language.code]) for language in pages}
     current = next((each for each in pages if path.startswith((lists[each], f"/{each.code}/"))), english)
     urls = {english: "/", **lists, **{version.language: version.url for version in versions}, current: ""}

@@ -4,6 +4,7 @@ Word lists decide most queries, because a statistical model is unreliable on a f
 and is loaded only then.
 """
 
+import logging
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any
@@ -31,9 +32,19 @@ MAX_TYPO_COST = 8.0
 # Returns the (typed, corrected) pairs that the query would get if it were English.
 FindCorrections = Callable[[], Iterable[tuple[str, str]]]
 
+logger = logging.getLogger(__name__)
+
 
 def detect_language(text: str, find_corrections: FindCorrections) -> str:
-    """Return a language code."""
+    """Return a language code. English if the model cannot be loaded, so that the urgent panel can still be shown."""
+    try:
+        return _detect(text, find_corrections)
+    except OSError:
+        logger.exception("The language model could not be loaded.")
+        return ENGLISH
+
+
+def _detect(text: str, find_corrections: FindCorrections) -> str:
     if text.isascii() and all(is_english(word) for word in analysis.plain(text) if word.isalpha()):
         return ENGLISH
     words = [word for word in split_words(text)[: analysis.MAX_QUERY_WORDS] if not any(map(str.isdigit, word))]

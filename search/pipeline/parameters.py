@@ -80,7 +80,6 @@ class SearchParameters:
     without: tuple[str, ...] = ()
     demanded: tuple[HardFilter, ...] = ()
     problems: tuple[Problem, ...] = ()
-    language: str = ENGLISH
     translation: str = ""
 
     @property
@@ -106,6 +105,10 @@ class SearchParameters:
     def less(self, part: Part) -> tuple[tuple[str, str], ...]:
         """Return the URL parameters with one parsed filter removed."""
         return (*self.parameters, ("without", part.key))
+
+    @property
+    def language(self) -> str:
+        return self.request.language
 
     @property
     def near_problem(self) -> str:
@@ -185,7 +188,6 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         without=without,
         demanded=demanded,
         problems=tuple(problems),
-        language=language,
         translation=translation,
     )
 

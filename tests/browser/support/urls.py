@@ -12,6 +12,7 @@ PUBLIC = [
     "/help-now/",
     "/open-data/",
     "/start-here/",
+    "/pages-in/ur/",
     "/account/login/",
     "/account/password/reset/",
     "/account/signup/",

@@ -3,6 +3,7 @@
 import csv
 from collections import Counter
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -52,6 +53,12 @@ def test_english_needs_no_model(monkeypatch):
     )
 
     assert [query for query in queries if find_language(query) != "en"] == []
+
+
+def test_a_query_is_english_if_the_model_cannot_be_unpacked(monkeypatch):
+    monkeypatch.setattr(detection, "_model", Mock(side_effect=OSError("No space left on device")))
+
+    assert find_language("lekarz rodzinny") == "en"
 
 
 @pytest.mark.slow
