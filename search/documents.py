@@ -25,6 +25,11 @@ DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sun
 # The `time` codes, with their start and end.
 DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
 _HALF_HOURS = tuple(time(hour, minute) for hour in range(24) for minute in (0, 30))
+SCHEDULE_FACETS = frozenset({"day", "time", "season"})
+# The kinds that are read instead of attended, so that they have no day, time or setting.
+ADVICE_KINDS = ("guide", "apply", "contact", "decision")
+# The `focus` code of a document that is not meant for particular needs.
+ALL_NEEDS = "all_needs"
 # Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.
 CONJUNCTIVE_FACETS = frozenset({"access"})
 # The kinds of the site's other pages, which are results only if `SearchRequest.page_ids` has them.

@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from search.documents import CONJUNCTIVE_FACETS, Point
+from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, SCHEDULE_FACETS, Point
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 
@@ -132,6 +132,10 @@ class Preference:
     def is_access_need(self) -> bool:
         return self.filter == "access" and bool(self.codes) and not self.refused
 
+    @property
+    def is_about_attending(self) -> bool:
+        return self.filter in SCHEDULE_FACETS or self.filter == "delivery"
+
     def is_overridden_by_facet(self, facet: str) -> bool:
         """Return whether selecting codes of `facet` replaces this. Preferences with words, and conjunctive facets,
         stay.
@@ -236,6 +240,20 @@ class SearchRequest:
         """Return the facet's selected codes, or else those parsed from the query."""
         parsed = codes_of((preference for preference in self.preferences if not preference.weak), facet)
         return self.filters.get(facet) or tuple(dict.fromkeys(parsed))
+
+    def get_exemption(self, preference: Preference) -> tuple[str, tuple[str, ...]] | None:
+        """Return the facet and codes of the documents that pass a soft filter without matching it.
+
+        A guide has no day, time or setting, and a service for all needs suits any. The query must ask for something
+        else too, or "Saturday" would find every guide and "ADHD" every general service.
+        """
+        if preference.weak or preference.refused:
+            return None
+        if preference.is_about_attending and self.words:
+            return "kind", ADVICE_KINDS
+        if preference.filter == "need" and (self.words or self.names_a_type):
+            return "focus", (ALL_NEEDS,)
+        return None
 
     @property
     def access_needs(self) -> tuple[AccessNeed, ...]:

@@ -31,8 +31,9 @@ from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
+from localoffer.search.all_needs import is_for_all_needs
 from search import registry
-from search.documents import HORIZON_DAYS, MIXED_ACCESS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
+from search.documents import ALL_NEEDS, HORIZON_DAYS, MIXED_ACCESS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
 from search.lib import dates
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
@@ -174,7 +175,13 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)
     summary = summarise(service.description)
+    # "No diagnosis needed" alone does not identify any needs.
+    inferred = _infer_codes(
+        service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
+    )
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
+    if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
+        hidden_codes["focus"] -= {ALL_NEEDS}  # Its text says whom it is for.
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)
@@ -188,10 +195,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         terms=_join_lines(_terms(service)),
         body=_join_lines(_body(service)),
         codes=facet_codes | hidden_codes,
-        # "No diagnosis needed" alone does not identify any needs.
-        told=_infer_codes(
-            service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
-        ),
+        told=inferred,
         places=places,
         reach=service.reach,
         minimum_age=service.minimum_age,
@@ -218,7 +222,8 @@ def _focus(
     for term in (link.term for link in item.terms.all()):
         if term.vocabulary.code in FOCUS_FACETS:
             subjects.setdefault(term.vocabulary.code, []).append(Subject(term.codes, (*_names(term), *term.aliases)))
-    return {"focus": get_focus_codes(subjects, title=title, summary=summary, kind=item.kind, ages=ages)}
+    codes = get_focus_codes(subjects, title=title, summary=summary, kind=item.kind, ages=ages)
+    return {"focus": codes | {ALL_NEEDS} if is_for_all_needs(item, title) else codes}
 
 
 def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str]) -> Mapping[str, frozenset[str]]:

@@ -160,6 +160,9 @@ class ClusterEngine:
             if has_tiers
             else [(0, results)]
         )
+        if queries.unexempted:
+            tiers = [(tier, and_(query, *queries.unexempted)) for tier, query in tiers]
+            tiers.append((PARTIAL_TIER, and_(results, not_(and_(*queries.unexempted)))))
         if is_interleaved:
             tiers = [(at, and_(results, Term(anywhere=at == 1))) for at in (0, 1)]
         limit = min(max(request.page * PAGE_SIZE, RERANK_DEPTH), MAX_RESULT_WINDOW)

@@ -21,7 +21,6 @@ from search.backends.embedded.boosts import (
     INDEPENDENT_FACETS,
     INFERRED_WEIGHT,
     PREFERENCE_WEIGHT,
-    SCHEDULE_FACETS,
     UNKNOWN_PENALTY,
     WEAK_PENALTY,
     mismatch_penalty,
@@ -29,7 +28,7 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.embedded.ordering import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.next_occurrence import windows
-from search.documents import CONJUNCTIVE_FACETS, FACETS, SITE_KINDS, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SCHEDULE_FACETS, SITE_KINDS, half_hours, slots
 from search.lib import analysis, dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -113,13 +112,18 @@ class Counts:
 class Fit:
     """Queries for the documents that match a soft filter (`fits`) and those with no data for it (`silent`).
 
-    `told` selects the matches that are only inferred from the listing's text.
+    `told` selects the matches that are only inferred from the listing's text. `exempt` documents pass without a boost.
     """
 
     preference: Preference
     fits: Query
     silent: Query
     told: Query | None = None
+    exempt: Query | None = None
+
+    @property
+    def passing(self) -> Query:
+        return self.fits if self.exempt is None else or_(self.fits, self.exempt)
 
     def also(self, those: Query) -> "Fit":
         """Return a copy that also matches `those`."""
@@ -170,6 +174,10 @@ class RequestQueries:
             fit.without(_falling_short(fit.preference.codes, request)) if fit.preference.is_access_need else fit
             for fit in self.fits
         ]
+        for at, fit in enumerate(self.fits):
+            if exemption := request.get_exemption(fit.preference):
+                self.fits[at] = replace(fit, exempt=any_of(*exemption))
+        self.unexempted = [fit.fits for fit in self.fits if fit.exempt is not None]
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or literal_concepts(request.words)
         self.hints = analysis.query_terms(request.hints)
@@ -179,7 +187,7 @@ class RequestQueries:
         self.naming_all = and_(*(_match_concept(concept, NAMED) for concept in self.concepts))
         self.asides = (*request.asides, *([Concept((request.verbatim,))] if request.verbatim else []))
         named = (or_(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
-        self.whole = and_(self.full, self.wanted, *named)
+        self.whole = and_(self.full, self.wanted, *named, *self.unexempted)
         has_no_decisions_beside = not self.concepts or self.with_decisions or "kind" in self.filters
         self.decisions_beside = None if has_no_decisions_beside else and_(self.naming_all, decisions)
 
@@ -190,7 +198,7 @@ class RequestQueries:
     @cached_property
     def named_parts(self) -> dict[str, Any]:
         """A filter that passes every document, but makes each hit name the words and soft filters it matches."""
-        parts = {FULL: self.full} | {f"{FIT}{at}": fit.fits for at, fit in enumerate(self.fits)}
+        parts = {FULL: self.full} | {f"{FIT}{at}": fit.passing for at, fit in enumerate(self.fits)}
         named = [Bool(filter=[query], _name=name) for name, query in parts.items()]
         return Bool(filter=[MatchAll()], should=named, minimum_should_match=0).to_dict()
 
@@ -415,7 +423,7 @@ def _has_other_code(facet: str, codes: Iterable[str]) -> Query:
 
 
 def _all_fitting(fits: Iterable[Fit]) -> Query:
-    return and_(*(fit.fits for fit in fits if not fit.preference.weak))
+    return and_(*(fit.passing for fit in fits if not fit.preference.weak))
 
 
 def _token(token: str, where: str, boost: float = 1.0) -> Query:

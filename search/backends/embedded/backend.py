@@ -307,7 +307,7 @@ def _hits(
 ) -> tuple[Hit, ...]:
     if not len(rows):
         return ()
-    bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.fits for fit in matches.fits))
+    bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.passing for fit in matches.fits))
     having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
     window, preferences = occurrence_filter(request), request.preferences
     return tuple(

@@ -3,7 +3,7 @@
 import json
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 
@@ -42,6 +42,7 @@ class Matches:
     fill: Bits  # Partial matches, shown below too few results.
     full: Bits  # Documents with all the words.
     whole: Bits  # Top-tier documents: about all the words, and matching every soft filter.
+    unexempted: Bits  # Documents that need no exemption from a soft filter. The others rank with partial matches.
     fits: list[Fit]
     matcher: ConceptMatcher  # Scores the text.
     meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
@@ -100,6 +101,9 @@ class Evaluation:
             if fit.preference.is_access_need:
                 need = fit.preference.codes
                 self.fits[at] = fit.without(falling_short(columns, need) | gaps.get(need, columns.nobody))
+            elif exemption := request.get_exemption(fit.preference):
+                self.fits[at] = replace(fit, exempt=columns.having(*exemption, all_of_them=False))
+        self.unexempted = _all_of(columns.alive, (fit.fits for fit in self.fits if fit.exempt is not None))
         self.wanted = all_fitting(columns, self.fits)
         self.full = self.matcher.with_all()
         # Independent of the filters, so that removing a filter never reduces the results.
@@ -116,6 +120,7 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
     whole = (
         evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
     )
+    whole &= evaluation.unexempted
     if request.cutoff:
         whole &= results
         if request.sort == "best":
@@ -137,6 +142,7 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
         fill,
         evaluation.full,
         whole,
+        evaluation.unexempted,
         fits,
         matcher,
         query_vector,

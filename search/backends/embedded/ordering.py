@@ -135,7 +135,7 @@ def score_rows(
 
 
 def _tiers(matches: Matches, rows: NDArray[np.int64]) -> NDArray[np.int64]:
-    below = np.where(unpacked(matches.results & matches.full)[rows], MENTION_TIER, PARTIAL_TIER)
+    below = np.where(unpacked(matches.results & matches.full & matches.unexempted)[rows], MENTION_TIER, PARTIAL_TIER)
     return np.where(unpacked(matches.whole)[rows], 0, below)
 
 

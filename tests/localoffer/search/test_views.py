@@ -562,7 +562,7 @@ def test_partial_matches_have_their_own_heading(client):
     ("query", "heading", "first_line"),
     [
         ("swimming teachers", "1 result", "More that may help"),
-        ("swimming lessons on sunday", "no exact matches", "These might help"),
+        ("swimming club on sunday", "no exact matches", "These might help"),
     ],
 )
 def test_heading_does_not_count_partial_matches(client, query, heading, first_line):
