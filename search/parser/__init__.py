@@ -48,6 +48,7 @@ class ParsedQuery:
     - `hints`: optional words that only add to the score.
     - `asides`: the names of parsed filters, which add to the score with their synonyms.
     - `preferences`: the soft filters of the `parts`, plus weak ones that only affect the order.
+    - `story_times`: the days and times that are not filters, as typed.
     - `notes`: messages about input that could not be used.
     - `unexplained`: the number of unparsed words, with stop words counting half, because "tell them what its really
       like" still has a meaning.
@@ -62,6 +63,7 @@ class ParsedQuery:
     near: Near | None = None
     asks_where: bool = False
     notes: tuple[Note, ...] = ()
+    story_times: tuple[str, ...] = ()
 
 
 def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
@@ -86,6 +88,7 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
         near=next((part.near for part in parts if part.near), None),
         asks_where=state.asks_where and not location.has_location(state),
         notes=tuple(state.notes),
+        story_times=tuple(state.story_times),
     )
 
 

@@ -54,7 +54,7 @@ def is_circumstance(stream: TokenStream, span: Span) -> bool:
     rest = " ".join(words)
     # "He is 7, Saturday" states nothing but its filters.
     is_statement = bool(_cue("statement").search(rest)) and not _INTRODUCTIONS.issuperset(words)
-    if _cue("problem").search(rest):
+    if _cue("problem").search(rest) or _cue("feeling").search(stream.before(span.first)):
         # "He was banned from football on Saturday", but not "behaviour workshop on Saturday".
         return not is_bookable or (is_statement and not is_wished)
     return is_statement and not (is_bookable or is_wished)

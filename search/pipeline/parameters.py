@@ -20,6 +20,7 @@ from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
 from search.parser import HAPPENING, MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
+from search.parser.recognisers.keywords import JUST_DIAGNOSED
 from search.pipeline import spelling
 from search.pipeline.filters import (
     MAX_AGE,
@@ -277,6 +278,8 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
     """
     if not parsed.asides and _is_out_of_vocabulary(parsed.words):
         return ""
+    for typed in parsed.story_times:
+        text = text.replace(typed, "", 1)
     for part in parsed.parts:
         preference = part.preference
         # "Football with disabled parking" is about football.
@@ -285,6 +288,9 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
         )
         if part.filter in NON_TOPIC_FILTERS or is_a_condition or (preference and preference.refused):
             text = text.replace(part.text, "", 1)
+        elif part.filter == "need":
+            # Most pages about diagnosis are about autism, whatever this need is.
+            text = JUST_DIAGNOSED.sub("", text)
         elif part.filter == MEANING:
             text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
     return text if analysis.remove_stop_words(analysis.query_tokens(text)) else ""

@@ -50,7 +50,9 @@ def read_days(state: ParserState) -> None:
         elif not when.refused and all(state.is_wanted(when.filter, code) for code in when.codes):
             # The words may also be in a title: "Sunday gymnastics", "Easter camp".
             state.count(when.span, but=_SELECTORS)
-    mentions = [when for when in mentions if when.refused or not is_circumstance(state.stream, when.span)]
+    in_story = [when for when in mentions if not when.refused and is_circumstance(state.stream, when.span)]
+    state.story_times += [state.stream.typed(when.span) for when in in_story if when.filter != "season"]
+    mentions = [when for when in mentions if when not in in_story]
     for when in intersect((when for when in mentions if _is_enabled(state, when)), state.stream):
         state.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 

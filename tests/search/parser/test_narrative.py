@@ -19,6 +19,8 @@ def when_and_where(typed, knowledge):
         "tummy ache on monday mornings", "he is only allowed in for mornings", "meeting with the senco on friday what should i ask",
         "medication wears off in the afternoon", "she spends all weekend in her room", "he wont eat anything at lunchtime",
         "he has been banned from football on saturday", "my son talks to strangers on the internet", "dla renewal due in march",
+        "something happened at school today", "school want him to go home at lunchtime", "anxious on sunday nights",
+        "i need help he wont sleep at weekends", "need money for christmas", "speech therapy cancelled on tuesday",
         "bus didnt come today", "we dread christmas", "no heating at home", "nursery can only have her in the mornings is that legal",
     ],
 )  # fmt: skip
