@@ -17,16 +17,16 @@ _STYLES = {"#": "Heading 1", "##": "Heading 2", "-": "List Bullet"}
 
 def render_letter(letter: GuideLetter) -> bytes:
     """Return a Word file. It is the parent's letter, so it does not use the council's template or letterhead."""
-    document = template.open_blank()
-    document.core_properties.author = document.core_properties.comments = ""
-    document.core_properties.title = str(letter.label)
-    page_layout.set_paper(document)
-    Styles(document).set_language("en-GB")
-    document.styles["Heading 1"].font.size, document.styles["Heading 2"].font.size = Pt(13), Pt(12)
+    word_file = template.open_blank()
+    word_file.core_properties.author = word_file.core_properties.comments = ""
+    word_file.core_properties.title = str(letter.label)
+    page_layout.set_paper(word_file)
+    Styles(word_file).set_language("en-GB")
+    word_file.styles["Heading 1"].font.size, word_file.styles["Heading 2"].font.size = Pt(13), Pt(12)
     text = package_path("localoffer", f"data/letters/{letter}.txt").read_text(encoding="utf-8")
     for block in text.strip().split("\n\n"):
         marker, _, rest = block.partition(" ")
-        document.add_paragraph(rest if marker in _STYLES else block, _STYLES.get(marker, "Body Text"))
+        word_file.add_paragraph(rest if marker in _STYLES else block, _STYLES.get(marker, "Body Text"))
     file = BytesIO()
-    document.save(file)
+    word_file.save(file)
     return file.getvalue()
