@@ -13,9 +13,7 @@ class CmsConfig(AppConfig):
             consultation_comments,
             council_area,
             decision_search,
-            document_search,
             letterhead,
-            page_search,
             plan_listings,
             report_approval,
         )
@@ -31,8 +29,6 @@ class CmsConfig(AppConfig):
         council_area.register()
         consultation_comments.register()
         decision_search.register()
-        document_search.register()
-        page_search.register()
         letterhead.register_site()
         plan_listings.register()
         report_approval.register()
