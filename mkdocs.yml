@@ -58,6 +58,7 @@ nav:
       - explanation/architecture.md
       - explanation/audit-trail.md
       - explanation/search.md
+      - explanation/languages.md
       - explanation/decisions.md
   - contributing.md
   - upgrading-dependencies.md

@@ -13,7 +13,9 @@ class CmsConfig(AppConfig):
             consultation_comments,
             council_area,
             decision_search,
+            document_search,
             letterhead,
+            page_search,
             plan_listings,
             report_approval,
         )
@@ -29,6 +31,8 @@ class CmsConfig(AppConfig):
         council_area.register()
         consultation_comments.register()
         decision_search.register()
+        document_search.register()
+        page_search.register()
         letterhead.register_site()
         plan_listings.register()
         report_approval.register()

@@ -9,6 +9,7 @@ from cms import sitemaps, views
 from cms.admin import site_history, workflow_reports
 from cms.media import views as media_views
 from cms.translations.routing import page_urls
+from cms.translations.views import language_pages
 
 handler400 = views.bad_request
 handler403 = views.permission_denied
@@ -35,6 +36,7 @@ urlpatterns = [
     path("robots.txt", sitemaps.robots),
     path("sitemap.xml", sitemaps.sitemap, name="sitemap"),
     path("sitemap-<slug:section>.xml", sitemaps.sitemap_section, name="sitemap-section"),
+    path("pages-in/<slug:code>/", language_pages, name="language_pages"),
     path("local-offer/", include("localoffer.urls")),
     path("api/oruk/", include("localoffer.oruk.urls")),
     path("", include("governance.urls")),

@@ -8,6 +8,7 @@ from django.db import transaction
 from wagtail.models import Page, Site
 
 from localoffer.models import (
+    AgePage,
     BankHoliday,
     ChangeRule,
     ConsultedGroup,
@@ -23,10 +24,12 @@ from localoffer.models import (
     TopicIndexPage,
     Vocabulary,
     YoungPeoplePage,
+    YoungPeopleTopicPage,
 )
 from localoffer.models.schedules import TO_CONFIRM
 from localoffer.models.taxonomy import FORMER_NAMES
 from localoffer.providers.editable_fields import FIELDS
+from localoffer.topics import initial_pages
 from signpost.resources import package_path
 
 DATA = package_path("localoffer", "data")
@@ -139,19 +142,19 @@ def set_up_pages() -> None:
 
 
 def _set_up_browse_pages(offer: Page) -> None:
-    """Create the topic index, the page for young people and the glossary. Renamed pages are recognised by type."""
+    """Create the topic index, young people's pages, age pages and glossary. Renamed pages are recognised by type."""
     if not TopicIndexPage.objects.exists():
         introduction = "Choose a topic to find out where to start and who can help."
         _get_or_create_child(offer, TopicIndexPage(title="Topics", slug="topics", introduction=introduction))
     if not YoungPeoplePage.objects.exists():
-        young_people = YoungPeoplePage(
-            title="For young people",
-            slug="young-people",
-            summary="Help with college, work, money, friends and having your say, up to age 25.",
-            body=(DATA / "young_people.md").read_text(encoding="utf-8"),
-            topic=Term.everything.of("topic").filter(code="preparing-for-adulthood-and-work").first(),
-        )
-        _get_or_create_child(offer, young_people)
+        _get_or_create_child(offer, initial_pages.build_young_people_page())
+    if not YoungPeopleTopicPage.objects.exists() and (young_people := YoungPeoplePage.objects.first()):
+        for page in initial_pages.build_young_people_topics():
+            page.live = young_people.live  # a section that the council unpublished stays hidden
+            _get_or_create_child(young_people, page)
+    if not AgePage.objects.exists():
+        for age_page in initial_pages.build_age_pages():
+            _get_or_create_child(offer, age_page)
     if not GlossaryPage.objects.exists():
         glossary = GlossaryPage(
             title="A to Z of SEND terms",
@@ -164,12 +167,14 @@ def _set_up_browse_pages(offer: Page) -> None:
 
 
 def _get_or_create_child(parent: Page, page: Page) -> Page:
-    """Return the child of `parent` with this page's slug, publishing `page` if there is none."""
+    """Return the child of `parent` with this page's slug, adding `page` if there is none."""
     existing = parent.get_children().filter(slug=page.slug).first()
     if existing is not None:
         return existing
     parent.add_child(instance=page)
-    page.save_revision().publish()
+    revision = page.save_revision()
+    if page.live:
+        revision.publish()
     return page
 
 

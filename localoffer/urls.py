@@ -5,6 +5,7 @@ from django.views.generic import RedirectView
 
 from localoffer.coverage import views as coverage_views
 from localoffer.feedback import views as feedback_views
+from localoffer.guides import views as guide_views
 from localoffer.listings import views as listing_views
 from localoffer.maps import views as map_views
 from localoffer.print_packs import views as print_pack_views
@@ -37,6 +38,7 @@ urlpatterns = [
     path("my-list/forget/", shortlist_views.forget, name="my-list-forget"),
     path("my-list/offline/", shortlist_views.offline, name="my-list-offline"),
     path("my-list/worker.js", shortlist_views.worker, name="my-list-worker"),
+    path("letters/<slug:slug>.docx", guide_views.letter, name="letter"),
     path("print/", print_pack_views.print_pack, name="print-pack"),
     path("comments/", feedback_views.comments, name="comments"),
     path("comments/new/", feedback_views.new_comment, name="new-comment"),
@@ -80,6 +82,7 @@ urlpatterns = [
     # The listing page has print styles that expand its collapsed sections.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),
     path("services/<slug:slug>/calendar.ics", listing_views.service_calendar, name="service-calendar"),
+    path("services/<slug:slug>/thumbnail/", listing_views.service_thumbnail, name="service-thumbnail"),
     path("services/<slug:slug>/map.json", map_views.service_map, name="service-map"),
     path("services/<slug:slug>/similar.json", listing_views.similar_listings_json, name="similar-json"),
 ]

@@ -11,6 +11,7 @@ from search.crisis.checks import ADDED_WITH_THEMES
 from search.lib.analysis import DATA
 from search.lib.data_files import lines, rows
 from search.models import CrisisContact, LoadedTable, PracticeQuestion, SynonymGroup, SynonymVersion
+from search.synonyms import default_translations
 from search.synonyms.actions import publish
 
 
@@ -23,6 +24,7 @@ def set_up(progress: Callable[[str], object] = lambda what: None) -> None:
     progress("synonyms")
     if not SynonymVersion.objects.exists() and not SynonymGroup.objects.exists():
         set_up_synonyms()
+    default_translations.add_once()
 
 
 @transaction.atomic
@@ -73,6 +75,7 @@ def set_up_synonyms() -> None:
         SynonymGroup(term=term, **{relation: "\n".join(texts) for relation, texts in group.items()})
         for term, group in groups.items()
     )
+    default_translations.add_to_draft()
     questions = (DATA / "sample_queries.txt").read_text(encoding="utf-8").splitlines()
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text=text) for text in questions], ignore_conflicts=True)
     publish(by=None, reason="As Signpost brings them")

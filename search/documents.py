@@ -25,8 +25,19 @@ DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sun
 # The `time` codes, with their start and end.
 DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
 _HALF_HOURS = tuple(time(hour, minute) for hour in range(24) for minute in (0, 30))
+SCHEDULE_FACETS = frozenset({"day", "time", "season"})
+# The kinds that are read instead of attended, so that they have no day, time or setting.
+ADVICE_KINDS = ("guide", "apply", "contact", "decision")
+# The `focus` code of a document that is not meant for particular needs.
+ALL_NEEDS = "all_needs"
 # Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.
 CONJUNCTIVE_FACETS = frozenset({"access"})
+# The kinds of the site's other pages, which are results only if `SearchRequest.page_ids` has them.
+PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION = "page", "topic", "translation", "strategy", "consultation"
+PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION)
+# A glossary entry is never a result. It is shown above them.
+DEFINITION = "definition"
+SITE_KINDS = (*PAGE_KINDS, DEFINITION)
 
 
 def slots(days: Iterable[str], parts: Iterable[str]) -> tuple[str, ...]:
@@ -73,9 +84,9 @@ class DocumentPlace:
 
 @dataclass(frozen=True, slots=True)
 class SearchDocument:
-    """A listing, guide or decision, as it is indexed.
+    """A listing, guide, decision, page or glossary entry, as it is indexed.
 
-    - `id`: the public ID, which is an ORUK ID, a guide's slug or `decision:<id>`.
+    - `id`: the public ID, which is an ORUK ID, a guide's slug or `<source>:<id>`.
     - `title`, `other_names`, `terms`, `body`: the text fields, in descending order of weight.
     - `codes`: stable codes by facet. A missing facet means "unknown", never "no".
     - `told`: codes inferred from the text for facets with none set. They match soft filters only.

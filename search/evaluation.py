@@ -12,6 +12,7 @@ from django.http import QueryDict
 
 from search.backends import engine
 from search.exceptions import SearchError
+from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
 
@@ -102,18 +103,21 @@ def find_unindexed_ids(questions: Iterable[JudgedQuery]) -> list[str]:
     )
 
 
-def evaluate(questions: Iterable[JudgedQuery], progress: Callable[[int], object] = lambda step: None) -> Evaluation:
-    """Run each query through the public search pipeline and score the results."""
+def evaluate(
+    questions: Iterable[JudgedQuery], progress: Callable[[int], object] = lambda step: None, *, as_shown: bool = False
+) -> Evaluation:
+    """Run each query through the public search pipeline and score the ranking or, `as_shown`, the results page."""
     scores = []
     for question in questions:
-        scores.append(score(question, first_page_ids(question.query)))
+        scores.append(score(question, first_page_ids(question.query, as_shown=as_shown)))
         progress(1)
     return Evaluation(tuple(scores))
 
 
-def first_page_ids(query: str) -> list[str]:
-    hits = execute_search(read_parameters(QueryDict(urlencode({"q": query}))).request).result.hits
-    return [hit.id for hit in hits]
+@request_cache_scope()
+def first_page_ids(query: str, *, as_shown: bool = False) -> list[str]:
+    request = read_parameters(QueryDict(urlencode({"q": query}))).request
+    return [hit.id for hit in execute_search(request, relevant_only=as_shown).result.hits]
 
 
 def score(question: JudgedQuery, shown: Sequence[str]) -> Score:

@@ -11,7 +11,9 @@ from django.db import models
 from django.utils.formats import date_format
 
 from search.lib.analysis import plain
+from search.lib.language_codes import OTHER_LANGUAGES
 from search.lib.placeholders import reject_placeholder
+from search.lib.translation_lines import parse_line
 
 
 class NoteQuerySet(models.QuerySet["Note"]):
@@ -212,6 +214,8 @@ class LoadedTable(models.Model):
 class SynonymGroup(models.Model):
     """A draft synonym group. Searches use it only after it is published."""
 
+    LIST_FIELDS = ("same", "narrower", "related", "translations")
+
     term = models.CharField(max_length=100, unique=True, help_text="The term that most people know.")
     same = models.TextField(
         "synonyms",
@@ -227,6 +231,12 @@ class SynonymGroup(models.Model):
         "related terms",
         blank=True,
         help_text="One per line. Suggested as other searches, but not included in the results.",
+    )
+    translations = models.TextField(
+        "other languages",
+        blank=True,
+        help_text="One line for each language, such as “pl: autyzm*, autystyczny”. A * matches any ending. "
+        "Remove “(machine-written)” from a line once a speaker has checked it.",
     )
 
     class Meta:
@@ -248,11 +258,12 @@ class SynonymGroup(models.Model):
                 }
             )
         entries = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
-        if not entries:
+        self._validate_translations()
+        if not entries and not lines(self.translations):
             raise ValidationError(
                 {
                     "same": ValidationError(
-                        "Enter at least one synonym, narrower term or related term.", code="no_entries"
+                        "Enter at least one synonym, narrower term, related term or translation.", code="no_entries"
                     )
                 }
             )
@@ -268,6 +279,16 @@ class SynonymGroup(models.Model):
                         )
                     }
                 )
+
+    def _validate_translations(self) -> None:
+        for line in lines(self.translations):
+            language, phrases = parse_line(line)
+            if language not in OTHER_LANGUAGES or not phrases:
+                message = (
+                    f"Write “{line}” as a language code, a colon and the words, such as “pl: autyzm”. "
+                    f"The codes are {', '.join(OTHER_LANGUAGES)}."
+                )
+                raise ValidationError({"translations": ValidationError(message, code="invalid_translation")})
 
 
 class SynonymVersion(models.Model):

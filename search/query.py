@@ -9,8 +9,9 @@ from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from search.documents import CONJUNCTIVE_FACETS, Point
+from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, SCHEDULE_FACETS, Point
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 
 # The longest query that is also matched as a phrase.
 MAX_VERBATIM_WORDS = 6
@@ -66,6 +67,7 @@ PAGE_SIZE = 20
 SORTS = ("best", "near", "soonest", "az")
 BACKFILL_THRESHOLD = 10
 MAX_RELATED_DECISIONS = 5
+MAX_NEAR_MISSES = 5
 MAX_TOPIC_CONCEPTS, NARRATIVE_WORDS = 2, 8
 
 # Inclusive date ranges.
@@ -130,6 +132,10 @@ class Preference:
     def is_access_need(self) -> bool:
         return self.filter == "access" and bool(self.codes) and not self.refused
 
+    @property
+    def is_about_attending(self) -> bool:
+        return self.filter in SCHEDULE_FACETS or self.filter == "delivery"
+
     def is_overridden_by_facet(self, facet: str) -> bool:
         """Return whether selecting codes of `facet` replaces this. Preferences with words, and conjunctive facets,
         stay.
@@ -158,6 +164,19 @@ def codes_of(preferences: Iterable[Preference], facet: str, *, refused: bool = F
 
 
 @dataclass(frozen=True, slots=True)
+class Cutoff:
+    """The IDs of the documents worth showing for a request.
+
+    Only `relevant` documents can be results; None means any. `near_misses` are the only partial matches. `is_guess`
+    means that there are no results, and that the near misses may well be unrelated.
+    """
+
+    relevant: frozenset[str] | None
+    near_misses: frozenset[str]
+    is_guess: bool
+
+
+@dataclass(frozen=True, slots=True)
 class SearchRequest:
     """A request to a search backend.
 
@@ -169,8 +188,12 @@ class SearchRequest:
     - `hints` (words) and `asides` (concepts): optional terms that add to the score.
     - `themes`: topic words, which affect the order and supply partial matches.
     - `question`: the original query, for crisis detection unless `in_danger` is already set.
-    - `full_question`: the whole query, if `question` is truncated, for naming the kind of danger.
+    - `corrected_question`: the query after spelling correction, for finding pages and definitions.
+    - `full_question`: the whole query, if `question` is truncated or translated, for crisis detection.
+    - `language`: the code of the language that the query was typed in.
     - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
+    - `describes_a_need`: the query tells of a need, as opposed to just naming it or listing filters.
+    - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
 
     Filters:
 
@@ -179,8 +202,10 @@ class SearchRequest:
     - `demands`: other hard filters, such as "not Sundays".
     - `preferences`: soft filters. Documents that match them all rank first.
     - `excluded`: the IDs of documents to leave out.
+    - `cutoff`: leaves out the documents that are not worth showing.
     - `access_gaps`: for each access need, the IDs of documents that meet it only at a venue that does not match.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
+    - `page_ids`: the documents of `PAGE_KINDS` to include. They match every soft filter.
     """
 
     words: str = ""
@@ -204,11 +229,31 @@ class SearchRequest:
     excluded: frozenset[str] = frozenset()
     access_gaps: Mapping[AccessNeed, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     full_question: str = ""
+    language: str = ENGLISH
+    describes_a_need: bool = False
+    names_a_type: bool = False
+    cutoff: Cutoff | None = None
+    corrected_question: str = ""
+    page_ids: frozenset[str] = frozenset()
 
     def wanted_codes(self, facet: str) -> tuple[str, ...]:
         """Return the facet's selected codes, or else those parsed from the query."""
         parsed = codes_of((preference for preference in self.preferences if not preference.weak), facet)
         return self.filters.get(facet) or tuple(dict.fromkeys(parsed))
+
+    def get_exemption(self, preference: Preference) -> tuple[str, tuple[str, ...]] | None:
+        """Return the facet and codes of the documents that pass a soft filter without matching it.
+
+        A guide has no day, time or setting, and a service for all needs suits any. The query must ask for something
+        else too, or "Saturday" would find every guide and "ADHD" every general service.
+        """
+        if preference.weak or preference.refused:
+            return None
+        if preference.is_about_attending and self.words:
+            return "kind", ADVICE_KINDS
+        if preference.filter == "need" and (self.words or self.names_a_type):
+            return "focus", (ALL_NEEDS,)
+        return None
 
     @property
     def access_needs(self) -> tuple[AccessNeed, ...]:
@@ -256,6 +301,14 @@ class SearchRequest:
         return (
             self.sort == "near" or self.miles is not None or any(preference.within for preference in self.preferences)
         )
+
+
+class Definition(NamedTuple):
+    """A glossary entry."""
+
+    term: str
+    text: str
+    url: str
 
 
 class Hit(NamedTuple):

@@ -38,6 +38,16 @@ class DocumentSource:
     documents_of: Callable[[Collection[str]], Iterable[SearchDocument]] | None = None
 
 
+def build_row_source(key: str, build: Callable[[Collection[int] | None], Iterable[SearchDocument]]) -> DocumentSource:
+    """Return a source whose IDs are `<key>:<primary key>`. `build` takes primary keys, or None for every row."""
+
+    def documents_of(ids: Collection[str]) -> Iterable[SearchDocument]:
+        numbers = (each.removeprefix(f"{key}:") for each in ids)
+        return build([int(number) for number in numbers if number.isdecimal()])
+
+    return DocumentSource(key, lambda: build(None), lambda each: next(iter(documents_of([each])), None), documents_of)
+
+
 _vocabularies: dict[str, Callable[[], Iterable[Term]]] = {}
 _sources: dict[str, DocumentSource] = {}
 

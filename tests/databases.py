@@ -186,12 +186,14 @@ def fill_site() -> None:
     from cms.bootstrap.site import create_home_page, create_strategies_page
     from cms.demo import area
     from localoffer.bootstrap import set_up
+    from search.models import Note
 
     call_command("migrate", verbosity=0, interactive=False)
     home = create_home_page()
     create_strategies_page(home)
     create_legal_pages(home)
     set_up()
+    Note.objects.all().delete()  # a test starts with an empty index, and nothing queued for it
     create_roles()
     area.build_area().save()
     area.save_name()

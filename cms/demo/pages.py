@@ -20,25 +20,18 @@ CHECKLIST = b"""Questions to ask at a meeting with school
 
 
 def load() -> None:
-    """Add a "Start here" page, and link to it from the header, the footer and the home page."""
+    """Add a "Start here" page, and link to it from the footer and the home page."""
     home = HomePage.objects.get()
     page = StandardPage(
         title="Start here",
         slug="start-here",
-        show_in_menus=True,
         introduction="What to do first if you think your child needs extra support.",
         body=_start_here_blocks(),
     )
     home.add_child(instance=page)
     page.save_revision().publish()
 
-    home.body = [
-        _block("heading", "New to special educational needs?"),
-        image_block("park"),
-        _block(
-            "paragraph", f'<p><a linktype="page" id="{page.pk}">Find out what to do first</a> and who can help.</p>'
-        ),
-    ]
+    home.start_page = page
     home.save_revision().publish()
 
     footer = FooterSettings.load()

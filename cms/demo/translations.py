@@ -4,7 +4,7 @@ from typing import Any
 
 from wagtail.models import Locale
 
-from cms.demo.images import illustration
+from cms.demo.images import easy_read_picture
 from cms.models import FooterSettings, HomePage, StandardPage
 from governance.models import Document
 from signpost.blocks.media import EASY_READ_RENDITION
@@ -12,16 +12,16 @@ from signpost.blocks.media import EASY_READ_RENDITION
 STRATEGY_SLUG = "strategy"
 EASY_READ = {
     "What this is about": [
-        ("meeting", "We are writing a plan for children and young people who need extra help. We call it a strategy."),
-        ("park", "Families told us what to put in it. It is not agreed yet."),
+        ("plan", "We are writing a plan for children and young people who need extra help. We call it a strategy."),
+        ("family-talking", "Families told us what to put in it. It is not agreed yet."),
     ],
     "What we want to change": [
-        ("park", "You get help early, before you start school."),
-        ("meeting", "The people who work with you know how to help."),
-        ("school", "Your school makes changes so that you feel you belong."),
-        ("bus", "There are enough special school places in the city."),
-        ("swimming", "You can join in at clubs, pools and parks."),
-        ("meeting", "We help you plan for a job, friends and a home."),
+        ("early-help", "You get help early, before you start school."),
+        ("training", "The people who work with you learn how to help."),
+        ("school-ramp", "Your school makes changes so that you feel you belong."),
+        ("school-places", "There are enough special school places in the city."),
+        ("joining-in", "You can join in at clubs, pools and parks."),
+        ("future", "We help you plan for a job, friends and a home."),
     ],
 }
 
@@ -34,7 +34,7 @@ ADVICE = {
         (
             "Talk to your child’s nursery or school. You do not need a diagnosis.",
             "Ask for an interpreter before any meeting.",
-            "For free, independent advice, call SENDIASS on 01632 960110.",
+            "For free, independent advice, call SENDIASS on 01632 960474.",
         ),
     ),
     "pl": (
@@ -44,7 +44,7 @@ ADVICE = {
         (
             "Porozmawiaj z przedszkolem lub szkołą dziecka. Diagnoza nie jest potrzebna.",
             "Przed każdym spotkaniem poproś o tłumacza.",
-            "Aby uzyskać bezpłatną, niezależną poradę, zadzwoń do SENDIASS pod numer 01632 960110.",
+            "Aby uzyskać bezpłatną, niezależną poradę, zadzwoń do SENDIASS pod numer 01632 960474.",
         ),
     ),
     "ur": (
@@ -54,7 +54,7 @@ ADVICE = {
         (
             "اپنے بچے کی نرسری یا اسکول سے بات کریں۔ تشخیص کی ضرورت نہیں ہے۔",
             "کسی بھی میٹنگ سے پہلے ترجمان کی درخواست کریں۔",
-            "مفت اور غیر جانبدار مشورے کے لیے SENDIASS کو اس نمبر پر فون کریں: 01632 960110",
+            "مفت اور غیر جانبدار مشورے کے لیے SENDIASS کو اس نمبر پر فون کریں: 01632 960474",
         ),
     ),
 }
@@ -94,7 +94,7 @@ def load() -> None:
 def _easy_read_section(heading: str, rows: list[tuple[str, str]]) -> list[dict[str, Any]]:
     sentences = []
     for name, text in rows:
-        image = illustration(name)
+        image = easy_read_picture(name, text)
         image.get_rendition(EASY_READ_RENDITION)  # so that the first visitor does not wait for it
         sentences.append({"image": image.pk, "text": text})
     return [{"type": "heading", "value": heading}, {"type": "easy_read", "value": sentences}]

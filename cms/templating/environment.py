@@ -23,11 +23,14 @@ from cms.templating.linkify import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from governance.files import snapshot_html
+from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shortlist.cookie import MyList, my_list
 from localoffer.topics import selectors as topic_selectors
+from localoffer.topics import young_people
+from search.languages.interpreter import get_interpreter_line
 from signpost.blocks import contents
 
 CACHE_KEY = "cms.site-settings"
@@ -109,10 +112,14 @@ def environment(**options: Any) -> Environment:
         "render_cached": render_cached,
         "site_settings": _context_site_settings,
         "header_links": navigation.header_links,
+        "footer_sections": navigation.footer_sections,
         "footer_links": navigation.footer_links,
         "contents": contents,
         "translation_language": translations.translation_language,
         "language_versions": translations.language_versions,
+        "language_links": translations.language_links,
+        "pages_by_language": translations.pages_by_language,
+        "interpreter_line": get_interpreter_line,
         "document_versions": translations.document_versions,
         "is_public_document": translations.is_public_document,
         "page_metadata": page_metadata,
@@ -121,10 +128,17 @@ def environment(**options: Any) -> Environment:
         "result_card": render_card,
         "filter_choices": render_choices,
         "browse_links": browse.get_browse_links,
+        "age_links": browse.get_age_links,
+        "category_links": topic_selectors.get_category_links,
+        "latest_change": get_latest_change,
         "guides_by_topic": browse.group_guides_by_topic,
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "section_links": topic_selectors.get_section_links,
+        "young_people_services": young_people.get_services,
+        "young_people_topics": young_people.get_topics,
+        "key_guides": topic_selectors.get_key_guides,
+        "key_services": topic_selectors.get_key_services,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,

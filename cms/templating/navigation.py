@@ -11,6 +11,7 @@ from wagtail.models import Page, Site
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import default_links
 from governance.documents.pages import GovernedPage
+from localoffer.topics.selectors import get_section_links
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import PageNode, PageTree, get_page_tree, get_restricted_page_ids
 from signpost.caching.sites import find_site
@@ -30,13 +31,20 @@ class Link:
 
 
 LOCAL_OFFER = Link("Local Offer", "/local-offer/")
-THINGS_TO_DO = Link("Things to do", "/local-offer/whats-on/")
-GUIDES = Link("Guides", "/local-offer/guides/")
+WHATS_ON = Link("What’s on", "/local-offer/whats-on/")
 URGENT_HELP = Link("Get urgent help", "/help-now/")
-STRATEGIES = Link("Strategies and decisions", "/strategies/", ("/decisions/", "/bodies/", "/meetings/"))
-# These two sections are not Wagtail pages, so they have no "Show in menus" option.
-PLAN = Link("Our plan", "/plan/")
-HAVE_YOUR_SAY = Link("Have your say", "/have-your-say/")
+STRATEGIES = Link(
+    "Strategies and decisions",
+    "/strategies/",
+    ("/plan/", "/have-your-say/", "/decisions/", "/bodies/", "/meetings/", "/forward-plan/", "/scrutiny/"),
+)
+GOVERNANCE_LINKS = [
+    Link("Have your say", "/have-your-say/"),
+    Link("Our plan", "/plan/"),
+    Link("Strategies", STRATEGIES.href),
+    Link("Decisions", "/decisions/"),
+    Link("Boards and meetings", "/bodies/"),
+]
 
 
 def header_links(request: HttpRequest | None) -> list[Link]:
@@ -50,10 +58,14 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     except (DatabaseError, DisallowedHost):
         pages = None
     if pages is None:
-        return [LOCAL_OFFER, THINGS_TO_DO, GUIDES, PLAN, STRATEGIES, HAVE_YOUR_SAY, URGENT_HELP]
-    strategies = STRATEGIES if pages.pop(STRATEGIES.href, None) else None
-    offer = [pages.pop(LOCAL_OFFER.href), THINGS_TO_DO, GUIDES] if LOCAL_OFFER.href in pages else []
-    sections = [*offer, PLAN, *filter(None, [strategies]), HAVE_YOUR_SAY]
+        return [LOCAL_OFFER, WHATS_ON, STRATEGIES, URGENT_HELP]
+    sections = []
+    if LOCAL_OFFER.href in pages:
+        sections += [pages[LOCAL_OFFER.href], WHATS_ON]
+        if young_people := _get_offer_sections(request).get("young_people"):
+            sections.append(young_people)
+    if STRATEGIES.href in pages:
+        sections.append(STRATEGIES)
     fixed = {link.href for link in (*sections, URGENT_HELP)}
     return [*sections, *(link for link in pages.values() if link.href not in fixed), URGENT_HELP]
 
@@ -83,6 +95,20 @@ def _belongs_in_header(tree: PageTree, nested: PageNode) -> bool:
     parent = tree.by_path[nested.path[: -Page.steplen]]
     is_listed_by_parent = issubclass(parent.specific_class, StandardPage)
     return not (is_listed_by_parent or issubclass(nested.specific_class, GovernedPage) or tree.is_restricted(nested))
+
+
+def footer_sections(request: HttpRequest | None) -> dict[str, list[Link]]:
+    """Return the footer's fixed links, by heading."""
+    return {"Find help": [*_get_offer_sections(request).values(), URGENT_HELP], "Our work": GOVERNANCE_LINKS}
+
+
+def _get_offer_sections(request: HttpRequest | None) -> dict[str, Link]:
+    """Return the Local Offer's public sections, or none without a request or a database."""
+    try:
+        sections = get_section_links() if request else {}
+    except DatabaseError:
+        return {}
+    return {name: Link(entry.title, entry.url) for name, entry in sections.items()}
 
 
 def footer_links(request: HttpRequest | None) -> list[Link]:

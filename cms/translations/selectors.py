@@ -4,7 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from django.conf import settings
+from django.db import DatabaseError
 from django.http import HttpRequest
+from django.urls import reverse
 from django.utils.translation import get_language_info
 from wagtail.models import Page
 from wagtail.query import PageQuerySet
@@ -13,7 +15,9 @@ from cms.models import StandardPage
 from governance.ledger import visibility
 from governance.models import Document
 from localoffer.models import GuidePage
-from signpost.caching.page_tree import get_language_codes, get_page_tree
+from search.lib.language_codes import ENGLISH, from_locale
+from signpost.caching.lookups import cache_until_changed
+from signpost.caching.page_tree import PageNode, get_language_codes, get_page_tree
 
 TRANSLATABLE_TYPES = (StandardPage, GuidePage)
 
@@ -24,6 +28,11 @@ class Language:
     name: str
     own_name: str
     direction: str
+
+    @property
+    def query_code(self) -> str:
+        """The code that search gives to a query in this language."""
+        return from_locale(self.code)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +54,11 @@ def can_translate(page: Page) -> bool:
 
 
 def language_of(page: Page) -> Language:
-    info = get_language_info("en" if is_english(page) else get_language_codes()[page.locale_id])
+    return _get_language(ENGLISH if is_english(page) else get_language_codes()[page.locale_id])
+
+
+def _get_language(code: str) -> Language:
+    info = get_language_info(code)
     return Language(info["code"], info["name"], info["name_local"], "rtl" if info["bidi"] else "ltr")
 
 
@@ -65,10 +78,41 @@ def language_versions(page: object, request: HttpRequest | None) -> list[Version
     others = [
         Page(id=node.pk, url_path=node.url_path, locale_id=node.locale_id)
         for node in translations
-        if node.pk != page.pk and node.live and not node.alias_of_id and not tree.is_restricted(node)
+        if node.pk != page.pk and _is_published(node)
     ]
     versions = _versions([page, *others], request) if others else []
     return sorted(versions, key=lambda version: (version.language.code != "en", version.language.name))
+
+
+@cache_until_changed
+def pages_by_language() -> dict[Language, list[PageNode]]:
+    """Return the public translations in each language that has any, with top-level pages first."""
+    tree, codes = get_page_tree(), get_language_codes()
+    pages: dict[Language, list[PageNode]] = {}
+    for node in sorted(tree.nodes, key=lambda node: len(node.path)):
+        is_translation = codes[node.locale_id] != settings.LANGUAGE_CODE and node.specific_class in TRANSLATABLE_TYPES
+        if is_translation and _is_published(node):
+            pages.setdefault(_get_language(codes[node.locale_id]), []).append(node)
+    return dict(sorted(pages.items(), key=lambda item: item[0].name))
+
+
+def language_links(versions: Iterable[Version], path: str) -> list[tuple[Language, str]]:
+    """Return each of the site's languages with its URL, which is empty for the language of the page at `path`."""
+    try:
+        pages = pages_by_language()
+    except DatabaseError:
+        return []  # Error pages use the header too.
+    if not pages:
+        return []
+    english = _get_language(ENGLISH)
+    lists = {language: reverse("language_pages", args=[language.code]) for language in pages}
+    current = next((each for each in pages if path.startswith((lists[each], f"/{each.code}/"))), english)
+    urls = {english: "/", **lists, **{version.language: version.url for version in versions}, current: ""}
+    return list(urls.items())
+
+
+def _is_published(node: PageNode) -> bool:
+    return node.live and not node.alias_of_id and not get_page_tree().is_restricted(node)
 
 
 def document_versions(document: Document, request: HttpRequest | None) -> list[Version]:

@@ -1,1 +1,1 @@
-"""Import and export guides as Markdown files."""
+"""Import and export guides as Markdown files, and offer their letters to download."""

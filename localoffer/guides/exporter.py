@@ -59,10 +59,12 @@ def render_guide_file(guide: GuidePage, path_of: PathOf) -> str:
         "min_age": _age(guide.min_age),
         "max_age": _age(guide.max_age),
         "also_called": list(guide.also_called),
+        "services": [link.service.slug for link in guide.key_services.select_related("service")],
         "statutory": list(guide.statutory),
         "reviewed_on": guide.reviewed_on,
         "review_by": guide.review_by,
         "owner": guide.looked_after_by,
+        "letter": str(guide.letter),
     }
     fields = {name: value for name, value in front_matter.items() if value not in (None, "", [])}
     lines = yaml.safe_dump(fields, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)

@@ -22,7 +22,7 @@ from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.lib.guide_body.body_writer import write_body
 from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.lib.text import strip_control_characters
-from localoffer.models import GuideIndexPage, GuideKind, GuidePage, GuideTerm
+from localoffer.models import GuideIndexPage, GuideKind, GuideLetter, GuidePage, GuideService, GuideTerm, Service
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 from signpost.tables.dates import parse_uk_date
@@ -32,7 +32,7 @@ from signpost.transactions import batch_transaction
 FRONT_MATTER = re.compile(
     r"\A\ufeff?\s*---[ \t]*\r?\n(?P<front>.*?)^---[ \t]*(?:\r?\n|\Z)(?P<body>.*)\Z", re.DOTALL | re.MULTILINE
 )
-FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "statutory", "reviewed_on", "review_by", "owner")  # fmt: skip
+FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "services", "statutory", "reviewed_on", "review_by", "owner", "letter")  # fmt: skip
 SLUG = re.compile(r"^[-a-z0-9_]+$")
 # Word processors put a no-break space after a heading or list marker, where Markdown needs an ordinary space.
 MARKER_WITH_NO_BREAK_SPACE = re.compile(r"^( *(?:#{1,6}|[-*+>]|\d{1,9}[.)]))\xa0", re.MULTILINE)
@@ -41,6 +41,9 @@ MAX_NAME_PARTS = 4
 UNKNOWN_TERM_MESSAGE = (
     "is not a known need or topic, so the guide was imported without it. "
     "Add it to Import mappings in the admin, then import again"
+)
+UNKNOWN_SERVICE_MESSAGE = (
+    "is not the last part of a listing’s URL, so the guide was imported without it. Import listings before guides"
 )
 
 
@@ -62,12 +65,17 @@ class MissingIndexPageError(ActionError):
 
 @dataclass(slots=True)
 class Guide:
-    """A parsed guide file. `unknown` holds (field, name) for each unrecognised need or topic."""
+    """A parsed guide file.
+
+    `unknown` holds (field, name) for each unrecognised need, topic or listing. `services` is None if the file has no
+    such field, which keeps the editor's choice.
+    """
 
     slug: str
     values: dict[str, Any]
     terms: list[tuple[str, str]] = field(default_factory=list)
     unknown: list[tuple[str, str]] = field(default_factory=list)
+    services: list[Service] | None = None
 
 
 def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None, by: Any = None) -> ImportCounts:
@@ -99,8 +107,9 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
                     f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"
                 )
             )
-        for name, term_name in guide.unknown:
-            say(collapse_whitespace(f"unknown {path.stem}: {name}: “{term_name[:60]}” {UNKNOWN_TERM_MESSAGE}"))
+        for name, value in guide.unknown:
+            message = UNKNOWN_SERVICE_MESSAGE if name == "services" else UNKNOWN_TERM_MESSAGE
+            say(collapse_whitespace(f"unknown {path.stem}: {name}: “{value[:60]}” {message}"))
     return outcome
 
 
@@ -156,6 +165,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
             "reviewed_on": _parse_date(front, "reviewed_on"),
             "review_by": _parse_date(front, "review_by"),
             "looked_after_by": _parse_text(front, "owner", 200),
+            "letter": _parse_choice(front, "letter", GuideLetter.values),
             "body": body.strip() + "\n",
         },
         *_match_terms(front, terms),
@@ -167,6 +177,11 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
         raise InvalidRowError("body", "is empty", code="required")
     if errors := validate_markdown(guide.values["body"]):
         raise InvalidRowError("body", errors[0], code="limit_exceeded")
+    if "services" in front:
+        slugs = dict.fromkeys(_parse_text_list(front, "services"))
+        listings = Service.objects.in_bulk(slugs, field_name="slug")
+        guide.services = [listings[name] for name in slugs if name in listings]
+        guide.unknown += [("services", name) for name in slugs if name not in listings]
     return guide
 
 
@@ -294,6 +309,10 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
     for name, value in guide.values.items():
         setattr(page, name, value)
     page.terms = [GuideTerm(term_id=terms.ids[code]) for code in guide.terms]
+    if guide.services is not None:
+        page.key_services = [
+            GuideService(service=service, sort_order=position) for position, service in enumerate(guide.services)
+        ]
     try:
         page.full_clean(exclude=["path", "depth", "url_path"] if is_new else None)
     except ValidationError as error:
@@ -311,6 +330,7 @@ def _is_unchanged(page: GuidePage, guide: Guide, terms: Terms) -> bool:
     body = GuidePage.body.field.to_python(guide.values["body"])
     return (
         term_ids == {terms.ids[code] for code in guide.terms}
+        and guide.services in (None, [link.service for link in page.key_services.all()])
         and all(getattr(page, name) == value for name, value in guide.values.items() if name != "body")
         and write_body(page.body, fingerprint) == write_body(body, fingerprint)
     )

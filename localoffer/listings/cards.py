@@ -4,20 +4,24 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from django.template.defaultfilters import pluralize
+from django.urls import reverse
 
 from localoffer.lib.formatting import format_age_range, format_price
-from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.facets import SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.wording import needs_no_reassurance
 from localoffer.models import (
     AccessFact,
     Answer,
-    Carer,
     Contact,
     Diagnosis,
+    Kind,
     Phone,
     Plan,
     Schedule,
     Service,
     ServiceAtLocation,
+    Tier,
 )
 from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import last_day
@@ -33,12 +37,6 @@ CANCELLED_SHOWN = 2
 WEEKS_IN_YEAR = 52
 MAX_WAIT_IN_WEEKS = 8
 MAX_WAIT_IN_MONTHS = 23
-CARERS = {
-    Carer.FREE: "A carer comes free",
-    Carer.MUST_STAY: "A parent or carer stays",
-    Carer.NOT_NEEDED: "No parent or carer needs to stay",
-    Carer.PAYS: "A carer pays too",
-}
 DIAGNOSES = {
     Diagnosis.NOT_NEEDED: "No diagnosis needed",
     Diagnosis.WAITING_IS_ENOUGH: "Open to people waiting for a diagnosis",
@@ -53,23 +51,30 @@ SCHOOL_DATES = "School dates may differ. Call first"
 
 def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
+    has_photo = service.photo_id and service.kind in SESSION_KINDS
     fields = {
+        "opening": opening_sentences(service.description),
+        "photo": reverse("localoffer:service-thumbnail", args=[service.slug]) if has_photo else "",
         "cost": format_cost(service, on),
         "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
-        "waiting": format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
-        "carer": CARERS.get(Carer(service.carer), ""),
-        "diagnosis": DIAGNOSES.get(Diagnosis(service.diagnosis), ""),
+        "waiting": format_availability(service),
+        "diagnosis": _format_diagnosis(service),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
         "doubt": FLAGGED_WARNING if service.flagged_on else "",
-        "confirmed_by": service.get_checked_by_display() if service.checked_on else "",
         "outside": format_outside_area(service),
         "places": format_venue_count(service),
         "organisation": service.organization.name if service.organization else "",
         "contact": format_contact(service, service.places.all()),
     }
     return {name: str(text) for name, text in fields.items() if text}
+
+
+def _format_diagnosis(service: Service) -> str:
+    if service.diagnosis == Diagnosis.NOT_NEEDED and needs_no_reassurance(service):
+        return ""
+    return DIAGNOSES.get(Diagnosis(service.diagnosis), "")
 
 
 def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: date) -> Mapping[str, str]:
@@ -99,7 +104,7 @@ def _format_caveat(fact: AccessFact) -> str:
 
 
 def summarise(text: str) -> str:
-    """Truncate text at a sentence boundary if possible, otherwise at a word."""
+    """Truncate text for the index, at a sentence if possible. Cards show `opening_sentences()`, which never cuts one."""
     text = " ".join(text.split())
     if len(text) <= MAX_SUMMARY_LENGTH:
         return text
@@ -120,6 +125,14 @@ def format_cost(service: Service, on: date) -> str:
     if amounts:
         return f"{format_price(amounts[0])} to {format_price(amounts[-1])}"
     return service.fees if 0 < len(service.fees) <= 60 else ""
+
+
+def format_availability(service: Service) -> str:
+    """Return a listing's wait. Advice that is open to anyone has no spaces to offer."""
+    is_advice = service.kind == Kind.HELPLINE or (service.kind == Kind.SERVICE and service.tier == Tier.UNIVERSAL)
+    if is_advice and service.waiting_open and not service.waiting_weeks:
+        return ""
+    return format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
 
 
 def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:

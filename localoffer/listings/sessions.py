@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import cache
-from itertools import islice
 from types import MappingProxyType
 from uuid import UUID
 
@@ -12,11 +11,11 @@ from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.loading import load_with_prices
-from localoffer.models import Flag, Kind, Location, Reach, Service, Status
+from localoffer.models import Flag, Kind, Location, LocationType, Reach, Service, Status
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
-from localoffer.schedules.slots import Slot, limit_to_locations, load_slots
+from localoffer.schedules.slots import Recurrence, Slot, limit_to_locations, load_slots
 from search.areas.current import Area, area
 from search.query import Near
 from signpost.caching.lookups import cache_until_changed
@@ -46,6 +45,8 @@ class ListingSession:
     is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""
     is_cancelled: bool = False
+    recurrence: Recurrence = Recurrence.REGULAR
+    addresses: tuple[str, ...] = ()  # the public address of each venue
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,20 +72,6 @@ class SessionFilters:
 
 
 NO_FILTERS = SessionFilters()
-
-
-def count_listings_this_week(now: datetime, calendar: SchoolCalendar) -> int:
-    """Return the number of listings with a session from now to six days ahead."""
-    slots = _get_week_slots(now.date(), calendar, area())
-    return len({slot.service_id for slot in slots if not slot.is_cancelled and not _has_ended(slot, now)})
-
-
-def get_weekend_sessions(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
-    """Return the next session this weekend of each of the first `limit` listings."""
-    next_slots: dict[UUID, Slot] = {}
-    for slot in find_slots(*get_weekend_dates(now.date()), now=now, calendar=calendar):
-        next_slots.setdefault(slot.service_id, slot)
-    return present_slots(list(islice(next_slots.values(), limit)), calendar)
 
 
 def get_weekend_dates(today: date) -> tuple[date, date]:
@@ -142,9 +129,18 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
                 doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
                 is_cancelled=slot.is_cancelled,
+                recurrence=slot.recurrence,
+                addresses=tuple(map(mask, filter(None, map(_format_address, slot.locations)))),
             )
         )
     return sessions
+
+
+def _format_address(location: Location) -> str:
+    if location.location_type == LocationType.POSTAL:
+        return ""
+    address = ", ".join(filter(None, (location.public_name, *location.public_address)))
+    return f"{address} (ask the provider for the address)".strip() if location.mask_exact_address else address
 
 
 def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[ListingSession]:

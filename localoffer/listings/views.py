@@ -4,6 +4,7 @@ from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
+from wagtail.images.shortcuts import get_rendition_or_not_found
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.loading import load_with_parts
@@ -20,6 +21,7 @@ from search.pipeline.serializers import hit_as_json
 from search.query import SearchRequest
 
 NOT_AVAILABLE = "This listing is not available"
+THUMBNAIL = "fill-480x320|format-jpeg"
 
 
 @require_safe
@@ -54,6 +56,16 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     name = get_text_masker(instance)(instance.name) if instance.is_public else NOT_AVAILABLE
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
+
+
+@require_safe
+def service_thumbnail(request: HttpRequest, slug: str) -> HttpResponse:
+    """Redirect to a small copy of a listing's photo.
+
+    The search index stores this URL, because a rendition's own URL changes when its image is edited.
+    """
+    instance = get_object_or_404(Service.objects.published().exclude(photo=None).select_related("photo"), slug=slug)
+    return redirect(get_rendition_or_not_found(instance.photo, THUMBNAIL).url)
 
 
 def _load_listing_or_404(slug: str) -> Service:

@@ -31,7 +31,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
     parameters = drop_stale_parameters(request.GET).copy()
     parameters.pop("page", None)
     query = read_parameters(parameters).request
-    response = execute_search(query)
+    response = execute_search(query, relevant_only=True)
     hits = list(iter_full_matches(response))
     services = _load_services(_parse_listing_ids(hit.id for hit in hits))
     # A helpline's head office is not somewhere to visit.

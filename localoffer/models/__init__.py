@@ -1,7 +1,9 @@
 """Models for the directory, based on Open Referral UK 3.0, and for its pages."""
 
+from localoffer.models.browse.ages import AgePage
 from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
 from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
+from localoffer.models.browse.young_people import YoungPeopleTopicPage
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (
     Choice,
@@ -17,7 +19,15 @@ from localoffer.models.imports import (
 )
 from localoffer.models.locations import AccessFact, Answer, Location, LocationType
 from localoffer.models.organisations import Organization, OrganizationIdentifier, Sector
-from localoffer.models.pages import GuideIndexPage, GuideKind, GuidePage, GuideTerm, LocalOfferPage
+from localoffer.models.pages import (
+    GuideIndexPage,
+    GuideKind,
+    GuideLetter,
+    GuidePage,
+    GuideService,
+    GuideTerm,
+    LocalOfferPage,
+)
 from localoffer.models.providers import (
     ChangeRule,
     Claim,
@@ -93,6 +103,7 @@ from localoffer.models.webhooks import (
 __all__ = [
     "PUBLIC_STATUSES",
     "AccessFact",
+    "AgePage",
     "AnnualReport",
     "Answer",
     "BankHoliday",
@@ -123,7 +134,9 @@ __all__ = [
     "Ground",
     "GuideIndexPage",
     "GuideKind",
+    "GuideLetter",
     "GuidePage",
+    "GuideService",
     "GuideTerm",
     "ImportPlan",
     "KeyGuide",
@@ -193,4 +206,5 @@ __all__ = [
     "Webhook",
     "WebhookMessage",
     "YoungPeoplePage",
+    "YoungPeopleTopicPage",
 ]

@@ -4,18 +4,19 @@ import re
 from functools import lru_cache
 from html import unescape
 from typing import Any
+from uuid import UUID
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.html import strip_tags
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.models import Page, PageManager
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
+from wagtail.models import Orderable, Page, PageManager
 from wagtail.query import PageQuerySet
 
 from localoffer.models.fields import GuideBodyField, Lines
-from localoffer.models.services.listing import AGE
+from localoffer.models.services.listing import AGE, Service
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
 from signpost.blocks.panels import WordImportPanel
@@ -26,6 +27,8 @@ _EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
 _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
 _LINE_BREAK = re.compile(r"<br/?>\n?|\n?<[uo]l\b[^>]*>\n?")
 _GLOSSARY = '<h2 id="words-used-here">'
+# My list holds UUIDs. A guide's is this one plus its primary key, so it survives a change of slug.
+_LIST_ID_BASE = UUID("7c1f52e6-93ab-8d40-b5e7-61a400000000").int
 # A guide's names are public, unlike the other text that is checked for crisis phrases.
 _is_crisis_service = lru_cache(maxsize=512)(crisis_detection.is_crisis_service)
 
@@ -38,6 +41,7 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
     subpage_types = [
         "localoffer.GuideIndexPage",
         "localoffer.TopicIndexPage",
+        "localoffer.AgePage",
         "localoffer.YoungPeoplePage",
         "localoffer.GlossaryPage",
     ]
@@ -48,10 +52,6 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
 
     class Meta:
         verbose_name = "Local Offer"
-
-    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        guides = GuidePage.objects.descendant_of(self).live().public().prefetch_related("terms__term__vocabulary")
-        return super().get_context(request, *args, **kwargs) | {"guides": guides}
 
 
 class GuideIndexPage(Page):
@@ -82,6 +82,10 @@ class GuideKind(models.TextChoices):
     GUIDE = "guide", "Guide"
     APPLY = "apply", "Form"
     CONTACT = "contact", "Team or person"
+
+
+class GuideLetter(models.TextChoices):
+    EHC_NEEDS_ASSESSMENT = "ehc-needs-assessment", "EHC needs assessment request letter"
 
 
 class GuideQuerySet(PageQuerySet):
@@ -121,6 +125,13 @@ class GuidePage(CachedPrivacyMixin, Page):
         "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
     body = GuideBodyField()
+    letter = models.CharField(
+        "letter to download",
+        max_length=40,
+        choices=GuideLetter,
+        blank=True,
+        help_text="Offers a Word letter for parents to fill in. Say in the guide where to send it.",
+    )
 
     objects = PageManager.from_queryset(GuideQuerySet)()
 
@@ -129,6 +140,13 @@ class GuidePage(CachedPrivacyMixin, Page):
         WordImportPanel(),
         FieldPanel("summary"),
         FieldPanel("body"),
+        InlinePanel(
+            "key_services",
+            heading="Services that help",
+            label="service",
+            help_text="If you choose none, the guide lists services that share its topics.",
+        ),
+        FieldPanel("letter"),
         FieldPanel("is_about_danger"),
         MultiFieldPanel(
             [
@@ -189,6 +207,22 @@ class GuidePage(CachedPrivacyMixin, Page):
         return parts[2] if parts and parts[2] else ""
 
     @property
+    def list_id(self) -> UUID:
+        return UUID(int=_LIST_ID_BASE + self.pk)
+
+    @staticmethod
+    def get_pk_from_list_id(list_id: UUID) -> int | None:
+        """Return None for an ID that is not a guide's."""
+        pk = list_id.int - _LIST_ID_BASE
+        return pk if 0 < pk < 2**31 else None
+
+    @property
+    def needs_quick_exit(self) -> bool:
+        """Whether the guide is about danger or abuse, as the editor chose or else as its names suggest."""
+        override: bool | None = self.is_about_danger
+        return _is_crisis_service((self.title, *self.also_called)) if override is None else override
+
+    @property
     def html(self) -> str:
         """The rendered body. External links send no referrer, which could reveal what a family was reading."""
         return _EXTERNAL_LINK.sub('<a rel="noopener noreferrer" ', self.body.render_as_block())
@@ -213,11 +247,23 @@ class GuidePage(CachedPrivacyMixin, Page):
             models.prefetch_related_objects([self], models.Prefetch("terms", links))
         text, heading, glossary = self.html.partition(_GLOSSARY)
         context = {"guide": self, "text": text, "words": heading + glossary}
-        override = self.is_about_danger
-        context["is_about_danger"] = (
-            _is_crisis_service((self.title, *self.also_called)) if override is None else override
-        )
+        context["is_about_danger"] = self.needs_quick_exit
         return super().get_context(request, *args, **kwargs) | context
+
+
+class ChosenService(Orderable):
+    """A listing that an editor chose for a page."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
+
+    panels = [FieldPanel("service", help_text="Shown only while the listing is public.")]
+
+    class Meta(Orderable.Meta):
+        abstract = True
+
+
+class GuideService(ChosenService):
+    page = ParentalKey(GuidePage, on_delete=models.CASCADE, related_name="key_services")
 
 
 class GuideTerm(models.Model):

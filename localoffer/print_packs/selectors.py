@@ -15,7 +15,7 @@ from django.urls import reverse
 from localoffer.listings.freshness import load_rules
 from localoffer.models import PaperRequest, Reach, Service
 from localoffer.privacy.masking import masked
-from localoffer.search.presenters import SearchLink
+from localoffer.search.query_string import SearchLink
 from localoffer.shortlist.presenters import SavedListing, build_saved_listing
 
 MAX_LISTINGS = 60

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from datetime import date, datetime
+from enum import IntEnum, auto
 from functools import cache
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -10,15 +11,28 @@ from uuid import UUID
 from django.db.models import QuerySet
 
 from localoffer.lib.combined_query import CombinedQuery, subquery
-from localoffer.models import Location, Schedule, Service, ServiceAtLocation
-from localoffer.schedules.occurrences import SchoolCalendar, planned_occurrences
+from localoffer.models import Frequency, Location, Schedule, Service, ServiceAtLocation
+from localoffer.schedules.occurrences import DAYS, SchoolCalendar, Timetable, planned_occurrences, weekdays
 from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
     "except_dates",
 )  # fmt: skip
-LOCATION_FIELDS = ("location_type", "name", "city", "postal_code", "latitude", "longitude", "mask_exact_address")
+LOCATION_FIELDS = (
+    "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",
+    "longitude", "mask_exact_address",
+)  # fmt: skip
+# A listing is daily if it runs on this many days of the week.
+MIN_DAILY_DAYS = 5
+
+
+class Recurrence(IntEnum):
+    """How often a session happens, rarest first."""
+
+    ONE_OFF = auto()
+    REGULAR = auto()
+    DAILY = auto()
 
 
 class Slot(NamedTuple):
@@ -33,13 +47,20 @@ class Slot(NamedTuple):
     reach: str
     is_certain: bool  # false if it depends on unconfirmed school dates
     is_cancelled: bool
+    recurrence: Recurrence
     miles: float | None = None
 
 
 def load_slots(services: QuerySet[Service], first: date, last: date, calendar: SchoolCalendar) -> list[Slot]:
     """Return the sessions of `services` from `first` to `last` inclusive, with cancelled ones, in display order."""
     slots = []
-    for schedule, listing, locations in _iter_schedules(services):
+    schedules = list(_iter_schedules(services))
+    open_days: defaultdict[UUID, set[int]] = defaultdict(set)
+    for schedule, listing, _ in schedules:
+        if (schedule.valid_from or first) <= last and (schedule.valid_to or last) >= first:
+            open_days[listing.id].update(_get_weekly_days(schedule))
+    for schedule, listing, locations in schedules:
+        recurrence = _get_recurrence(schedule, days_a_week=len(open_days[listing.id]))
         venue = _format_venue(locations[0]) if len(locations) == 1 else ""
         for session in planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days):
             is_certain = calendar.is_certain(schedule.season, session.starts.date())
@@ -54,6 +75,7 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
                     listing.reach,
                     is_certain,
                     session.is_cancelled,
+                    recurrence,
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
@@ -67,6 +89,26 @@ def limit_to_locations(slots: Iterable[Slot], location_ids: Collection[UUID]) ->
             yield slot._replace(locations=locations, venue=" or ".join(dict.fromkeys(map(_format_venue, locations))))
         elif locations:
             yield slot
+
+
+def _get_recurrence(schedule: Timetable, *, days_a_week: int) -> Recurrence:
+    if _is_one_off(schedule):
+        return Recurrence.ONE_OFF
+    return Recurrence.DAILY if days_a_week >= MIN_DAILY_DAYS else Recurrence.REGULAR
+
+
+def _is_one_off(schedule: Timetable) -> bool:
+    """Return whether a schedule covers one date or a few in a row, such as a weekend festival."""
+    if schedule.valid_from and schedule.valid_to:
+        return (schedule.valid_to - schedule.valid_from).days + 1 < MIN_DAILY_DAYS
+    return not schedule.freq
+
+
+def _get_weekly_days(schedule: Timetable) -> Iterable[int]:
+    """Return the weekdays on which a schedule runs every week. A plain range of dates runs on all of them."""
+    if schedule.freq == Frequency.MONTHLY or schedule.interval > 1 or _is_one_off(schedule):
+        return ()
+    return weekdays(schedule.byday) or (() if schedule.freq else range(len(DAYS)))
 
 
 def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tuple[Location, ...]]]:

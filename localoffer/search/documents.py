@@ -31,8 +31,9 @@ from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
+from localoffer.search.all_needs import is_for_all_needs
 from search import registry
-from search.documents import HORIZON_DAYS, MIXED_ACCESS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
+from search.documents import ALL_NEEDS, HORIZON_DAYS, MIXED_ACCESS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
 from search.lib import dates
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
@@ -51,6 +52,11 @@ FIXED_FACETS: dict[str, tuple[tuple[str, str], ...]] = {
         *((str(code), str(label)) for code, label in Kind.choices),
         *((str(code), str(label)) for code, label in GuideKind.choices),
         ("decision", "Council decision"),
+        ("strategy", "Strategy or plan"),
+        ("consultation", "Consultation"),
+        ("topic", "Topic"),
+        ("page", "Information page"),
+        ("translation", "Translated page"),
     ),
     "day": tuple((day.lower(), day) for day in ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")),
     "time": (("morning", "Morning"), ("afternoon", "Afternoon"), ("evening", "Evening, from 5pm")),
@@ -169,7 +175,13 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)
     summary = summarise(service.description)
-    hidden_codes = _focus((link.term for link in service.terms.all()), service.name, summary, service.minimum_age)
+    # "No diagnosis needed" alone does not identify any needs.
+    inferred = _infer_codes(
+        service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
+    )
+    hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
+    if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
+        hidden_codes["focus"] -= {ALL_NEEDS}  # Its text says whom it is for.
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)
@@ -183,10 +195,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         terms=_join_lines(_terms(service)),
         body=_join_lines(_body(service)),
         codes=facet_codes | hidden_codes,
-        # "No diagnosis needed" alone does not identify any needs.
-        told=_infer_codes(
-            service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
-        ),
+        told=inferred,
         places=places,
         reach=service.reach,
         minimum_age=service.minimum_age,
@@ -205,14 +214,16 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     )
 
 
-def _focus(terms: Iterable[Term], title: str, summary: str, minimum_age: float | None) -> dict[str, frozenset[str]]:
-    """Return the `focus` facet, which ranks searches that have no words. Empty if there are no such codes."""
+def _focus(
+    item: Service | GuidePage, title: str, summary: str, ages: tuple[float | None, float | None]
+) -> dict[str, frozenset[str]]:
+    """Return the `focus` facet, which ranks searches that have no words."""
     subjects: dict[str, list[Subject]] = {}
-    for term in terms:
+    for term in (link.term for link in item.terms.all()):
         if term.vocabulary.code in FOCUS_FACETS:
             subjects.setdefault(term.vocabulary.code, []).append(Subject(term.codes, (*_names(term), *term.aliases)))
-    codes = get_focus_codes(subjects, title=title, summary=summary, minimum_age=minimum_age)
-    return {"focus": codes} if codes else {}
+    codes = get_focus_codes(subjects, title=title, summary=summary, kind=item.kind, ages=ages)
+    return {"focus": codes | {ALL_NEEDS} if is_for_all_needs(item, title) else codes}
 
 
 def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str]) -> Mapping[str, frozenset[str]]:
@@ -369,10 +380,10 @@ def build_guide_document(guide: GuidePage) -> SearchDocument:
         terms=_join_lines(name for link in guide.terms.all() for name in _names(link.term)),
         body=_join_lines((guide.summary, guide.plain_text)),
         codes={facet: frozenset(values) for facet, values in facet_codes.items()}
-        | _focus((link.term for link in guide.terms.all()), guide.title, guide.summary, guide.min_age),
+        | _focus(guide, guide.title, guide.summary, (guide.min_age, guide.max_age)),
         reach="city",
         minimum_age=guide.min_age,
         maximum_age=guide.max_age,
         confirmed_on=guide.reviewed_on,
-        card={name: text for name, text in card_fields.items() if text},
+        card={name: text for name, text in card_fields.items() if text} | {"list_id": str(guide.list_id)},
     )

@@ -33,7 +33,6 @@ class _Content(NamedTuple):
     summary: str
     place: str
     next: datetime | None
-    confirmed_on: date | None
     closed: bool
     details: tuple[tuple[str, str], ...]
     kind_name: str
@@ -53,7 +52,7 @@ def render_card(context: Context, card: Card, today: date, level: int) -> Markup
     """Return a card's HTML, with a heading of this level. A card on the visitor's own list is never cached."""
     template = _get_template(context.environment, "localoffer/search/result_card.html")
     content = _get_content(card)
-    if context.call(context["my_list"]).contains(content.id):
+    if context.call(context["my_list"]).contains(card.hit.card.get("list_id", content.id)):
         html = _render_card(template, content, today=today, level=level, request=context["request"])
     else:
         html = _render_cached_card(template, content, today, level)
@@ -106,7 +105,6 @@ def _get_content(card: Card) -> _Content:
         summary=hit.summary,
         place=hit.place,
         next=hit.next,
-        confirmed_on=hit.confirmed_on,
         closed=hit.closed,
         details=tuple(hit.card.items()),
         kind_name=card.kind_name,

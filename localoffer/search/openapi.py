@@ -131,6 +131,7 @@ SCHEMAS: dict[str, Values] = {
     "Answer": _object(
         {
             "query": TEXT,
+            "query_language": TEXT,
             "total": INTEGER | {"description": "The number of full matches. `results` may continue with partial matches."},
             "page": INTEGER,
             "pages": INTEGER,
@@ -147,6 +148,7 @@ SCHEMAS: dict[str, Values] = {
             links=_list(_object({"theme": _THEME, "text": TEXT, "url": URL})),
         ),
         helpline=_CONTACT | {"description": "One helpline, for a query about bullying or loneliness without danger."},
+        definition=_object({"term": TEXT, "text": TEXT, "url": URL}) | {"description": "The glossary entry that answers the query."},
         problems=_list(TEXT),
         decisions=_RESULTS,
         relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": URL})),

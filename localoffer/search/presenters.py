@@ -3,29 +3,26 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from itertools import takewhile
 
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 from django.utils.text import Truncator
 
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
-from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
+from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.browse import BrowseLink, get_common_guides, get_common_need_links
-from localoffer.search.counts import Matches, count_matches, find_filler, find_wider_radius
-from localoffer.search.query_string import QueryString, without_postcodes
+from localoffer.search.changes import DISTANCES, WiderRadius, find_wider_radius, suggest_changes, within
+from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
 from search import registry
 from search.crisis.detection import Contact, Urgent
 from search.lib import dates
 from search.lib.formatting import age_label
 from search.parser import Part
 from search.pipeline.explanations import access_caveats, lacks_words, unmatched_filters
-from search.pipeline.more_like_this import find_related
-from search.pipeline.parameters import HELP_NOW, MAX_QUERY_LENGTH, SearchParameters
-from search.pipeline.relaxations import Relaxation, relaxations
+from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
-from search.query import Hit
+from search.query import Definition, Hit
 from search.unmet_needs.summary import sign_summary, summarize_search
 
 # Facet headings, in the order of the filters column: the most important to families first.
@@ -45,8 +42,6 @@ FACET_NAMES = {
 }
 INITIALLY_OPEN_FACETS = 1
 MAX_HEADING_WORDS = 9
-MAX_PROMINENT_RELAXATIONS = 2
-DISTANCES = (1, 2, 3, 5, 10, 20)
 SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
 
 Terms = Mapping[str, Mapping[str, registry.Term]]
@@ -74,15 +69,6 @@ class Facet:
 
 
 @dataclass(frozen=True, slots=True)
-class SearchLink:
-    """A link to a related search. `is_here` marks the current one."""
-
-    text: str
-    href: str
-    is_here: bool = False
-
-
-@dataclass(frozen=True, slots=True)
 class Card:
     """A result: the hit, its freshness, and the parts of the query that it does and does not match."""
 
@@ -107,24 +93,16 @@ class Card:
 
 
 @dataclass(frozen=True, slots=True)
-class CardGroup:
-    """Results that are not counted, under their own heading."""
-
-    title: str
-    cards: tuple[Card, ...]
-
-
-@dataclass(frozen=True, slots=True)
 class Results:
     """The context for a results page."""
 
     query: str
+    language: str
+    translation: str  # the English terms of a query in another language
     heading: str
-    total: int  # includes passing mentions
-    count_text: str  # the number of real matches, or what is shown instead
-    mentions_text: str
-    nothing_nearby: str  # "Nothing within 1 mile", if there is a `wider_radius`
-    wider_radius: SearchLink | None
+    total: int
+    count_text: str  # the number of results, or what is shown instead
+    wider_radius: WiderRadius | None
     page: int
     pages: int
     near: str
@@ -148,14 +126,12 @@ class Results:
     anywhere: tuple[Card, ...]
     anywhere_count: int  # includes grouped near-duplicates
     unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
-    other_groups: tuple[CardGroup, ...]  # passing mentions and partial matches
+    near_misses: tuple[Card, ...]  # those that rank below every result; the others are in `cards`
+    guesses: tuple[Hit, ...]  # with nothing that fits: the closest pages, which may well be unrelated
     decisions: tuple[Card, ...]
-    wider: tuple[SearchLink, ...]
-    top_relaxed_links: tuple[SearchLink, ...]  # with no results: the first relaxed searches that have some
-    needs: tuple[BrowseLink, ...]  # with no results: needs to browse instead
-    start_again: str
+    changes: tuple[SearchLink, ...]
+    has_mentions: bool  # an exact search would add documents that only mention the words
     could_not_find: str  # signed token for the "could not find" form; contains no typed text
-    guides: tuple[Hit, ...]  # with no results: guides about the query, or the common ones
     question: QueryString
 
     @property
@@ -170,36 +146,26 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     query_string, request, result = QueryString.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
     review_rules = load_rules()
-    cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits]
+    is_guess = bool(request.cutoff and request.cutoff.is_guess)
+    guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
+    cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits if hit not in guesses]
     support = tuple(replace(card, lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids)
-    matches = count_matches(answer)
-    wider_radius = find_wider_radius(answer, matches, DISTANCES)
-    hidden_ids = answer.support_ids | find_filler(answer, has_real_matches=bool(matches.count or wider_radius))
-    cards = [card for card in cards if card.hit.id not in hidden_ids]
-    # After the first partial match, the ranking mixes results that only pass the filters with text matches.
-    full_match_ids = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
-    full_match_ids -= matches.mention_ids
-    grouped = _group_duplicates(cards, lambda card: card.hit.id in full_match_ids and not _lacks_distance(card, answer))
-    without_distance = [card for card in grouped if card.hit.id in full_match_ids and _lacks_distance(card, answer)]
+    grouped = _group_duplicates(
+        (card for card in cards if card.hit.id not in answer.support_ids),
+        lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)),
+    )
+    without_distance = [card for card in grouped if _lacks_distance(card, answer)]
     anywhere = tuple(card for card in without_distance if "far" not in card.hit.card)
-    others = [card for card in grouped if card.hit.id not in full_match_ids]
+    end = max((at + 1 for at, card in enumerate(grouped) if not card.hit.only_fills), default=0)
     chosen = _active_filters(query_string, asked, terms)
-    # Relaxed queries are counted without the limits that apply under the urgent panel, so their totals would be wrong.
-    relaxed = () if answer.urgent else relaxations(asked, result)
-    wider = _relaxed_links(query_string, asked, relaxed, terms)
     return Results(
         query=asked.query,
+        language=asked.language,
+        translation=asked.translation,
         heading=_heading(asked, answer),
         total=result.total,
-        count_text=_count_text(matches, answer, has_cards=bool(support or cards), has_wider_radius=bool(wider_radius)),
-        mentions_text=f", and {_mentions(matches.mention_count)}" if matches.count and matches.mention_count else "",
-        nothing_nearby=f"Nothing {_within(request.radius)}" if wider_radius and request.radius else "",
-        wider_radius=SearchLink(
-            f"{wider_radius.count} {_within(wider_radius.miles)}",
-            query_string.changed("miles", str(wider_radius.miles)).href,
-        )
-        if wider_radius
-        else None,
+        count_text=_count_text(result.total, sum(card.hit.only_fills for card in cards), support, answer.definition),
+        wider_radius=find_wider_radius(asked, answer),
         page=result.page,
         pages=result.pages,
         near=asked.near,
@@ -221,49 +187,30 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         + len(asked.demanded),
         facets=_facets(answer, terms),
         support=support,
-        cards=tuple(card for card in grouped if card.hit.id in full_match_ids and not _lacks_distance(card, answer)),
+        cards=tuple(card for card in grouped[:end] if not _lacks_distance(card, answer)),
         anywhere=anywhere,
         anywhere_count=sum(
             _lacks_distance(member, answer) for card in anywhere for member in (card, *card.near_duplicates)
         ),
         unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
-        other_groups=_other_groups(others, matches, is_first=not (support or full_match_ids)),
+        near_misses=grouped[end:],
+        guesses=() if support else guesses,
         decisions=tuple(_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.decisions),
-        wider=wider,
-        top_relaxed_links=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
-        needs=() if result.total else get_common_need_links(),
-        start_again=QueryString().href,
+        changes=suggest_changes(asked, answer),
+        has_mentions=bool(result.total and request.names_a_topic and request.cutoff and request.cutoff.relevant),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
-        guides=() if result.total else find_related(request, kinds=GUIDE_KINDS) or get_common_guides(),
         question=query_string,
     )
 
 
-def _count_text(matches: Matches, answer: SearchResponse, *, has_cards: bool, has_wider_radius: bool) -> str:
-    """Return the number of real matches. With none, describe the cards instead of saying "0 results" above them."""
-    if matches.count or not has_cards:
-        return f"{matches.count:,} result{'' if matches.count == 1 else 's'}"
-    if has_wider_radius or (answer.request.names_a_topic and not (matches.mention_count or answer.urgent)):
-        return "no exact matches"
-    return _mentions(matches.mention_count) if answer.request.names_a_topic and not answer.urgent else "best matches"
-
-
-def _mentions(count: int) -> str:
-    return "1 page that mentions it" if count == 1 else f"{count:,} pages that mention it"
-
-
-def _within(miles: float) -> str:
-    return f"within {miles:g} mile{'' if miles == 1 else 's'}"
-
-
-def _other_groups(cards: Iterable[Card], matches: Matches, *, is_first: bool) -> tuple[CardGroup, ...]:
-    """Split the uncounted cards into passing mentions and partial matches. The group with the best card leads."""
-    groups: dict[str, list[Card]] = {}
-    partial_title = "These might help" if is_first else "More that may help"
-    for card in cards:
-        title = "Pages that mention your search" if card.hit.id in matches.mention_ids else partial_title
-        groups.setdefault(title, []).append(card)
-    return tuple(CardGroup(title, tuple(members)) for title, members in groups.items())
+def _count_text(total: int, near_miss_count: int, support: Iterable[Card], definition: Definition | None) -> str:
+    """Count the cards. Support services are listed whether they match or not, so no number would be right then."""
+    if any(card.hit.only_fills for card in support):
+        return "best matches"
+    if not (total or definition):
+        return "no exact matches" if near_miss_count else "no results"
+    text = f"{total:,} result{pluralize(total)}" if total else "1 definition"
+    return f"{text} and {near_miss_count} partial match{pluralize(near_miss_count, 'es')}" if near_miss_count else text
 
 
 def _build_card(
@@ -341,9 +288,10 @@ def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
 def _lacks_distance(card: Card, answer: SearchResponse) -> bool:
     """Return whether the search has a location but the card has no distance.
 
-    Guides are exempt: they keep their rank wherever the family is.
+    Guides and near misses are exempt: they keep their rank wherever the family is.
     """
-    return bool(answer.request.near) and card.hit.distance_miles is None and card.hit.kind not in INFORMATION_KINDS
+    is_exempt = card.hit.only_fills or card.hit.kind in INFORMATION_KINDS
+    return bool(answer.request.near) and card.hit.distance_miles is None and not is_exempt
 
 
 def _sorts(query_string: QueryString, asked: SearchParameters) -> tuple[SearchLink, ...]:
@@ -360,9 +308,9 @@ def _sorts(query_string: QueryString, asked: SearchParameters) -> tuple[SearchLi
 
 def _distances(asked: SearchParameters) -> tuple[tuple[str, str], ...]:
     """Return the distance options, including a custom distance that is in use."""
-    offered = {str(miles): f"within {miles} mile{'s' if miles > 1 else ''}" for miles in DISTANCES}
+    offered = {str(miles): within(miles) for miles in DISTANCES}
     if asked.request.miles is not None and asked.miles not in offered:
-        offered[asked.miles] = f"within {asked.request.miles:g} miles"
+        offered[asked.miles] = within(asked.request.miles)
     return (("", "any distance"), *offered.items())
 
 
@@ -413,53 +361,6 @@ def _choices(answer: SearchResponse, facet: str, terms: Terms) -> Iterable[Choic
             selected=code in chosen,
             is_child=bool(term and term.parent),
         )
-
-
-def _relaxed_links(
-    query_string: QueryString, asked: SearchParameters, relaxed: tuple[Relaxation, ...], terms: Terms
-) -> tuple[SearchLink, ...]:
-    """Return links to broader searches. Those in `relaxed` come first, with their result counts."""
-    chosen = {step.href: step.text for step in _filter_removal_links(query_string, asked, terms)}
-    counted = []
-    for relaxation in relaxed:
-        href = QueryString(relaxation.parameters).href
-        text = chosen.pop(href, "Without " + " and ".join(f"“{name}”" for name in relaxation.names))
-        counted.append(SearchLink(f"{text}: {relaxation.total}", href))
-    return (*counted, *(SearchLink(text, href) for href, text in chosen.items()))
-
-
-def _filter_removal_links(query_string: QueryString, asked: SearchParameters, terms: Terms) -> list[SearchLink]:
-    """Return links to searches that each drop or widen one filter."""
-    request = asked.request
-    links = []
-    if request.near and request.miles is not None:
-        farther = next((miles for miles in DISTANCES if miles > request.miles), None)
-        if farther:
-            links.append(SearchLink(f"Within {farther} miles", query_string.changed("miles", str(farther)).href))
-        links.append(SearchLink("Any distance", query_string.without("miles").href))
-    if request.age is not None:
-        links.append(SearchLink("Any age", query_string.without("age").href))
-    for hard_filter in asked.demanded:
-        links.append(
-            SearchLink(
-                f"Without “{hard_filter.name}”", query_string.without(hard_filter.filter, hard_filter.value).href
-            )
-        )
-    for facet, codes in request.filters.items():
-        for code in codes:
-            links.append(
-                SearchLink(f"Without “{_term_name(terms, facet, code)}”", query_string.without(facet, code).href)
-            )
-    if asked.query and (request.filters or asked.demanded):
-        links.append(
-            SearchLink(
-                f"Only the words “{Truncator(asked.query).words(MAX_HEADING_WORDS)}”",
-                QueryString(
-                    tuple(parameter for parameter in query_string.parameters if parameter[0] in ("q", HELP_NOW[0]))
-                ).href,
-            )
-        )
-    return links
 
 
 def _term_name(terms: Terms, facet: str, code: str) -> str:

@@ -18,6 +18,15 @@ _POSTCODE = re.compile(rf"\b([A-Z]{{1,2}}\d[A-Z\d]?)\s*{INWARD}\b(?!(?<=YR) OLDS
 
 
 @dataclass(frozen=True, slots=True)
+class SearchLink:
+    """A link to a related search. `is_here` marks the current one."""
+
+    text: str
+    href: str
+    is_here: bool = False
+
+
+@dataclass(frozen=True, slots=True)
 class QueryString:
     """The parameters of a search URL, in order."""
 

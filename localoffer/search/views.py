@@ -38,9 +38,12 @@ def search(request: HttpRequest) -> HttpResponse:
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)
     query = read_parameters(parameters)
-    page = build_results(query, execute_search(query.request), today=today(), calendar=school_calendar())
+    answer = execute_search(query.request, relevant_only=True)
+    page = build_results(query, answer, today=today(), calendar=school_calendar())
     return render(
-        request, "localoffer/search/results.html", {"results": page, "today": today(), "told": request.GET.get("told")}
+        request,
+        "localoffer/search/results.html",
+        {"results": page, "definition": answer.definition, "today": today(), "told": request.GET.get("told")},
     )
 
 

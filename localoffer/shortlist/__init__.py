@@ -1,1 +1,1 @@
-"""My list: the listings that a visitor saves, stored in a cookie."""
+"""My list: the listings and guides that a visitor saves, stored in a cookie."""

@@ -1,4 +1,4 @@
-"""Store a visitor's list as a cookie of listing IDs, set only when they add something.
+"""Store a visitor's list as a cookie of listing and guide IDs, set only when they add something.
 
 The cookie is first-party and expires MAX_AGE after the last change. It is HttpOnly, so that an injected script
 cannot read a child's interests. It is also SameSite=Lax, and Secure on an https site.
@@ -25,7 +25,7 @@ _ID = re.compile(r"[0-9a-f]{8}-?(?:[0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE
 
 @dataclass(frozen=True, slots=True)
 class MyList:
-    """Listing IDs, in the order they were added."""
+    """Listings' IDs and guides' list IDs, in the order they were added."""
 
     ids: tuple[UUID, ...] = ()
 

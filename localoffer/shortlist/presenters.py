@@ -1,19 +1,21 @@
-"""Build the My list page: saved listings in the order added, and those no longer available."""
+"""Build the My list page: saved listings and guides in the order added, and those no longer available."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from localoffer.listings.cards import build_card, summarise
+from localoffer.listings.cards import build_card
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
-from localoffer.listings.presenters.listing import is_about_danger
-from localoffer.models import Kind, Location, Service, ServiceSlug
+from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
+from localoffer.models import GuidePage, Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import Cancellation, get_cancellations
 from localoffer.shortlist.cookie import MyList
+from localoffer.shortlist.guides import SavedGuide, load_guides
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +32,7 @@ class SavedListing:
     is_closed: bool
     notice: str
     facts: Mapping[str, str]
+    wording: Wording
     cancelled: tuple[Cancellation, ...]
     places: tuple[str, ...]
     ways: tuple[ContactMethod, ...]
@@ -42,25 +45,27 @@ class MyListPage:
     """The context for the My list page.
 
     `is_copy` means that the list came from a shared URL and has not been saved. `gone` has the slugs of listings
-    that are no longer public, whose pages suggest alternatives; a deleted listing has an empty slug.
+    that are no longer public, whose pages suggest alternatives; a deleted listing has "", and a guide None.
     """
 
     shortlist: MyList
     is_copy: bool
-    saved: tuple[SavedListing, ...]
-    gone: tuple[str, ...]
+    saved: tuple[SavedListing | SavedGuide, ...]
+    gone: tuple[str | None, ...]
     gone_ids: MyList
 
 
 def build_my_list_page(shortlist: MyList, *, is_copy: bool, today: date) -> MyListPage:
-    """Return the page for a list. IDs that never belonged to a listing are ignored."""
+    """Return the page for a list. IDs that never belonged to a listing or guide are ignored."""
     services = {
         service.pk: masked(service) for service in Service.objects.published().with_parts().filter(pk__in=shortlist.ids)
     }
     review_rules = load_rules()
-    listed = tuple(build_saved_listing(services[key], review_rules, today) for key in shortlist.ids if key in services)
-    gone = _get_former_slugs([key for key in shortlist.ids if key not in services])
-    known = MyList(tuple(key for key in shortlist.ids if key in services or key in gone))
+    listings = {key: build_saved_listing(service, review_rules, today) for key, service in services.items()}
+    items = listings | load_guides(shortlist.ids)
+    listed = tuple(items[key] for key in shortlist.ids if key in items)
+    gone = _get_former_slugs([key for key in shortlist.ids if key not in items])
+    known = MyList(tuple(key for key in shortlist.ids if key in items or key in gone))
     return MyListPage(known, is_copy, listed, tuple(gone.values()), MyList(tuple(gone)))
 
 
@@ -69,7 +74,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
     return SavedListing(
         id=str(service.pk),
         name=service.name,
-        summary=summarise(service.description),
+        summary=opening_sentences(service.description),
         href=service.get_absolute_url(),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
@@ -77,6 +82,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         is_closed=service.is_closed,
         notice=service.alert,
         facts=build_card(service, on=today),
+        wording=choose_wording(service),
         cancelled=get_cancellations(service, today),
         places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),
@@ -89,8 +95,8 @@ def _describe_location(location: Location) -> str:
     return ", ".join((*filter(None, [location.public_name]), *location.public_address))
 
 
-def _get_former_slugs(ids: Collection[UUID]) -> dict[UUID, str]:
-    """Return the slug for each ID that was ever a listing, or an empty string if it was deleted."""
+def _get_former_slugs(ids: Collection[UUID]) -> dict[UUID, str | None]:
+    """Return the slug for each ID that was ever a listing, or an empty string if it was deleted. A guide has None."""
     deleted = ServiceSlug.objects.filter(service_id__in=ids).values_list("service_id", flat=True)
     slugs = dict.fromkeys(deleted, "") | dict(Service.objects.filter(pk__in=ids).values_list("pk", "slug"))
-    return {key: slugs[key] for key in ids if key in slugs}
+    return {key: slugs.get(key) for key in ids if key in slugs or GuidePage.get_pk_from_list_id(key)}

@@ -12,6 +12,7 @@ from localoffer.lib.csrf import get_safe_referer, require_same_origin
 from localoffer.models import Service
 from localoffer.shortlist.cookie import MAX_AGE, MyList, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
+from localoffer.shortlist.guides import load_guides
 from localoffer.shortlist.presenters import build_my_list_page
 from search.lib import dates
 
@@ -30,7 +31,7 @@ def my_list(request: HttpRequest) -> HttpResponse:
 def offline(request: HttpRequest) -> HttpResponse:
     """Return the page that the browser caches for offline use, or 204 if there is nothing to cache.
 
-    Crisis services are left out because others may use the same phone.
+    Crisis services and guides about danger are left out because others may use the same phone.
     """
     page = build_my_list_page(list_of(request), is_copy=False, today=dates.today())
     saved = [item for item in page.saved if not item.is_about_danger]
@@ -51,6 +52,7 @@ def worker(request: HttpRequest) -> HttpResponse:
 def add(request: HttpRequest) -> HttpResponse:
     requested = MyList.read(request.POST.get("ids", ""))
     known = set(Service.objects.published().filter(pk__in=requested.ids).values_list("pk", flat=True))
+    known.update(load_guides(requested.ids))
     changed = list_of(request).with_ids(pk for pk in requested.ids if pk in known)
     if known <= set(changed.ids):
         return _save_and_redirect(request, changed, "added")

@@ -2,23 +2,41 @@
 
 from dataclasses import dataclass
 from urllib.parse import urlencode
+from uuid import UUID
 
+from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
-from localoffer.listings.cards import summarise
-from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
-from localoffer.models import GlossaryPage, GuidePage, KeyGuide, Service, TopicIndexPage, TopicPage, YoungPeoplePage
+from localoffer.lib.formatting import format_age_range
+from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.related import GUIDE_KINDS, get_service_kinds
+from localoffer.models import (
+    GlossaryPage,
+    GuideIndexPage,
+    GuidePage,
+    Service,
+    TopicIndexPage,
+    TopicPage,
+    YoungPeoplePage,
+)
+from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS
 from localoffer.privacy.masking import get_text_masker
 from localoffer.search.query_string import QueryString
 from search import registry
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
-from search.pipeline.run import execute_search
+from search.pipeline.run import SearchResponse, execute_search
+from search.query import Hit
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
 
-MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 10
-MAX_FEATURED_GUIDES = 6
+MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 6
+SECTIONS = {
+    "topics": TopicIndexPage,
+    "guides": GuideIndexPage,
+    "young_people": YoungPeoplePage,
+    "glossary": GlossaryPage,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +46,8 @@ class Entry:
     title: str
     url: str
     summary: str
+    illustration: str = ""
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,82 +62,94 @@ class TopicContent:
 
 
 @cache_until_changed
-def get_topic_pages() -> list[Entry]:
-    """Return links to the public topic pages, in the editors' order."""
-    summaries = _get_summaries(TopicPage)
+def get_topic_pages(page_type: type[TopicPage] = TopicPage) -> list[Entry]:
+    """Return links to the public topic pages of exactly this type, in the editors' order."""
+    rows = TopicPage.objects.order_by().values_list(
+        "pk", "summary", "illustration", Coalesce("topic__code", "need__code")
+    )
+    details = {pk: (summary, chosen or TERM_ILLUSTRATIONS.get(code, "")) for pk, summary, chosen, code in rows}
+    pages = get_page_tree().get_public(page_type)
+    return [Entry(page.title, page.get_path(), *details[page.pk]) for page in pages if page.pk in details]
+
+
+@cache_until_changed
+def get_category_links() -> list[Entry]:
+    """Return a search link for each top-level topic category."""
     return [
-        Entry(page.title, page.get_path(), summaries.get(page.pk, "")) for page in get_page_tree().get_public(TopicPage)
+        Entry(term.name, QueryString((("topic", term.code),)).href, "", TERM_ILLUSTRATIONS.get(term.code, ""))
+        for term in registry.vocabulary("topic")
+        if not term.parent
     ]
 
 
 @cache_until_changed
-def get_section_links() -> list[Entry]:
-    """Return links to the page for young people, the topic index and the glossary, if they are public."""
-    pages = get_page_tree().get_public(YoungPeoplePage, TopicIndexPage, GlossaryPage)
-    return [Entry(page.title, page.get_path(), "") for page in pages]
-
-
-@cache_until_changed
-def get_featured_guides() -> list[Entry]:
-    """Return the first key guide of each published topic, then other guides by title if there is room."""
-    tree, summaries = get_page_tree(), _get_summaries(GuidePage)
-    live = {page.pk for page in tree.nodes if page.live}
-    leading = {guide_id for topic_id, guide_id in _get_first_key_guides() if topic_id in live}
-    guides = sorted(tree.get_public(GuidePage), key=lambda guide: (guide.pk not in leading, guide.title))
-    return [Entry(guide.title, guide.get_path(), summaries.get(guide.pk, "")) for guide in guides[:MAX_FEATURED_GUIDES]]
-
-
-@cache_until_changed
-def _get_summaries(page_type: type[TopicPage | GuidePage]) -> dict[int, str]:
-    return dict(page_type.objects.order_by().values_list("pk", "summary"))
-
-
-@cache_until_changed
-def _get_first_key_guides() -> list[tuple[int, int]]:
-    return list(KeyGuide.objects.filter(sort_order=0).values_list("page_id", "guide_id"))
+def get_section_links() -> dict[str, Entry]:
+    """Return links to those of the `SECTIONS` that are public."""
+    return {
+        name: Entry(page.title, page.get_path(), "")
+        for name, page_type in SECTIONS.items()
+        for page in get_page_tree().get_public(page_type)[:1]
+    }
 
 
 @request_cache_scope()
 def get_topic_content(page: TopicPage) -> TopicContent:
-    guides, services = _get_key_guides(page), _get_key_services(page)
-    filters = [(facet, term.current.code) for facet, term in (("topic", page.topic), ("need", page.need)) if term]
-    if page.search_words:
-        filters.append(("q", page.search_words))
+    guides, services = get_key_guides(page), get_key_services(page) or []
+    filters = page.get_search_filters()
     if not filters:
         return TopicContent(guides, services, [], [], "")
-    service_kinds = tuple(term.code for term in registry.vocabulary("kind") if term.code not in INFORMATION_KINDS)
     return TopicContent(
         guides,
         services,
         _search(filters, GUIDE_KINDS, without=guides)[:MAX_OTHER_GUIDES],
-        _search(filters, service_kinds, without=services)[:MAX_OTHER_SERVICES],
+        _search(filters, get_service_kinds(), without=services)[:MAX_OTHER_SERVICES],
         QueryString(tuple(filters)).href,
     )
 
 
-def _get_key_guides(page: TopicPage) -> list[Entry]:
+def get_key_guides(page: TopicPage) -> list[Entry]:
     chosen = dict.fromkeys(link.guide_id for link in page.key_guides.all())
     public = GuidePage.objects.live().public().defer("body").in_bulk(chosen)
     return [Entry(guide.title, guide.address, guide.summary) for pk in chosen if (guide := public.get(pk))]
 
 
-def _get_key_services(page: TopicPage) -> list[Entry]:
-    chosen = dict.fromkeys(link.service_id for link in page.key_services.all())
-    public = Service.objects.published().with_secrets().in_bulk(chosen)
+def get_key_services(page: TopicPage | GuidePage) -> list[Entry] | None:
+    """Return the public listings among those that the editor chose, or None if the editor chose none."""
+    chosen = tuple(dict.fromkeys(link.service_id for link in page.key_services.all()))
+    return _get_public_services(chosen) if chosen else None
+
+
+@cache_until_changed
+def _get_public_services(ids: tuple[UUID, ...]) -> list[Entry]:
+    public = Service.objects.published().with_secrets().in_bulk(ids)
     entries = []
-    for service in filter(None, map(public.get, chosen)):
+    for service in filter(None, map(public.get, ids)):
         mask = get_text_masker(service)
-        entries.append(Entry(mask(service.name), service.get_absolute_url(), summarise(mask(service.description))))
+        ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        note = "Temporarily closed" if service.is_closed else ages
+        entries.append(
+            Entry(
+                mask(service.name), service.get_absolute_url(), opening_sentences(mask(service.description)), note=note
+            )
+        )
     return entries
+
+
+def search_page_filters(filters: list[tuple[str, str]], kinds: tuple[str, ...]) -> SearchResponse:
+    query = read_parameters(QueryDict(urlencode([*filters, *(("kind", kind) for kind in kinds)])))
+    return execute_search(query.request)
+
+
+def build_entry(hit: Hit) -> Entry:
+    return Entry(hit.title, hit.url, hit.card.get("opening", hit.summary), note=hit.card.get("ages", ""))
 
 
 def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...], *, without: list[Entry]) -> list[Entry]:
     """Return the first page of full matches, in the search page's order."""
-    query = read_parameters(QueryDict(urlencode([*filters, *(("kind", kind) for kind in kinds)])))
     shown = {entry.url for entry in without}
-    hits = execute_search(query.request).result.hits
+    hits = search_page_filters(filters, kinds).result.hits
     return [
-        Entry(hit.title, hit.url, hit.summary)
+        build_entry(hit)
         for hit in hits
         if hit.fits_all and hit.kind in kinds and not hit.closed and hit.url not in shown
     ]

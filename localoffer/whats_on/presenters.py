@@ -1,14 +1,17 @@
-"""Build the What's on page: sessions by day, filter options, and broader selections if nothing is on."""
+"""Build the What's on page: events, sessions by day, daily places, filter options and broader selections."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import islice
 
-from localoffer.listings.sessions import Day, SessionFilters, find_slots, group_by_day, present_slots
+from localoffer.listings.sessions import Day, ListingSession, SessionFilters, find_slots, group_by_day, present_slots
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.presenters import DISTANCES, SearchLink
+from localoffer.schedules.slots import Recurrence
+from localoffer.search.changes import DISTANCES
+from localoffer.search.query_string import SearchLink
 from localoffer.whats_on.filters import FILTERS, DateRange, ParsedSelection, Selection, get_named_ranges
+from localoffer.whats_on.selectors import arrange_slots
 from search import registry
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak, Term
@@ -37,7 +40,10 @@ class WhatsOnPage:
     total: int
     page: int
     pages: int
+    events: tuple[ListingSession, ...]
     days: tuple[Day, ...]
+    daily: tuple[ListingSession, ...]
+    daily_page: int | None  # the page on which the daily places start
     spans: tuple[SearchLink, ...]
     chosen: tuple[SearchLink, ...]
     problems: tuple[str, ...]
@@ -57,8 +63,11 @@ def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnPage:
     slots = find_slots(parsed.span.first, parsed.span.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
+    slots = arrange_slots(slots)
     pages = max(1, -(-len(slots) // PAGE_SIZE))
     page = min(parsed.page, pages)
+    sessions = present_slots(slots[(page - 1) * PAGE_SIZE : page * PAGE_SIZE], calendar)
+    dated_count = sum(slot.recurrence != Recurrence.DAILY for slot in slots)
     asked = parsed.asked
     terms = {facet: registry.vocabulary(facet) for facet in FILTERS}
     return WhatsOnPage(
@@ -66,7 +75,10 @@ def build_whats_on_page(
         total=len(slots),
         page=page,
         pages=pages,
-        days=group_by_day(present_slots(slots[(page - 1) * PAGE_SIZE : page * PAGE_SIZE], calendar)),
+        events=tuple(session for session in sessions if session.recurrence == Recurrence.ONE_OFF),
+        days=group_by_day(session for session in sessions if session.recurrence == Recurrence.REGULAR),
+        daily=tuple(session for session in sessions if session.recurrence == Recurrence.DAILY),
+        daily_page=dated_count // PAGE_SIZE + 1 if dated_count < len(slots) else None,
         spans=tuple(_range_links(parsed, now.date(), breaks)),
         chosen=tuple(SearchLink(text, broader.href) for text, broader, _ in _active_filters(parsed, terms)),
         problems=tuple(problem.text for problem in parsed.problems),
@@ -134,12 +146,12 @@ def _relaxed_links(
     """Yield links to broader selections that have results, with counts."""
     span = parsed.span
     for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
-        count = len(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
+        count = len(arrange_slots(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed)))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)
     later = span.first + timedelta(days=EXTENDED_DAYS - 1)
     if later > span.last:
-        count = len(find_slots(span.first, later, now=now, calendar=calendar, narrowed=parsed.narrowed))
+        count = len(arrange_slots(find_slots(span.first, later, now=now, calendar=calendar, narrowed=parsed.narrowed)))
         if count:
             days = parsed.selection.without("when").changed("from", span.first.isoformat())
             yield SearchLink(f"In the 4 weeks from then: {count}", days.changed("to", later.isoformat()).href)

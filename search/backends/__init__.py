@@ -9,6 +9,7 @@ from django.conf import settings
 from search.backends.base import Engine
 from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.failover import FailoverEngine
+from search.query import Cutoff, SearchRequest
 
 if TYPE_CHECKING:
     from search.backends.elasticsearch.backend import ClusterEngine
@@ -22,6 +23,14 @@ def engine() -> Engine:
 def local_engine() -> Engine:
     """Return the backend for a page's secondary searches: the embedded one, unless only the cluster is filled."""
     return embedded_engine() if not settings.SEARCH_URL or failover_engine().is_embedded_filled else failover_engine()
+
+
+def find_cutoff(request: SearchRequest) -> Cutoff:
+    """Return the documents worth showing. While only the cluster is filled, that is all results and no near misses."""
+    local = local_engine()
+    return (
+        local.find_cutoff(request) if isinstance(local, EmbeddedEngine) else Cutoff(None, frozenset(), is_guess=False)
+    )
 
 
 def embedded_engine() -> EmbeddedEngine:

@@ -70,7 +70,7 @@ class Engine(Protocol):
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
         """Return open documents whose title contains all the normalised words, shortest title first.
 
-        The last word matches as a prefix. Decisions are excluded.
+        The last word matches as a prefix. Only listings and guides are included.
         """
 
     def find_errors(self) -> list[str]:

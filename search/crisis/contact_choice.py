@@ -39,3 +39,9 @@ def choose_helplines(contacts: Sequence[Contact], themes: Sequence[str]) -> list
     chosen = found[: sum(contact.is_local for contact in found) + MAX_NATIONAL_HELPLINES]
     chosen += [contact for theme in others for contact in filter_by_theme(contacts, theme)[:1]]
     return [contact for contact in dict.fromkeys(chosen) if contact.phone != EMERGENCY_NUMBER]
+
+
+def choose_family_support(contacts: Sequence[Contact]) -> list[Contact]:
+    """Return the council's social care numbers or, if it has entered none, one general helpline."""
+    social_care = [contact for contact in filter_by_theme(contacts, CrisisTheme.CHILD_ABUSE) if contact.is_local]
+    return social_care or choose_helplines(contacts, (CrisisTheme.UNKNOWN,))[:1]

@@ -13,8 +13,9 @@ from functools import cache, lru_cache
 from itertools import pairwise
 
 from search.crisis import classifier, long_text, theme_classifier
-from search.crisis.contact_choice import EMERGENCY_NUMBER, Contact, choose_helplines
+from search.crisis.contact_choice import EMERGENCY_NUMBER, Contact, choose_family_support, choose_helplines
 from search.crisis.theme_help import DEFAULT_INSTRUCTIONS, SERVICE_NAMES, get_instructions
+from search.crisis.unsafe_behaviour import Behaviour, match_behaviour
 from search.lexicon import typos, word_frequency
 from search.lib import analysis
 from search.lib.data_files import lines
@@ -55,6 +56,8 @@ DWELLING = frozenset(
         "think thought imagine picture wonder look stare keep stand stood talk count google plan could would"
     )
 )
+# The log-odds below which a mental health crisis is ruled out. It is low, because hints of suicide are indirect.
+MAX_DOUBT = -1.5
 TERMINAL_ILLNESS = "terminal illness"
 # "My child is going to die" may mean an illness, so hospices are shown with the crisis lines.
 HOSPICES = ("hospice", "palliative care")
@@ -73,6 +76,7 @@ class Urgent:
 
     `contacts` are all the site's contacts. `themes` are those of the matching phrases, which only detect danger.
     `dangers` are the kinds of danger in the message, with the most immediate first, and `instruction` is for that one.
+    `is_about_behaviour` means that a child's behaviour is the only danger, so the parent needs social care.
     """
 
     title: str
@@ -80,6 +84,7 @@ class Urgent:
     themes: frozenset[str] = frozenset()
     dangers: tuple[CrisisTheme, ...] = ()
     instruction: str = ""
+    is_about_behaviour: bool = False
 
     @property
     def theme(self) -> CrisisTheme:
@@ -89,6 +94,8 @@ class Urgent:
     def main_contacts(self) -> tuple[Contact, ...]:
         """999, even if the site has removed it, then the contacts that best suit the dangers."""
         emergency = next(item for item in (*self.contacts, *_default_contacts()) if item.phone == EMERGENCY_NUMBER)
+        if self.is_about_behaviour:
+            return (emergency, *choose_family_support(self.contacts))
         # Samaritans suit the parent of a dying child, and Childline does not.
         fallback = CrisisTheme.MENTAL_HEALTH if TERMINAL_ILLNESS in self.themes else CrisisTheme.UNKNOWN
         return (emergency, *choose_helplines(self.contacts, self.dangers or (fallback,)))
@@ -168,6 +175,8 @@ def urgent(text: str) -> Urgent | None:
 def build_panel(text: str) -> Urgent:
     """Return the crisis panel that suits `text`, whether or not it suggests danger. Never raises."""
     try:
+        if behaviour := find_behaviour(text):
+            return Urgent(TITLE, contacts(), detect_themes(text), (), behaviour.instruction, is_about_behaviour=True)
         dangers = find_dangers(text)
         instruction = get_instructions()[dangers[0]] if dangers else ""
         return Urgent(TITLE, contacts(), detect_themes(text), dangers, instruction)
@@ -187,6 +196,21 @@ def find_dangers(text: str) -> tuple[CrisisTheme, ...]:
     if found == (CrisisTheme.MENTAL_HEALTH,) and TERMINAL_ILLNESS in _match_phrases_safely(text):
         return ()  # "My child is going to die" may be about an illness.
     return found
+
+
+def find_behaviour(text: str) -> Behaviour | None:
+    """Return the child's dangerous behaviour, unless `text` may describe another danger too. Never raises."""
+    behaviour = match_behaviour(text)
+    if not behaviour or not behaviour.mistaken_for.issuperset(find_dangers(text)):
+        return None
+    is_named_otherwise = not AMBIGUOUS_THEMES.isdisjoint(_match_phrases_safely(text))
+    return None if is_named_otherwise or may_be_mental_health(text) else behaviour
+
+
+def may_be_mental_health(text: str) -> bool:
+    """Return whether the theme classifier cannot rule out a mental health crisis. Never raises."""
+    scores = score_dangers(text)
+    return not scores or scores[CrisisTheme.MENTAL_HEALTH] > MAX_DOUBT
 
 
 @cache_per_request
@@ -209,6 +233,8 @@ def theme_input(text: str) -> tuple[str, set[str]]:
 
 def find_service_names(text: str) -> tuple[str, ...]:
     """Return the names of the services that help with the most immediate danger in `text`. Never raises."""
+    if behaviour := find_behaviour(text):
+        return behaviour.service_names
     dangers = find_dangers(text)
     names = SERVICE_NAMES[dangers[0]] if dangers else GENERAL_SUPPORT
     return (*HOSPICES, *names) if TERMINAL_ILLNESS in _match_phrases_safely(text) else names
@@ -249,6 +275,8 @@ def is_crisis_service(names: Iterable[str]) -> bool:
 
 def find_crisis_services(text: str) -> Help | None:
     """Return the services for the crisis phrases in `text`. None if there are none or matching fails; never raises."""
+    if behaviour := find_behaviour(text):
+        return Help(behaviour.service_names, behaviour.stems)
     matches = _match_phrases_safely(text)
     if not matches.keys() - {"danger"}:
         return None

@@ -64,6 +64,11 @@ def enqueue(source_key: str, ids: str | Iterable[str]) -> None:
         transaction.on_commit(_drain_after_commit, robust=True)
 
 
+def enqueue_rows(source_key: str, pks: Iterable[int]) -> None:
+    """Queue the documents of a `build_row_source` by primary key."""
+    enqueue(source_key, [f"{source_key}:{pk}" for pk in pks])
+
+
 @contextmanager
 def defer_indexing() -> Iterator[None]:
     """Skip indexing after each commit until the block ends. For bulk changes that span many transactions."""

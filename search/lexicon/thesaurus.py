@@ -23,12 +23,13 @@ MAX_TERM_TOKENS = 12
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """A term with its synonyms (`same`), narrower terms and related terms."""
+    """A term with its synonyms (`same`), narrower terms, related terms and lines of translations."""
 
     term: str
     same: tuple[str, ...] = ()
     narrower: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
+    translations: tuple[str, ...] = ()
 
     def as_json(self) -> dict[str, object]:
         return {
@@ -36,6 +37,7 @@ class Group:
             "same": list(self.same),
             "narrower": list(self.narrower),
             "related": list(self.related),
+            "translations": list(self.translations),
         }
 
 
@@ -65,6 +67,7 @@ class Thesaurus:
         self.terms: list[str] = []
         self.words: set[str] = set()  # Normalised words of the main terms.
         self.other_words: set[str] = set()
+        self.translations: list[tuple[str, str]] = []  # Main term and line, for `search.languages`.
         self._groups: dict[tuple[str, ...], dict[tuple[str, ...], None]] = {}  # Main term -> its synonyms.
         self._longest: dict[str, int] = {}  # First token -> length of the longest entry.
         for group in groups:
@@ -110,6 +113,9 @@ class Thesaurus:
     def _add(self, group: Group) -> None:
         if not _tokens(group.term):
             return
+        self.translations += [(group.term, line) for line in group.translations]
+        if group.translations and not (group.same or group.narrower or group.related):
+            return  # An entry would change how English queries are split and weighted.
         self.terms.append(group.term)
         self.words.update(analysis.plain(group.term))
         self.other_words.update(analysis.plain(" ".join((*group.same, *group.narrower, *group.related))))

@@ -6,13 +6,15 @@ prices, ages, days, then taxonomy names. The remaining words, minus filler, are 
 
 from dataclasses import dataclass, replace
 
+from search.documents import ADVICE_KINDS
 from search.parser import vocabulary
 from search.parser.dates import calendar_dates
 from search.parser.dates.times import clock_times
 from search.parser.recognisers import keywords, location, time, topic
 from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
 from search.parser.recognisers.cost import find_costs
-from search.parser.recognisers.topic import HAPPENING, MEANING
+from search.parser.recognisers.topic import MEANING
+from search.parser.recognisers.whats_on import HAPPENING, read_whats_on
 from search.parser.state import BUILT_IN_NAMES, ParserState
 from search.parser.tokens import TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part, PlaceMention
@@ -31,7 +33,6 @@ __all__ = [
     "parse_query",
 ]
 
-INFORMATION_KINDS = ("guide", "apply", "contact", "decision")
 COST_NAMES = {"free": "Free", "under_5": "Under £5", "under_10": "Under £10", "carer_free": "A carer comes free"}
 # A thesaurus phrase of this many words takes priority over a parser phrase inside it.
 LONG_PHRASE_WORDS = 4
@@ -47,6 +48,7 @@ class ParsedQuery:
     - `hints`: optional words that only add to the score.
     - `asides`: the names of parsed filters, which add to the score with their synonyms.
     - `preferences`: the soft filters of the `parts`, plus weak ones that only affect the order.
+    - `story_times`: the days and times that are not filters, as typed.
     - `notes`: messages about input that could not be used.
     - `unexplained`: the number of unparsed words, with stop words counting half, because "tell them what its really
       like" still has a meaning.
@@ -61,6 +63,7 @@ class ParsedQuery:
     near: Near | None = None
     asks_where: bool = False
     notes: tuple[Note, ...] = ()
+    story_times: tuple[str, ...] = ()
 
 
 def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
@@ -73,7 +76,7 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     words = keywords.extract_keywords(state)
     parts = time.with_hours(_merge_alternatives(state.parts), state)
     preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
-    weak_preferences = [Preference("kind", INFORMATION_KINDS, weak=True)] if is_how_to else []
+    weak_preferences = [Preference("kind", ADVICE_KINDS, weak=True)] if is_how_to else []
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
     return ParsedQuery(
         words=" ".join(words),
@@ -85,6 +88,7 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
         near=next((part.near for part in parts if part.near), None),
         asks_where=state.asks_where and not location.has_location(state),
         notes=tuple(state.notes),
+        story_times=tuple(state.story_times),
     )
 
 
@@ -102,8 +106,8 @@ def _recognise(state: ParserState) -> None:
     topic.read_negations(state)
     topic.read_names(state)
     topic.read_phrases(state, before_names=False)
-    topic.read_whats_on(state)
     location.note_unknown_place(state)
+    read_whats_on(state)
 
 
 def _read_costs(state: ParserState) -> None:

@@ -31,6 +31,7 @@ class ParserState:
         self.parts: list[Part] = []
         self.hints: list[str] = []
         self.asides: list[str] = []
+        self.story_times: list[str] = []
         self.notes: list[Note] = []
         self.asks_where = False
         self.long_phrases: list[Span] = []

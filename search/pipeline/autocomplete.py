@@ -16,6 +16,7 @@ from search.backends.base import Lexicon
 from search.indexing import outbox
 from search.lexicon import thesaurus, typos
 from search.lib import analysis
+from search.lib.language_codes import ENGLISH
 from search.parser import vocabulary
 from search.pipeline import parameters, spelling
 
@@ -49,7 +50,7 @@ def suggestions(typed: str) -> tuple[Suggestion, ...]:
         return ()
     outbox.drain_if_needed()
     matches = _prefix_matches(words)
-    if not matches:
+    if not matches and parameters.find_language(typed) == ENGLISH:
         corrected = _correct(typed)
         matches = (_prefix_matches(analysis.plain(corrected)) if corrected != typed else []) or _fallback_suggestions(
             corrected

@@ -7,12 +7,10 @@ from search.crisis import classifier
 from search.crisis import detection as crisis_detection
 from search.crisis.contact_choice import Contact
 from search.lib import analysis
-from search.models import CrisisTheme
+from search.lib.language_codes import ENGLISH
 from search.query import Hit, SearchRequest, any_of
 
 HELPLINE_SLUG = "childline"
-# The log-odds of a mental health crisis above which the panel stays. It is low, because hints of suicide are indirect.
-MAX_DOUBT = -1.5
 # Patterns for normalised text, by the names of the guide that answers them.
 PATTERNS = {
     ("bullying",): re.compile(
@@ -30,6 +28,8 @@ LONELY_PARENT = re.compile(r"\blonely (?:\w+ ){0,2}(?:mum|dad|mother|father|pare
 
 def find_guide_names(request: SearchRequest) -> tuple[str, ...]:
     """Return the names of the guide to look for, or nothing if the query is about neither bullying nor loneliness."""
+    if request.language != ENGLISH:
+        return ()  # The classifiers could not rule out danger in the rest of it.
     # `request.meant` has its spelling corrected.
     text = LONELY_PARENT.sub("", " ".join(analysis.plain(f"{request.full_text} {request.meant}")))
     return next((names for names, pattern in PATTERNS.items() if pattern.search(text)), ())
@@ -41,8 +41,7 @@ def suggests_more(text: str) -> bool:
     The theme classifier is trusted to rule danger out only in a short message, and only if it is sure."""
     if crisis_detection.is_named(text) or len(analysis.plain(text)) > classifier.WINDOW_SIZE:
         return True
-    scores = crisis_detection.score_dangers(text)
-    return not scores or bool(crisis_detection.find_dangers(text)) or scores[CrisisTheme.MENTAL_HEALTH] > MAX_DOUBT
+    return bool(crisis_detection.find_dangers(text)) or crisis_detection.may_be_mental_health(text)
 
 
 def find_guide(names: tuple[str, ...]) -> tuple[Hit, ...]:

@@ -12,11 +12,15 @@ from search.areas.current import area
 from search.crisis import detection as crisis_detection
 from search.documents import CONJUNCTIVE_FACETS, FACETS
 from search.geography import find_place
+from search.languages.detection import detect_language
+from search.languages.translation import apply_translation, translate_query
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
+from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
 from search.parser import HAPPENING, MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
+from search.parser.recognisers.keywords import JUST_DIAGNOSED
 from search.pipeline import spelling
 from search.pipeline.filters import (
     MAX_AGE,
@@ -62,6 +66,7 @@ class SearchParameters:
     `query`, `near`, `miles` and `age` are as typed, for redisplay. `understood` holds the filters parsed from the
     `corrected` query, and `without` the keys of those that the user removed. `demanded` holds hard filters from the
     URL, and `related` suggests other searches. `near_problem` is the message about the location, if any.
+    `language` is the query's language code. If it is not English, `translation` has the terms that were searched for.
     """
 
     request: SearchRequest
@@ -76,6 +81,7 @@ class SearchParameters:
     without: tuple[str, ...] = ()
     demanded: tuple[HardFilter, ...] = ()
     problems: tuple[Problem, ...] = ()
+    translation: str = ""
 
     @property
     def parameters(self) -> tuple[tuple[str, str], ...]:
@@ -102,6 +108,10 @@ class SearchParameters:
         return (*self.parameters, ("without", part.key))
 
     @property
+    def language(self) -> str:
+        return self.request.language
+
+    @property
     def near_problem(self) -> str:
         return next((problem.text for problem in self.problems if problem.parameter == "near"), "")
 
@@ -116,7 +126,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     truncated = query[:MAX_QUERY_LENGTH]
     typed = {name: _clean(parameters.get(name, ""), 100) for name in ("near", "miles", "age", "sort", "page")}
     words = analysis.plain(query[: 2 * MAX_QUERY_LENGTH])
-    if len(words) > analysis.MAX_QUERY_WORDS:
+    language = find_language(truncated)
+    if language == ENGLISH and len(words) > analysis.MAX_QUERY_WORDS:
         problems.append(Problem("q", f"That is a lot of words. We looked for the first {analysis.MAX_QUERY_WORDS}."))
     elif len(query) > MAX_QUERY_LENGTH:
         problems.append(Problem("q", f"That is very long. We looked at the first {MAX_QUERY_LENGTH:,} letters."))
@@ -132,8 +143,10 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     ]
     if query and not words:
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
-    correction = None if literal else correct_query(truncated)
-    corrected_query = correction.text if correction else truncated
+    is_translated = language != ENGLISH and not literal
+    correction = None if literal or is_translated else correct_query(truncated)
+    translation = translate_query(truncated, language) if is_translated else ""
+    corrected_query = translation if is_translated else correction.text if correction else truncated
     parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     age = None if any(item.filter == "age" for item in demanded) else _age(typed["age"], problems)
@@ -147,6 +160,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     request = replace(
         SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query, count_only=count_only),
         question=truncated,
+        corrected_question=corrected_query,
         full_question="" if query == truncated else query,
         in_danger=_is_in_danger(parameters, query),
         preferences=tuple(item for item in parsed.preferences if not hard.replaces(item)),
@@ -158,7 +172,10 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         sort=_sort(typed["sort"], near or typed["near"], problems),
         page=_page(typed["page"], problems),
         with_decisions=asks_about_decisions(corrected_query),
+        language=language,
     )
+    if is_translated:
+        request = apply_translation(request, translation)
     return SearchParameters(
         request=_nearest_first(request, parts) if near else request,
         query=query,
@@ -172,7 +189,14 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         without=without,
         demanded=demanded,
         problems=tuple(problems),
+        translation=translation,
     )
+
+
+@cache_per_request
+def find_language(text: str) -> str:
+    """Return the code of the language that a query is written in."""
+    return detect_language(text, lambda: correction.changes if (correction := correct_query(text)) else ())
 
 
 @cache_per_request
@@ -224,10 +248,14 @@ def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) ->
         keywords = " ".join(word for word in keywords.split() if analysis.stem(word) not in danger.said)
     if danger and danger.said and not keywords:
         return replace(request, concepts=(any_of(danger.names),), themes=crisis_themes, meant=" ".join(danger.names))
+    facets = {preference.filter for preference in parsed.preferences if not (preference.weak or preference.refused)}
     return replace(
         request,
         verbatim=verbatim(text_query) if semantic_text else None,
         concepts=thesaurus.concepts(keywords),
+        # "My 3 year old is not talking", but not "autism" or "autism clubs on Saturday".
+        describes_a_need={"need"} <= facets <= {"need", "age", "topic"} and len(text_query.split()) > 2,
+        names_a_type="kind" in facets,
         themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
     )
 
@@ -250,6 +278,8 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
     """
     if not parsed.asides and _is_out_of_vocabulary(parsed.words):
         return ""
+    for typed in parsed.story_times:
+        text = text.replace(typed, "", 1)
     for part in parsed.parts:
         preference = part.preference
         # "Football with disabled parking" is about football.
@@ -258,6 +288,9 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
         )
         if part.filter in NON_TOPIC_FILTERS or is_a_condition or (preference and preference.refused):
             text = text.replace(part.text, "", 1)
+        elif part.filter == "need":
+            # Most pages about diagnosis are about autism, whatever this need is.
+            text = JUST_DIAGNOSED.sub("", text)
         elif part.filter == MEANING:
             text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
     return text if analysis.remove_stop_words(analysis.query_tokens(text)) else ""

@@ -13,6 +13,7 @@ from search.lib.analysis import plain
 from search.lib.formatting import age_label
 from search.pipeline.parameters import SearchParameters, read_parameters
 from search.pipeline.sessions import require_same_session, require_same_venue
+from search.pipeline.site.pages import include_pages
 from search.query import BACKFILL_THRESHOLD, Preference, SearchResult
 
 Parameters = tuple[tuple[str, str], ...]
@@ -67,7 +68,7 @@ def _better(
         return ()
     queries = [_without(parts, asked.parameters) for parts in tried]
     requests = (read_parameters(QueryDict(urlencode(query)), count_only=True).request for query in queries)
-    totals = engine().totals([require_same_venue(require_same_session(request)) for request in requests])
+    totals = engine().totals([require_same_venue(require_same_session(include_pages(request))) for request in requests])
     improved = (
         Relaxation(",".join(part.filter for part in parts), tuple(part.name for part in parts), number, query)
         for parts, number, query in zip(tried, totals, queries, strict=True)

@@ -3,14 +3,17 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from search.backends import engine
+from search.backends import engine, find_cutoff
 from search.crisis import detection as crisis_detection
 from search.indexing import daily_refresh, outbox
 from search.pipeline import bullying, urgent_results
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
-from search.query import Hit, SearchRequest, SearchResult
+from search.pipeline.site.definitions import find_definition
+from search.pipeline.site.pages import include_pages, place_pages
+from search.pipeline.site.translations import lead_with_translations
+from search.query import Definition, Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.
 MAX_PAGES = 25
@@ -27,6 +30,7 @@ class SearchResponse:
     is_incomplete: bool = False  # The index was lost and is being refilled.
     support_ids: frozenset[str] = frozenset()  # the support services that lead the results
     helpline: crisis_detection.Contact | None = None  # one quiet line, for bullying or loneliness without danger
+    definition: Definition | None = None
 
     @property
     def notices(self) -> tuple[str, ...]:
@@ -34,8 +38,11 @@ class SearchResponse:
         return (DEGRADED_NOTICE,) if self.result.stood_in or self.is_incomplete else ()
 
 
-def execute_search(request: SearchRequest) -> SearchResponse:
-    """Apply the latest edits to the local index, then run the search."""
+def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> SearchResponse:
+    """Apply the latest edits to the local index, then run the search.
+
+    `relevant_only` leaves out passing mentions, from the total and facets too, and all but a few partial matches.
+    """
     outbox.drain_if_needed()
     text = request.full_text
     urgent = crisis_detection.build_panel(text) if request.in_danger else crisis_detection.urgent(text)
@@ -48,13 +55,16 @@ def execute_search(request: SearchRequest) -> SearchResponse:
         request = urgent_results.restrict_request(request)
     elif guide_names and "kind" not in request.filters:
         support = bullying.find_guide(guide_names)
-    selected = request
+    selected = request = request if urgent else include_pages(request)
     request = rank_for_browsing(require_same_venue(require_same_session(request)))
+    if relevant_only and request.question:
+        request = replace(request, cutoff=find_cutoff(request))
     # With no results to sort, show partial matches by relevance.
     keeps_sort = request.sort == "best" or engine().totals([request])[0]
     result = engine().search(request if keeps_sort else replace(request, sort="best"))
-    result = recount_facets(result, replace(selected, excluded=request.excluded))
-    result = urgent_results.put_first(support, promote_title_matches(result, request))
+    result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
+    result = place_pages(promote_title_matches(result, request), request)
+    result = urgent_results.put_first(support, lead_with_translations(result, request))
     return SearchResponse(
         request,
         result,
@@ -62,6 +72,7 @@ def execute_search(request: SearchRequest) -> SearchResponse:
         daily_refresh.is_filling_the_index(),
         frozenset(hit.id for hit in support),
         bullying.get_helpline() if guide_names and not urgent else None,
+        None if urgent else find_definition(request),
     )
 
 
@@ -69,7 +80,7 @@ def iter_full_matches(first: SearchResponse) -> Iterator[Hit]:
     """Yield the full matches from every page, starting with the response `first`. Partial matches are skipped."""
     result = first.result
     while True:
-        whole = [hit for hit in result.hits if hit.fits_all]
+        whole = [hit for hit in result.hits if not hit.only_fills and (hit.fits_all or first.request.cutoff)]
         yield from whole
         # On page 1, partial matches may push full matches onto the next page.
         if result.page >= min(result.pages, MAX_PAGES) or (result.page > 1 and not whole):

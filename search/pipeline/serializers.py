@@ -26,6 +26,7 @@ def as_json(asked: SearchParameters, answer: SearchResponse, *, page: str = "") 
 
     data = {
         "query": asked.query,
+        "query_language": asked.language,
         "total": result.total,
         "page": result.page,
         "pages": result.pages,
@@ -37,6 +38,7 @@ def as_json(asked: SearchParameters, answer: SearchResponse, *, page: str = "") 
         "corrected": asked.corrected and asked.corrected.text,
         "urgent": answer.urgent and _urgent(answer.urgent),
         "helpline": answer.helpline and _contact(answer.helpline),
+        "definition": answer.definition and answer.definition._asdict(),
         "problems": [*(problem.text for problem in asked.problems), *answer.notices],
         "results": [hit_as_json(hit, asked) for hit in result.hits],
         "decisions": [hit_as_json(hit, asked) for hit in result.decisions],

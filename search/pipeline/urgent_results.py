@@ -55,7 +55,7 @@ def find_support(request: SearchRequest) -> tuple[Hit, ...]:
     text = request.full_text
     names = _support_names(text)
     # A listing that only mentions "refuge" or "urgent care" in passing is no help. For an unknown danger it may be.
-    concept = any_of(names, is_loose=bool(crisis_detection.find_dangers(text)))
+    concept = any_of(names, is_loose=_is_known_danger(text))
     support = replace(_support_request(names), concepts=(concept,), near=request.near, demands=NO_LEISURE)
     hits = [hit for hit in local_engine().search(support).hits if hit.fits_all and not hit.closed]
     return tuple(hits[: SUPPORT_COUNT if _is_clear_danger(text) else SUPPORT_COUNT_IF_UNCERTAIN])
@@ -75,6 +75,10 @@ def put_first(support: Sequence[Hit], result: SearchResult) -> SearchResult:
     return replace(result, hits=(*first, *rest))
 
 
+def _is_known_danger(text: str) -> bool:
+    return bool(crisis_detection.find_dangers(text) or crisis_detection.find_behaviour(text))
+
+
 def _is_clear_danger(text: str) -> bool:
     if crisis_detection.find_crisis_services(text) or crisis_detection.find_place_and_method_stems(text):
         return True
@@ -82,7 +86,7 @@ def _is_clear_danger(text: str) -> bool:
 
 
 def _support_names(text: str) -> tuple[str, ...]:
-    if not crisis_detection.find_dangers(text) and crisis_detection.find_place_and_method_stems(text):
+    if not _is_known_danger(text) and crisis_detection.find_place_and_method_stems(text):
         return SERVICE_NAMES[CrisisTheme.MENTAL_HEALTH]
     return crisis_detection.find_service_names(text)
 

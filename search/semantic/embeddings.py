@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from search.documents import SearchDocument
 from search.lib import analysis
 from search.lib.analysis import DATA
+from search.lib.request_cache import cache_per_request
 from search.ranking import weights
 from search.semantic import long_query_topics, topics
 
@@ -46,6 +47,7 @@ def word_vector(text: str) -> Vector | None:
     return _mean_vector(analysis.plain(text))
 
 
+@cache_per_request
 def embed_query(text: str) -> Vector | None:
     """Return a query's unit embedding, or None if no word is known."""
     words = analysis.plain(text)

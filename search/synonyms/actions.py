@@ -51,7 +51,7 @@ def restore_version(*, version: SynonymVersion) -> None:
         SynonymGroup.objects.all().delete()
         SynonymGroup.objects.bulk_create(
             SynonymGroup(
-                term=group["term"], **{name: "\n".join(group[name]) for name in ("same", "narrower", "related")}
+                term=group["term"], **{name: "\n".join(group.get(name, ())) for name in SynonymGroup.LIST_FIELDS}
             )
             for group in version.groups
         )

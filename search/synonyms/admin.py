@@ -19,6 +19,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from search.exceptions import SearchError
+from search.lib.translation_lines import MACHINE_WRITTEN, parse_line
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.synonyms.actions import publish, restore_version, validate_publish
 from search.synonyms.forms import PublishForm
@@ -32,6 +33,11 @@ RELATION_COLUMNS = (("same", "Synonyms"), ("narrower", "Narrower terms"), ("rela
 
 def _comma_separated(name: str, group: SynonymGroup) -> str:
     return ", ".join(lines(getattr(group, name)))
+
+
+def _language_codes(group: SynonymGroup) -> str:
+    codes = ", ".join(parse_line(line)[0] for line in lines(group.translations))
+    return f"{codes} (includes machine-written)" if MACHINE_WRITTEN in group.translations else codes
 
 
 class SynonymIndexView(generic.IndexView):
@@ -66,11 +72,12 @@ class SynonymGroupViewSet(ModelViewSet):
     list_display = [
         "term",
         *(Column(name, label=label, accessor=partial(_comma_separated, name)) for name, label in RELATION_COLUMNS),
+        Column("translations", label="Other languages", accessor=_language_codes),
     ]
-    search_fields = ["term", "same", "narrower", "related"]
+    search_fields = ["term", *SynonymGroup.LIST_FIELDS]
     search_backend_name = None
     list_per_page = 50
-    edit_handler = ObjectList([FieldPanel("term"), FieldPanel("same"), FieldPanel("narrower"), FieldPanel("related")])
+    edit_handler = ObjectList([FieldPanel(name) for name in ("term", *SynonymGroup.LIST_FIELDS)])
 
 
 class PracticeQuestionViewSet(ModelViewSet):

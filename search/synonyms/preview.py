@@ -9,8 +9,10 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 
 from search.backends import engine
+from search.languages.words import WILDCARD
 from search.lexicon import thesaurus
 from search.lexicon.thesaurus import Group
+from search.lib.translation_lines import parse_line
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.pipeline.parameters import read_parameters
 from search.query import Hit
@@ -69,7 +71,7 @@ def preview() -> Preview:
 
 def draft_groups() -> list[Group]:
     return [
-        Group(group.term, tuple(lines(group.same)), tuple(lines(group.narrower)), tuple(lines(group.related)))
+        Group(group.term, **{name: tuple(lines(getattr(group, name))) for name in SynonymGroup.LIST_FIELDS})
         for group in SynonymGroup.objects.all()
     ]
 
@@ -99,12 +101,16 @@ def _entries(group: Group) -> tuple[str, ...]:
         *group.same,
         *(f"{text} (narrower)" for text in group.narrower),
         *(f"{text} (related)" for text in group.related),
+        *group.translations,
     )
 
 
 def _test_queries(changed: Iterable[GroupChange]) -> list[str]:
     """Return the test queries, plus each changed term as a query."""
-    own = [text.split(" (")[0] for change in changed for text in (change.term, *change.added, *change.removed)]
+    entries = [text for change in changed for text in (change.term, *change.added, *change.removed)]
+    own = [
+        query.replace(WILDCARD, "").strip() for text in entries for query in parse_line(text)[1] or text.split(" (")[:1]
+    ]
     practice = PracticeQuestion.objects.values_list("text", flat=True)
     return list(dict.fromkeys([*practice, *own]))[:MAX_QUERIES]
 

@@ -11,10 +11,10 @@ from wagtail.models import PageViewRestriction
 from cms.demo.images import image_block
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import validate_link
-from localoffer.models import GuideIndexPage, GuidePage
+from localoffer.models import GuideIndexPage, GuidePage, YoungPeoplePage
 from tests.errors import raises_code
 
-SECTIONS = ["Local Offer", "Things to do", "Guides", "Our plan", "Strategies and decisions", "Have your say"]
+SECTIONS = ["Local Offer", "What’s on", "For young people", "Strategies and decisions"]
 
 
 def read(client, path="/"):
@@ -67,13 +67,36 @@ def test_the_menu_follows_show_in_menus(client, home):
     PageViewRestriction.objects.create(page=add_page(home, "Staff", show_in_menus=True), restriction_type="login")
     home.get_children().filter(slug="strategies").update(show_in_menus=False)
 
-    assert menu(client) == [*SECTIONS[:4], "Have your say", "News", "My list", "Get urgent help"]
+    assert menu(client) == [*SECTIONS[:3], "News", "My list", "Get urgent help"]
 
 
-def test_only_the_most_specific_menu_link_is_highlighted(client, home):
-    active = read(client, "/local-offer/guides/").select(".govuk-service-navigation__item--active")
+@pytest.mark.parametrize(
+    ("path", "section"), [("/local-offer/young-people/", "For young people"), ("/plan/", "Strategies and decisions")]
+)
+def test_only_the_most_specific_menu_link_is_highlighted(client, home, path, section):
+    active = read(client, path).select(".govuk-service-navigation__item--active")
 
-    assert [item.get_text(strip=True) for item in active] == ["Guides"]
+    assert [item.get_text(strip=True) for item in active] == [section]
+
+
+@pytest.mark.parametrize(
+    ("section", "paths"),
+    [
+        ("/local-offer/", {"/local-offer/guides/", "/local-offer/topics/", "/local-offer/glossary/"}),
+        ("/strategies/", {"/plan/", "/have-your-say/", "/decisions/", "/bodies/"}),
+    ],
+)
+def test_pages_outside_the_menu_are_linked_from_their_section_and_the_footer(client, home, section, paths):
+    page = read(client, section)
+
+    assert paths <= {link["href"].partition("#")[0] for link in page.select("main a")}
+    assert paths <= {link["href"] for link in page.select("footer a")}
+
+
+def test_an_unpublished_section_is_not_linked(client, home):
+    YoungPeoplePage.objects.get().unpublish()
+
+    assert not read(client).select("a[href='/local-offer/young-people/']")
 
 
 def test_a_guide_can_be_shown_in_the_menu(client, home):

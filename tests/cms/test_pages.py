@@ -2,20 +2,18 @@
 
 from datetime import UTC, datetime
 from unittest import mock
-from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from bs4 import BeautifulSoup
 from django.db import DatabaseError
 from django.test import Client
 from django.utils import timezone
+from wagtail.models import PageViewRestriction
 
 from cms.bootstrap.legal_pages import SLUGS, create_legal_pages
 from cms.models import StandardPage, StrategiesPage
-from cms.models.home import get_navigation_links
 from cms.templating.filters import long_date
 from localoffer.models import Term
-from localoffer.search.browse import get_age_links, get_common_need_links
 from search import registry
 
 
@@ -83,43 +81,41 @@ def test_real_site_has_no_demo_banner(client, home):
     assert "noindex" not in text
 
 
-def test_home_page_links_use_valid_search_filters(home):
-    facets = {facet: {term.code for term in registry.vocabulary(facet)} for facet in ("topic", "kind", "need")}
+def test_start_here_leads_to_the_chosen_page_while_it_is_public(client, home):
+    def start_link():
+        return BeautifulSoup(client.get("/").text, "html.parser").select_one(".start-here a")["href"]
 
-    for url in (
-        *(link.href for link in get_navigation_links(0)),
-        *(entry.href for entry in (*get_age_links(), *get_common_need_links())),
-    ):
-        parameters = parse_qs(urlsplit(url).query)
-        assert set(parameters) <= {"age", *facets}, url
-        for facet, known in facets.items():
-            assert set(parameters.get(facet, [])) <= known, url
+    assert start_link() == "/contact/"
+
+    home.start_page = home.add_child(instance=StandardPage(title="First steps", slug="first-steps"))
+    home.save_revision().publish()
+    assert start_link() == "/first-steps/"
+
+    restriction = PageViewRestriction.objects.create(page=home.start_page, restriction_type="login")
+    assert start_link() == "/contact/"
+
+    restriction.delete()
+    home.start_page.unpublish()
+    assert start_link() == "/contact/"
+
+
+def test_a_site_without_topic_pages_shows_each_category_with_its_own_picture(client, home):
+    tiles = BeautifulSoup(client.get("/").text, "html.parser").select("[aria-labelledby=by-topic] li")
+
+    searches = [f"/local-offer/search/?topic={term.code}" for term in registry.vocabulary("topic")]
+    assert [tile.a["href"] for tile in tiles] == searches
+    assert len({tile.img["src"] for tile in tiles}) == len(searches)
 
 
 def test_needs_use_plain_names(client, home):
     Term.objects.filter(code="sensory-and-physical").update(plain_name="Body, eyes and ears")
 
-    for url in ("/", "/local-offer/"):
-        html = client.get(url).content.decode()
-        assert "Body, eyes and ears" in html, url
-        assert "Speech and language" in html, url
-        for official in ("Sensory and physical", "Speech, language and communication", "Cognition and learning"):
-            assert official not in html, (url, official)
+    html = client.get("/local-offer/topics/").text
 
-
-def test_needs_come_in_the_order_families_look_for_them(client, home):
-
-    chips = BeautifulSoup(client.get("/").content.decode(), "html.parser").select("[aria-labelledby=by-need] .chip")
-
-    assert [chip.get_text() for chip in chips] == [
-        "Autism",
-        "ADHD",
-        "Learning disability",
-        "Speech and language",
-        "Mental health",
-        "No diagnosis yet",
-        "All needs",
-    ]
+    assert "Body, eyes and ears" in html
+    assert "Speech and language" in html
+    for official in ("Sensory and physical", "Speech, language and communication", "Cognition and learning"):
+        assert official not in html
 
 
 def test_a_missing_page_says_what_to_do(client, home):

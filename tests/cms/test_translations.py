@@ -12,10 +12,12 @@ from wagtail.models import Locale, Page, PageViewRestriction
 from cms.accounts.groups import create_roles
 from cms.bootstrap.site import create_home_page
 from cms.demo import translations as demo
-from cms.models import StandardPage, StrategiesPage, StrategyPage
+from cms.models import SiteSettings, StandardPage, StrategiesPage, StrategyPage
 from localoffer.guides.exporter import export_guides
 from localoffer.models import GuideIndexPage, GuidePage
 from localoffer.search.documents import guide_document
+from search.backends import engine
+from search.indexing.actions import rebuild
 from tests.governance.support import governed_page
 
 
@@ -83,6 +85,51 @@ def test_a_translation_has_a_prefix_its_own_language_and_a_switcher(client, guid
     assert (english.html["lang"], english.h1.text) == ("en", "Travel")
     link = english.select_one(".language-switcher a")
     assert (link.text, link["href"]) == ("اردو", "/ur/local-offer/guides/travel/")
+
+
+def test_every_header_leads_to_the_pages_in_each_language(client, guide, urdu):
+    assert not read(client, "/").select(".language-switcher")
+    copy = publish_translation(guide, urdu)
+
+    [link] = read(client, "/").select("header .language-switcher a")
+    listed = read(client, link["href"])
+
+    assert (link.text, link["lang"]) == ("اردو", "ur")
+    assert [each["href"] for each in listed.select(".language-pages a")] == [copy.url]
+    assert listed.select_one(".language-switcher a")["href"] == "/"
+    PageViewRestriction.objects.create(page=guide.get_parent(), restriction_type="login")
+    assert client.get(link["href"]).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("query", "marked"),
+    [("مجھے مدد", ("ur", "rtl")), ("mujhe madad chahiye", ("ur-Latn", "ltr")), ("βοήθεια για παιδί", ("en", "ltr"))],
+)
+def test_a_search_in_another_language_offers_an_interpreter(client, home, query, marked):
+    SiteSettings.objects.update_or_create(site=home.get_site(), defaults={"contact_phone": "024 7600 0123"})
+
+    line = read(client, f"/local-offer/search/?q={query}").find(id="interpreter-line")
+
+    assert (line["lang"], line["dir"]) == marked
+    assert line.a.text == "024 7600 0123"
+    assert "999" in line.strong.text
+
+
+def test_a_search_shows_the_pages_in_its_language_first(client, guide, urdu, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    copy = publish_translation(guide, urdu)
+    publish_translation(guide, Locale.objects.create(language_code="ar"))
+    rebuild()
+
+    def search(query):
+        return read(client, f"/local-offer/search/?q={query}")
+
+    [title] = search("بچے کا سفر").select(".card__title")
+    assert (title.a["href"], title["lang"], title["dir"]) == (copy.url, "ur", "rtl")
+    assert [link["href"] for link in search("bete ka travel hai").select(".card__title a")][:2] == [copy.url, guide.url]
+    assert search("مجھے مدد").select_one(".language-pages a")["href"] == copy.url
+    assert not search("travel").select("main [lang]")
+    assert copy.title not in engine().lexicon().words
 
 
 def test_a_link_to_a_translation_leads_to_the_translation(client, home, guide, urdu):
@@ -166,6 +213,10 @@ def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, set
 
     assert "not the approved text" in page.main.text
     assert page.main.find(href=document.get_absolute_url())
-    assert len(page.select(".easy-read__row img")) == len(page.select(".easy-read__row p")) == 8
+    assert (
+        len({picture["src"] for picture in page.select(".easy-read__row img")})
+        == len(page.select(".easy-read__row p"))
+        == 8
+    )
     assert read(client, document.get_absolute_url()).main.find(href="/easy-read-strategy/")
     assert "machine-written" in read(client, "/pl/help-in-your-language/").main.text

@@ -37,8 +37,8 @@ FROM_SETTINGS = {("wagtailcore_site", "port")}
 # Migrations convert release 1's values of these on purpose. tests/cms/test_block_migration.py checks the result.
 CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in_menus")}
 CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty"), ("localoffer_guidepage", "body")}  # checked below
-# set_up adds the topic and glossary pages under the Local Offer page.
-CONVERTED_COLUMNS |= {("wagtailcore_page", "numchild")}
+# set_up adds pages under the Local Offer page and the page for young people.
+CHILD_COUNTS = {("wagtailcore_page", "numchild")}
 RENAMED_TERMS = ("step_free", "bus_near")  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
 NEEDS_A_PROVIDER = "/account/sso/"  # tested with single sign-on
@@ -71,7 +71,7 @@ def restore(folder, release=1):
 
 
 def columns_by_table(release):
-    converted = FROM_SETTINGS | (CONVERTED_COLUMNS if release == 1 else set())
+    converted = FROM_SETTINGS | CHILD_COUNTS | (CONVERTED_COLUMNS if release == 1 else set())
     with connection.cursor() as cursor:
         return {
             table: [

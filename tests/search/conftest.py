@@ -95,8 +95,8 @@ class MemorySource(dict[str, SearchDocument]):
     def __init__(self) -> None:
         self.poisonous: set[str] = set()
 
-    def put(self, document_id: str, title: str, **more) -> None:
-        self[document_id] = SearchDocument(id=document_id, kind="guide", url=f"/{document_id}/", title=title, **more)
+    def put(self, document_id: str, title: str, kind: str = "guide", **more) -> None:
+        self[document_id] = SearchDocument(id=document_id, kind=kind, url=f"/{document_id}/", title=title, **more)
 
     def document(self, document_id: str) -> SearchDocument | None:
         if document_id in self.poisonous:

@@ -22,6 +22,8 @@ from search.indexing import actions as indexing_actions
 DATA = Path(__file__).parent / "data"
 # A fixed day in term, well before the next holidays.
 TODAY = date(2026, 12, 1)
+# The share of queries whose right answer the results page may lose by leaving out weak matches.
+MAX_HIDDEN = 0.03
 MIN_SCORES = {
     "another_directory": {
         "questions_open.csv": 0.96,
@@ -114,9 +116,15 @@ def decisions(path: Path) -> list[SearchDocument]:
 @pytest.mark.slow
 @pytest.mark.parametrize("directory", MIN_SCORES, indirect=True)
 def test_relevant_result_is_in_top_three(directory, record_property):
+    hidden = asked = 0
     for name, floor in MIN_SCORES[directory.name].items():
         labelled, refused = evaluation.read_judgements(directory / name)
         assert not refused
         share = evaluation.evaluate(labelled).share
         record_property(f"{directory.name} {name}", share)
         assert share >= floor, f"{name}: {share:.1%}"
+        shown = evaluation.evaluate(labelled, as_shown=True).share
+        record_property(f"{directory.name} {name} as shown", shown)
+        hidden += (share - shown) * len(labelled)
+        asked += len(labelled)
+    assert hidden / asked <= MAX_HIDDEN

@@ -52,10 +52,6 @@ from governance.states import EditionState, Outcome
 from signpost.dates import AcademicYear
 
 PAPER = "Briefing note to the Education and Children’s Services Scrutiny Board (2), 13 March 2025"
-ROUTE_ASSUMPTION = (
-    "The paper says only that the draft will “then be presented for approval”. The two boards are those that "
-    "approved the self-evaluation in 2024, and are assumed here."
-)
 PLAN_ROUTE = "Board, then Health and Wellbeing Board"
 LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
@@ -71,7 +67,6 @@ def load(today: date) -> None:
         workshop_body=bodies["workshop"],
         partnership_board=bodies["board"],
         health_board=bodies["health"],
-        assumption=ROUTE_ASSUMPTION,
         by=COMMAND,
     )
     _load_historic_records(bodies, documents, people)

@@ -3,9 +3,9 @@
 from search.crisis.local_contacts import build_contact, get_missing_slugs
 
 NUMBERS = {
-    "social-care": ("01632 960901", "Monday to Friday, 8:30am to 5pm"),
+    "social-care": ("01632 960488", "Monday to Friday, 8:30am to 5pm (4:30pm on Friday)"),
     "housing-line": ("01632 960902", "Monday to Friday, 9am to 5pm"),
-    "out-of-hours": ("01632 960903", "Evenings, nights and weekends"),
+    "out-of-hours": ("01632 960489", "Evenings, nights and weekends"),
 }
 
 

@@ -1,4 +1,4 @@
-"""Photos and logos for a few demo listings."""
+"""Pictures for the demo's activities and events, and a few logos."""
 
 from io import BytesIO
 
@@ -9,20 +9,39 @@ from PIL.ImageDraw import ImageDraw
 from wagtail.images.models import Image
 
 from cms.demo.images import NAVY, PLUM, TEAL, WHITE, illustration
+from localoffer.listings.facets import SESSION_KINDS
 from localoffer.models import Service
 
-# Listing name: its illustration, and the text and colour of its logo.
-PICTURES = {
-    "Ripple swimming lessons": ("swimming", "Ripple", TEAL),
-    "Six Bridges Parent Carer Forum": ("meeting", "Six Bridges", PLUM),
-    "Copperbeech Park playground and Changing Places toilet": ("park", "Copperbeech", NAVY),
+# Each illustration, and a pattern for the names of the listings that it suits.
+SCENES = {
+    "swimming": "swim|warm water",
+    "sport": "football|sports day",
+    "cycling": "cycles|trike|bikes",
+    "art": "art afternoons|art club|artists",
+    "music": "music|dance|disco|late club",
+    "theatre": "drama|relaxed show",
+    "farm": "pony|farm",
+    "play": "stay and play|sensory play|soft play|play day|brick",
+    "cooking": "saucepan|ladle",
+    "screen": "film|gaming",
+    "park": "playground|forest|fun day|waymarkers|sibling",
+    "meeting": "forum|workshop|evening|money morning|next steps|sign language",
+}
+# Listing name: the text and colour of its logo.
+LOGOS = {
+    "Ripple swimming lessons": ("Ripple", TEAL),
+    "Six Bridges Parent Carer Forum": ("Six Bridges", PLUM),
+    "Copperbeech Park playground and Changing Places toilet": ("Copperbeech", NAVY),
 }
 
 
 def load() -> None:
-    for name, (scene, text, colour) in PICTURES.items():
+    for scene, pattern in SCENES.items():
         photo = illustration(scene)
-        Service.objects.filter(name=name).update(photo=photo, photo_alt=photo.description, logo=_logo(text, colour))
+        listings = Service.objects.filter(kind__in=SESSION_KINDS, name__iregex=pattern)
+        listings.update(photo=photo, photo_alt=photo.description)
+    for name, (text, colour) in LOGOS.items():
+        Service.objects.filter(name=name).update(logo=_logo(text, colour))
 
 
 def _logo(text: str, colour: str) -> Image:

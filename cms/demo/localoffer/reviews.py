@@ -27,6 +27,8 @@ SECTORS = {
     "City ": Sector.COUNCIL,
     "council": Sector.COUNCIL,
     "Spires": Sector.NHS,
+    "Kitelark": Sector.NHS,
+    "Academy": Sector.SCHOOL,
     "School": Sector.SCHOOL,
     "College": Sector.SCHOOL,
     "Nursery": Sector.SCHOOL,

@@ -23,7 +23,7 @@ STATEMENT = {
     "in. You fill in a short form. You do not need a diagnosis.",
     "specialist": "A child who needs care at home, one-to-one help or a night away. A social worker talks with you first "
     "about what your family needs.",
-    "how_to_ask": "Call the short breaks team: 01632 960120. Or write to short.breaks@example.org.\n"
+    "how_to_ask": "Call the children’s disability team: 01632 960481. Or write to childrens-disability-team@example.org.\n"
     "We will call you back within 2 working days.\nYou can ask for money to arrange a break yourself. This is a direct payment.",
     "how_it_suits_carers": "Most of you told us that weekends and holidays are hardest. Half of our money goes there.\n"
     "There are breaks in the evening, so that those who work or learn can rest too.",

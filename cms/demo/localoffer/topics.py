@@ -1,4 +1,4 @@
-"""The demo's topic pages, and the guides and services on the page for young people."""
+"""The demo's topic pages, and the guides and services on the age pages and young people's pages."""
 
 import json
 from typing import Any
@@ -11,7 +11,6 @@ from localoffer.models import (
     Term,
     TopicIndexPage,
     TopicPage,
-    YoungPeoplePage,
 )
 from signpost.resources import package_path
 
@@ -24,13 +23,15 @@ def load() -> None:
             title=topic["title"],
             slug=topic["slug"],
             summary=topic["summary"],
+            illustration=topic["illustration"],
             body=topic["body"],
             search_words=topic.get("search_words", ""),
             **{facet: Term.objects.of(facet).get(code=topic[facet]) for facet in ("topic", "need") if facet in topic},
         )
         index.add_child(instance=page)
         _publish_with_links(page, topic)
-    _publish_with_links(YoungPeoplePage.objects.get(), data["young_people"])
+    for slug, links in data["initial_pages"].items():
+        _publish_with_links(TopicPage.objects.not_exact_type(TopicPage).get(slug=slug).specific, links)
 
 
 def _publish_with_links(page: TopicPage, links: dict[str, Any]) -> None:

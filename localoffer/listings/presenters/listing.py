@@ -10,7 +10,7 @@ from wagtail.images.models import AbstractImage
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import BY_NAME, FIELDS
-from localoffer.listings.cards import format_outside_area, format_wait
+from localoffer.listings.cards import format_availability, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
@@ -20,25 +20,13 @@ from localoffer.listings.presenters.registrations import Registration, find_char
 from localoffer.listings.presenters.schedules import Session, Time, present_sessions, present_times
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
+from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
-from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Referral, Service, ServiceAtLocation, Tier
+from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
-from search.crisis import detection as crisis_detection
 
-# Public wording for each level of support. Targeted support has none: the eligibility text says who it is for.
-TIERS = {
-    Tier.UNIVERSAL: "You do not need an assessment first",
-    Tier.SPECIALIST: "You need an assessment first",
-}
-REFERRERS = {
-    Referral.SCHOOL: "your school",
-    Referral.GP: "a GP",
-    Referral.HEALTH_VISITOR: "a health visitor",
-    Referral.SOCIAL_WORKER: "a social worker",
-    Referral.ANY_PROFESSIONAL: "any professional who knows you",
-}
 DATES_SHOWN_FIRST = 3
 MAX_DATES = 30
 
@@ -48,6 +36,7 @@ class Waiting:
     """Waiting list details. `is_open` is None if unknown."""
 
     is_open: bool | None
+    has_wait: bool
     summary: str
 
 
@@ -91,17 +80,13 @@ class PublicListing:
     confirmed: Confirmed | None
     ages: str
     is_for: tuple[str, ...]
-    tier: str
-    diagnosis: str
-    plan: str
-    carer: str
+    wording: Wording
     prices: tuple[Price, ...]
     fees: tuple[str, ...]
     times: tuple[Time, ...]
     last_day: date | None  # set if all of its dates are in the past
     delivery: str
     reach: str
-    ways_in: str
     how_to_get_it: tuple[str, ...]
     languages: tuple[str, ...]
     interpreters: str
@@ -177,20 +162,15 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         notice=service.alert,
         freshness=load_rules().freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
-        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
-        or "No age limits given",
+        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         is_for=paragraphs(service.eligibility_description),
-        tier=TIERS.get(Tier(service.tier), "") if service.tier else "",
-        diagnosis="" if service.diagnosis == Diagnosis.NOT_ASKED else Diagnosis(service.diagnosis).label,
-        plan="" if service.plan == Plan.NOT_ASKED else Plan(service.plan).label,
-        carer="" if service.carer == Carer.NOT_ASKED else Carer(service.carer).label,
+        wording=choose_wording(service),
         prices=prices,
         fees=tuple(text for text in paragraphs(service.fees) if not (prices and text.lower().rstrip(".") == "free")),
         times=present_times(times, today),
         last_day=last_day((row for row, _ in times), today, is_event=service.kind == Kind.EVENT),
         delivery=_format_choices("delivery", service.delivery),
         reach=service.reach,
-        ways_in=_describe_referral(service.referral),
         how_to_get_it=paragraphs(service.application_process),
         languages=tuple(str(language) for language in service.languages.all() if str(language)),
         interpreters=service.interpretation_services,
@@ -200,7 +180,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         sections=_present_sections(service),
         waiting=Waiting(
             is_open=service.waiting_open,
-            summary=format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
+            has_wait=service.waiting_open is False or bool(service.waiting_weeks),
+            summary=format_availability(service),
         ),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
@@ -231,16 +212,6 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         charity_numbers=find_charity_numbers(service),
         provenance=present_provenance(service),
     )
-
-
-def is_about_danger(service: Service) -> bool:
-    """Return whether this is a crisis service that users may need to browse discreetly.
-
-    An editor's choice takes priority. Otherwise it is inferred from the listing's names.
-    """
-    if service.is_about_danger is not None:
-        return service.is_about_danger
-    return crisis_detection.is_crisis_service((service.name, service.alternate_name, *service.also_called))
 
 
 def get_related_search_links(service: Service) -> tuple[Link, ...]:
@@ -282,15 +253,6 @@ def _about_organisation(service: Service) -> tuple[str, ...]:
     known = {normalise(text) for text in (service.organization.name, service.name, service.description)}
     description = service.organization.description
     return () if normalise(description) in known else paragraphs(description)
-
-
-def _describe_referral(codes: list[str]) -> str:
-    """Return a sentence such as "You can refer yourself, or ask a GP to refer you."."""
-    names = [name for code, name in REFERRERS.items() if code in codes]
-    referrers = " or ".join(filter(None, (", ".join(names[:-1]), *names[-1:])))
-    if Referral.SELF in codes:
-        return f"You can refer yourself, or ask {referrers} to refer you." if names else "No referral needed."
-    return f"You need a referral from {referrers}." if names else ""
 
 
 def _format_choices(field: str, codes: list[str]) -> str:

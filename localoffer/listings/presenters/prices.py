@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from localoffer.lib.formatting import format_price_label
-from localoffer.models import CostOption
+from localoffer.models import CostOption, Payer
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,11 +22,21 @@ def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, .
     """Return the current prices, or future ones if none has started yet."""
     unexpired = [option for option in options if option.valid_to is None or option.valid_to >= today]
     current = [option for option in unexpired if option.valid_from is None or option.valid_from <= today]
+    shown = current or unexpired
+    is_free_for_all = [(option.payer, option.amount) for option in shown] == [(Payer.FAMILY, 0)]
+    names_payer = not is_free_for_all and any(option.payer != Payer.CHILD for option in shown)
     return tuple(
         Price(
-            whose=format_price_label(str(option.get_payer_display()) if option.payer else "", option.option),
+            whose=_format_label(option, names_payer=names_payer),
             amount=option.amount,
             per=option.amount_description,
         )
-        for option in current or unexpired
+        for option in shown
     )
+
+
+def _format_label(price: CostOption, *, names_payer: bool) -> str:
+    """Return the label, without an option that only repeats the price, as in "Lesson: £9 a lesson"."""
+    repeated = "free" if price.amount == 0 else price.amount_description.lower()
+    option = "" if price.option.lower() in repeated.replace(",", " ").split() else price.option
+    return format_price_label(str(price.get_payer_display()) if price.payer and names_payer else "", option)

@@ -3,7 +3,13 @@
 import re
 
 MAX_INTRODUCTION_LENGTH = 200
-_SENTENCE_BREAK = re.compile(r"(?<=[.!?])(?<!\b[DM]r\.)(?<!\bMrs\.)(?<!\bSt\.)\s+(?=[A-Z])")
+MIN_OPENING_LENGTH = 60
+_ABBREVIATIONS = ("Dr", "Mr", "Mrs", "Ms", "St", "e.g", "i.e")
+_SENTENCE_BREAK = re.compile(
+    r"(?:(?<=[.!?])|(?<=[.!?][\"”)]))"
+    + "".join(rf"(?<!\b{re.escape(word)}\.)" for word in _ABBREVIATIONS)
+    + r"\s+(?=[\"“]?[A-Z])"
+)
 
 
 def paragraphs(text: str) -> tuple[str, ...]:
@@ -17,6 +23,17 @@ def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
     ends = [*(match.start() for match in _SENTENCE_BREAK.finditer(first)), len(first)]
     end = max((end for end in ends if end <= MAX_INTRODUCTION_LENGTH), default=ends[0])
     return first[:end], (*paragraphs(first[end:]), *rest)
+
+
+def opening_sentences(text: str) -> str:
+    """Return the whole first sentence, with those that follow if it is too short to say much or is a question."""
+    opening = ""
+    for paragraph in re.split(r"\n\s*\n", text):
+        for sentence in _SENTENCE_BREAK.split(" ".join(paragraph.split())):
+            opening = f"{opening} {sentence}".strip()
+            if len(opening) >= MIN_OPENING_LENGTH and not opening.endswith(("?", ":")):
+                return opening
+    return opening
 
 
 def normalise(text: str) -> str:

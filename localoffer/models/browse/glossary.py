@@ -46,3 +46,7 @@ class GlossaryEntry(models.Model):
 
     def __str__(self) -> str:
         return self.term
+
+    @property
+    def anchor(self) -> str:
+        return f"term-{slugify(self.term)}"

@@ -6,9 +6,9 @@ from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
 from wagtail.models import Orderable, Page
 
+from localoffer.models.browse.illustrations import Illustration
 from localoffer.models.fields import MarkdownContentField
-from localoffer.models.pages import GuidePage
-from localoffer.models.services.listing import Service
+from localoffer.models.pages import ChosenService, GuidePage
 from localoffer.models.taxonomy import Term
 
 
@@ -36,6 +36,9 @@ class TopicPage(Page):
     subpage_types: list[str] = []
 
     summary = models.CharField(max_length=200, help_text="One short sentence. Shown under the title and in links.")
+    illustration = models.CharField(
+        "picture", max_length=20, choices=Illustration, blank=True, help_text="Shown by the title and in links."
+    )
     body = MarkdownContentField(blank=True)
     topic = models.ForeignKey(
         Term,
@@ -57,18 +60,25 @@ class TopicPage(Page):
         max_length=100, blank=True, help_text="For a subject that has no category, such as “EHC plan”."
     )
 
-    content_panels = [
+    introduction_panels = [
         *Page.content_panels,
         FieldPanel("summary"),
+        FieldPanel("illustration"),
         FieldPanel("body", heading="Introduction"),
-        InlinePanel("key_guides", heading="Key guides", label="guide"),
-        InlinePanel("key_services", heading="Key services", label="service"),
+    ]
+    guides_panel = InlinePanel("key_guides", heading="Key guides", label="guide")
+    services_panel = InlinePanel("key_services", heading="Key services", label="service")
+    filter_panels = [
+        FieldPanel("topic", widget=forms.Select),
+        FieldPanel("need", widget=forms.Select),
+        FieldPanel("search_words"),
+    ]
+    content_panels = [
+        *introduction_panels,
+        guides_panel,
+        services_panel,
         MultiFieldPanel(
-            [
-                FieldPanel("topic", widget=forms.Select),
-                FieldPanel("need", widget=forms.Select),
-                FieldPanel("search_words"),
-            ],
+            filter_panels,
             heading="Other guides and services",
             help_text="The page also lists everything that matches all the fields you fill in here.",
         ),
@@ -77,13 +87,21 @@ class TopicPage(Page):
     class Meta:
         verbose_name = "topic page"
 
+    def get_search_filters(self) -> list[tuple[str, str]]:
+        """Return the search parameters that find the page's other guides and services."""
+        filters = [(facet, term.current.code) for facet, term in (("topic", self.topic), ("need", self.need)) if term]
+        return [*filters, ("q", self.search_words)] if self.search_words else filters
+
 
 class YoungPeoplePage(TopicPage):
-    """A topic page that speaks to young people instead of their parents."""
+    """The landing page of the section that speaks to young people. It links to its child pages."""
 
     template = "localoffer/topics/young_people.html"
     max_count_per_parent = 1
     parent_page_types = ["localoffer.LocalOfferPage"]
+    subpage_types = ["localoffer.YoungPeopleTopicPage"]
+
+    content_panels = [*TopicPage.introduction_panels, TopicPage.guides_panel, TopicPage.services_panel]
 
     class Meta:
         verbose_name = "page for young people"
@@ -96,8 +114,5 @@ class KeyGuide(Orderable):
     panels = [FieldPanel("guide")]
 
 
-class KeyService(Orderable):
+class KeyService(ChosenService):
     page = ParentalKey(TopicPage, on_delete=models.CASCADE, related_name="key_services")
-    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
-
-    panels = [FieldPanel("service", help_text="Shown only while the listing is public.")]

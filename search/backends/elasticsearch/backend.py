@@ -52,7 +52,7 @@ from search.backends.embedded import storage
 from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.embedded.ordering import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
-from search.documents import FACETS, SearchDocument
+from search.documents import FACETS, SITE_KINDS, SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
 from search.lib import dates
 from search.query import (
@@ -160,6 +160,9 @@ class ClusterEngine:
             if has_tiers
             else [(0, results)]
         )
+        if queries.unexempted:
+            tiers = [(tier, and_(query, *queries.unexempted)) for tier, query in tiers]
+            tiers.append((PARTIAL_TIER, and_(results, not_(and_(*queries.unexempted)))))
         if is_interleaved:
             tiers = [(at, and_(results, Term(anywhere=at == 1))) for at in (0, 1)]
         limit = min(max(request.page * PAGE_SIZE, RERANK_DEPTH), MAX_RESULT_WINDOW)
@@ -173,7 +176,7 @@ class ClusterEngine:
             )
         query_vector = embeddings.embed_query(request.meant) if request.sort == "best" and score_at == 2 else None
         similar = None
-        if query_vector is not None and queries.count_with_fill(counted) < BACKFILL_THRESHOLD:
+        if query_vector is not None and not request.cutoff and queries.count_with_fill(counted) < BACKFILL_THRESHOLD:
             similar = semantic_query(queries.others(counted), query_vector)
             tier_searches.append(self._search(similar, BACKFILL_THRESHOLD, _RELEVANCE_SORT))
         tier_searches = [search.extra(post_filter=queries.named_parts) for search in tier_searches]
@@ -358,7 +361,7 @@ class ClusterEngine:
         *whole, prefix = words
         query = Bool(
             filter=[*(Term(name=word) for word in whole), Q("prefix", name=prefix), Term(closed=False)],
-            must_not=[Q("terms", **{"codes.kind": ["decision"]})],
+            must_not=[Q("terms", **{"codes.kind": ["decision", *SITE_KINDS]})],
         )
         with translate_errors():
             search = self._search(query, limit, ["title_length", "title", "id"]).source(["shown"])

@@ -29,13 +29,13 @@ from elasticsearch_dsl import (
 
 from search.backends.embedded import hits, storage
 from search.backends.embedded.boosts import SCHEDULE_FACETS
-from search.documents import FACETS, HIDDEN_FACETS, SearchDocument
+from search.documents import FACETS, HIDDEN_FACETS, TRANSLATION, SearchDocument
 from search.lib import analysis, dates
 from search.ranking import weights
 from search.semantic import embeddings
 
 # Increment this when the fields below change. Tokenisation is versioned separately.
-SCHEMA = 10
+SCHEMA = 11
 MAX_SORT_LENGTH = 500
 # The code point for 0 in an encoded embedding. No code point near it has a special meaning.
 ZERO = 0x180
@@ -104,6 +104,7 @@ def serialize_document(source: str, document: SearchDocument) -> dict[str, Any]:
     words = [analysis.plain(text) for text in storage.texts(document)]
     tokens = [" ".join(map(analysis.stem, text)) for text in words]
     title, other_names, terms, body = words
+    is_english = document.kind != TRANSLATION
     codes = json.loads(row["codes"])
     moments = [int(datetime.fromisoformat(moment).timestamp()) for moment in json.loads(row["occurrences"])]
     minutes = json.loads(row["minutes"])
@@ -115,8 +116,8 @@ def serialize_document(source: str, document: SearchDocument) -> dict[str, Any]:
         "text": [text for text, weight in zip(tokens, weights().texts, strict=True) for _ in range(round(weight))],
         "named": tokens[:3],
         "name": " ".join(title),
-        "words_said": sorted({*title, *terms, *body}),
-        "words_named": sorted(set(other_names)),
+        "words_said": sorted({*title, *terms, *body}) if is_english else [],
+        "words_named": sorted(set(other_names)) if is_english else [],
         "codes": codes,
         "told": json.loads(row["told"]),
         "amounts": {facet: len(codes.get(facet, ())) for facet in SCHEDULE_FACETS},

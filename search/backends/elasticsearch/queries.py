@@ -21,7 +21,6 @@ from search.backends.embedded.boosts import (
     INDEPENDENT_FACETS,
     INFERRED_WEIGHT,
     PREFERENCE_WEIGHT,
-    SCHEDULE_FACETS,
     UNKNOWN_PENALTY,
     WEAK_PENALTY,
     mismatch_penalty,
@@ -29,7 +28,7 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.embedded.ordering import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.next_occurrence import windows
-from search.documents import CONJUNCTIVE_FACETS, FACETS, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SCHEDULE_FACETS, SITE_KINDS, half_hours, slots
 from search.lib import analysis, dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -113,13 +112,18 @@ class Counts:
 class Fit:
     """Queries for the documents that match a soft filter (`fits`) and those with no data for it (`silent`).
 
-    `told` selects the matches that are only inferred from the listing's text.
+    `told` selects the matches that are only inferred from the listing's text. `exempt` documents pass without a boost.
     """
 
     preference: Preference
     fits: Query
     silent: Query
     told: Query | None = None
+    exempt: Query | None = None
+
+    @property
+    def passing(self) -> Query:
+        return self.fits if self.exempt is None else or_(self.fits, self.exempt)
 
     def also(self, those: Query) -> "Fit":
         """Return a copy that also matches `those`."""
@@ -150,7 +154,8 @@ class RequestQueries:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         decisions = any_of("kind", ["decision"])
-        self.scope = and_() if self.with_decisions else not_(decisions)
+        pages = Q("terms", id=sorted(request.page_ids))
+        self.scope = or_(pages, not_(any_of("kind", SITE_KINDS if self.with_decisions else (*SITE_KINDS, "decision"))))
         demanded = (_fit(demand, request.near).as_filter() for demand in request.demands)
         self.limits = and_(self.scope, *_limits(request), *demanded)
         self.having = {
@@ -162,11 +167,17 @@ class RequestQueries:
         self.fitting = and_(self.limits, *self.having.values())
         # A document that contains the query verbatim matches, however the query was parsed.
         self.saying_it = _match_variant(request.verbatim, TEXT) if request.verbatim else MatchNone()
-        self.fits = [_fit(preference, request.near).also(self.saying_it) for preference in request.preferences]
+        self.fits = [
+            _fit(preference, request.near).also(or_(self.saying_it, pages)) for preference in request.preferences
+        ]
         self.fits = [
             fit.without(_falling_short(fit.preference.codes, request)) if fit.preference.is_access_need else fit
             for fit in self.fits
         ]
+        for at, fit in enumerate(self.fits):
+            if exemption := request.get_exemption(fit.preference):
+                self.fits[at] = replace(fit, exempt=any_of(*exemption))
+        self.unexempted = [fit.fits for fit in self.fits if fit.exempt is not None]
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or literal_concepts(request.words)
         self.hints = analysis.query_terms(request.hints)
@@ -176,7 +187,7 @@ class RequestQueries:
         self.naming_all = and_(*(_match_concept(concept, NAMED) for concept in self.concepts))
         self.asides = (*request.asides, *([Concept((request.verbatim,))] if request.verbatim else []))
         named = (or_(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
-        self.whole = and_(self.full, self.wanted, *named)
+        self.whole = and_(self.full, self.wanted, *named, *self.unexempted)
         has_no_decisions_beside = not self.concepts or self.with_decisions or "kind" in self.filters
         self.decisions_beside = None if has_no_decisions_beside else and_(self.naming_all, decisions)
 
@@ -187,7 +198,7 @@ class RequestQueries:
     @cached_property
     def named_parts(self) -> dict[str, Any]:
         """A filter that passes every document, but makes each hit name the words and soft filters it matches."""
-        parts = {FULL: self.full} | {f"{FIT}{at}": fit.fits for at, fit in enumerate(self.fits)}
+        parts = {FULL: self.full} | {f"{FIT}{at}": fit.passing for at, fit in enumerate(self.fits)}
         named = [Bool(filter=[query], _name=name) for name, query in parts.items()]
         return Bool(filter=[MatchAll()], should=named, minimum_should_match=0).to_dict()
 
@@ -196,7 +207,7 @@ class RequestQueries:
     def to_count(self) -> list[Query]:
         """Return the queries whose counts are needed for matching and for IDF."""
         queries = self.to_count_results() if self.concepts or self.request.meant else []
-        if self.request.may_be_filled:
+        if self.request.may_be_filled and not self.request.cutoff:
             queries.append(and_(self.whole, self.fitting))
             if self.request.meant:
                 queries.append(self._full_or_partial)
@@ -225,6 +236,9 @@ class RequestQueries:
 
     def fill(self, counts: Counts) -> Query | None:
         """Return the query for the partial matches shown below too few results, or None."""
+        if cutoff := self.request.cutoff:
+            near_misses = and_(Q("terms", id=sorted(cutoff.near_misses)), not_(self.results(counts)))
+            return near_misses if cutoff.near_misses and self.request.sort == "best" else None
         if not self.request.may_be_filled:
             return None
         results = self.results(counts)
@@ -320,6 +334,8 @@ def _limits(request: SearchRequest) -> list[Query]:
     gaps = (request.access_gaps.get((code,), ()) for code in request.filters.get("access", ()))
     if excluded := request.excluded.union(*gaps):
         limits.append(not_(Q("terms", id=sorted(excluded))))
+    if request.cutoff and request.cutoff.relevant is not None:
+        limits.append(Q("terms", id=sorted(request.cutoff.relevant)))
     return limits if request.miles is None else [*limits, _within(request.near, request.miles)]
 
 
@@ -407,7 +423,7 @@ def _has_other_code(facet: str, codes: Iterable[str]) -> Query:
 
 
 def _all_fitting(fits: Iterable[Fit]) -> Query:
-    return and_(*(fit.fits for fit in fits if not fit.preference.weak))
+    return and_(*(fit.passing for fit in fits if not fit.preference.weak))
 
 
 def _token(token: str, where: str, boost: float = 1.0) -> Query:

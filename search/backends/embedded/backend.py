@@ -20,18 +20,22 @@ from numpy.typing import NDArray
 
 from search.backends.base import IndexedDocument, Lexicon, Title
 from search.backends.embedded import hits as embedded_hits
-from search.backends.embedded import storage
+from search.backends.embedded import site_pages, storage
 from search.backends.embedded.columns import Columns, count, rows_of, unpacked
+from search.backends.embedded.cutoff import Assessment
 from search.backends.embedded.evaluation import Evaluation, Matches, find_matches
 from search.backends.embedded.ordering import (
     get_first_page,
     order_rows,
 )
 from search.backends.next_occurrence import occurrence_filter
-from search.documents import SearchDocument
+from search.documents import SITE_KINDS, SearchDocument
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
+    Concept,
+    Cutoff,
+    Definition,
     Hit,
     SearchRequest,
     SearchResult,
@@ -46,11 +50,14 @@ _CARD_COLUMNS = (*embedded_hits.SINGLE, *embedded_hits.MANY)
 _CARDS_BY_ID = f"""
 SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))
 """  # noqa: S608 constant column names
+_IDS = "SELECT id FROM document WHERE row IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
-_TITLES = """
+_DEFINITIONS = "SELECT title, summary, url FROM document WHERE row IN (SELECT value FROM json_each(?))"
+_TITLES = f"""
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
-WHERE name MATCH ? AND NOT closed AND kind <> 'decision' ORDER BY length(document.title), document.title LIMIT ?
-"""
+WHERE name MATCH ? AND NOT closed AND kind NOT IN {("decision", *SITE_KINDS)}
+ORDER BY length(document.title), document.title LIMIT ?
+"""  # noqa: S608 constant kinds
 
 logger = logging.getLogger(__name__)
 Params = ParamSpec("Params")
@@ -128,6 +135,15 @@ class EmbeddedEngine:
             return [count(Evaluation(db, columns, request).results) for request in requests]
 
     @_recover_from_corruption
+    def find_cutoff(self, request: SearchRequest) -> Cutoff:
+        """Return the documents worth showing for the request. Either backend can then search with it."""
+        with self._snapshot() as (db, columns):
+            assessment = Assessment(db, columns, request)
+            near_misses, is_guess = assessment.find_near_misses()
+            relevant = _read_ids(db, rows_of(assessment.relevant)) if assessment.leaves_some_out else None
+            return Cutoff(relevant, _read_ids(db, near_misses), is_guess)
+
+    @_recover_from_corruption
     def cards(self, fingerprints: Mapping[str, str]) -> dict[str, embedded_hits.Card]:
         """Return the card of each document in `fingerprints` (ID -> fingerprint) that is indexed in that version."""
         rows = self._connection().execute(_CARDS_BY_ID, (json.dumps(list(fingerprints)),))
@@ -136,6 +152,25 @@ class EmbeddedEngine:
             for document_id, fingerprint, *values in rows
             if fingerprint == fingerprints[document_id]
         }
+
+    @_recover_from_corruption
+    def find_pages(self, request: SearchRequest, concepts: Sequence[Concept]) -> frozenset[str]:
+        """Return the IDs of the site's other pages that are about the query. Either backend can then rank them."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
+
+    @_recover_from_corruption
+    def find_translations(self, language: str) -> frozenset[str]:
+        """Return the IDs of the pages that have been translated into a language."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(site_pages.match_translations(columns, language)))
+
+    @_recover_from_corruption
+    def find_definitions(self, concepts: Sequence[Concept]) -> list[Definition]:
+        """Return the glossary entries that may answer a query."""
+        with self._snapshot() as (db, columns):
+            rows = rows_of(site_pages.match_definitions(db, columns, concepts)).tolist()
+            return [Definition(*row) for row in db.execute(_DEFINITIONS, (str(rows),))] if rows else []
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
         db = self._connection()
@@ -272,7 +307,7 @@ def _hits(
 ) -> tuple[Hit, ...]:
     if not len(rows):
         return ()
-    bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.fits for fit in matches.fits))
+    bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.passing for fit in matches.fits))
     having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
     window, preferences = occurrence_filter(request), request.preferences
     return tuple(
@@ -286,6 +321,10 @@ def _hits(
         )
         for card, has in zip(_read_cards(db, columns, rows.tolist()), having, strict=True)
     )
+
+
+def _read_ids(db: sqlite3.Connection, rows: NDArray[np.int64]) -> frozenset[str]:
+    return frozenset(document_id for (document_id,) in db.execute(_IDS, (str(rows.tolist()),)))
 
 
 def _read_cards(

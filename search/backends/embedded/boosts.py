@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 
 from search.backends.embedded.columns import Bits, Columns, count, packed, unpacked
 from search.backends.next_occurrence import windows
-from search.documents import CONJUNCTIVE_FACETS, half_hours, slots
+from search.documents import CONJUNCTIVE_FACETS, SCHEDULE_FACETS, half_hours, slots
 from search.query import AccessNeed, Concept, Preference
 
 # Score multipliers for each preference that a document has no data for, or contradicts.
@@ -31,9 +31,6 @@ INFERRED_WEIGHT = 0.9
 # The weight of a matched preference, relative to a word with the same IDF.
 PREFERENCE_WEIGHT = 1.2
 
-# Facets where an exclusive match is best: a Saturday club beats a daily service for "Saturday".
-SCHEDULE_FACETS = frozenset({"day", "time", "season"})
-
 # Facets where other codes imply nothing about this one: a service for autistic children may also take a deaf child.
 INDEPENDENT_FACETS = CONJUNCTIVE_FACETS | {"need"}
 # Codes that are equivalent to no data: a feed without types calls everything a service.
@@ -48,13 +45,18 @@ RadiusLookup = Callable[[float], Bits]
 class Fit:
     """The documents that match a preference (`fits`) and those with no data for it (`silent`).
 
-    `told` holds the matches that are only inferred from the listing's text.
+    `told` holds the matches that are only inferred from the listing's text. `exempt` documents pass without a boost.
     """
 
     preference: Preference
     fits: Bits
     silent: Bits
     told: Bits
+    exempt: Bits | None = None
+
+    @property
+    def passing(self) -> Bits:
+        return self.fits if self.exempt is None else self.fits | self.exempt
 
     def also(self, those: Bits) -> "Fit":
         """Return a copy that also matches `those`."""
@@ -69,7 +71,7 @@ class Fit:
         return replace(self, fits=self.fits & ~self.told)
 
     def evidence(self, columns: Columns, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        """Return each row's boost, or 0 if it does not match. Exclusive schedule matches score higher."""
+        """Return each row's boost, or 0 if it does not match. A Saturday club beats a daily service for "Saturday"."""
         boost = np.where(unpacked(self.fits)[rows], _idf(columns, self.fits), 0.0)
         if self.preference.filter in SCHEDULE_FACETS and not self.preference.refused:
             exclusive = self.fits & columns.having_at_most(len(self.preference.codes), self.preference.filter)
@@ -90,11 +92,11 @@ def match_preferences(
 
 
 def all_fitting(columns: Columns, fits: Sequence[Fit]) -> Bits:
-    """Return the documents that match every preference, ignoring weak ones."""
+    """Return the documents that pass every preference, ignoring weak ones."""
     whole = columns.alive
     for fit in fits:
         if not fit.preference.weak:
-            whole = whole & fit.fits
+            whole = whole & fit.passing
     return whole
 
 

@@ -3,7 +3,7 @@
 import json
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 
@@ -16,8 +16,9 @@ from search.backends.embedded.boosts import (
 )
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits
 from search.backends.embedded.matching import ConceptMatcher, having_all
-from search.documents import CONJUNCTIVE_FACETS, FACETS
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SITE_KINDS
 from search.lib import analysis
+from search.lib.request_cache import cache_per_request
 from search.query import (
     BACKFILL_THRESHOLD,
     FacetCount,
@@ -29,6 +30,8 @@ from search.query import (
 from search.semantic import embeddings
 
 _ROWS = "SELECT row FROM document WHERE id IN (SELECT value FROM json_each(?))"
+# One page evaluates the same words several times, and a matcher keeps the scores that it has worked out.
+_get_matcher = cache_per_request(ConceptMatcher)
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +42,7 @@ class Matches:
     fill: Bits  # Partial matches, shown below too few results.
     full: Bits  # Documents with all the words.
     whole: Bits  # Top-tier documents: about all the words, and matching every soft filter.
+    unexempted: Bits  # Documents that need no exemption from a soft filter. The others rank with partial matches.
     fits: list[Fit]
     matcher: ConceptMatcher  # Scores the text.
     meant: embeddings.Vector | None  # The query embedding, if semantic ranking applies.
@@ -54,6 +58,8 @@ class Evaluation:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         self.scope = columns.alive if self.with_decisions else columns.alive & ~columns.decisions
+        self.pages = _with_ids(db, columns, request.page_ids) if request.page_ids else columns.nobody
+        self.scope = self.scope & (self.pages | ~columns.having("kind", SITE_KINDS, all_of_them=False))
 
         def fits_to(preferences: Sequence[Preference]) -> list[Fit]:
             return match_preferences(
@@ -67,6 +73,8 @@ class Evaluation:
         self.limits = _all_of(self.scope, _limits(columns, request))
         if request.excluded:
             self.limits = self.limits & ~_with_ids(db, columns, request.excluded)
+        if request.cutoff and request.cutoff.relevant is not None:
+            self.limits = self.limits & _with_ids(db, columns, request.cutoff.relevant)
         gaps = {need: _with_ids(db, columns, ids) for need, ids in request.access_gaps.items()}
         for code in self.filters.get("access", ()):
             self.limits = self.limits & ~gaps.get((code,), columns.nobody)
@@ -78,21 +86,24 @@ class Evaluation:
         }
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or literal_concepts(request.words)
-        self.matcher = ConceptMatcher(
+        self.matcher = _get_matcher(
             db,
             columns,
             concepts,
-            analysis.query_terms(request.hints),
+            tuple(analysis.query_terms(request.hints)),
             request.asides,
             request.themes,
             request.verbatim,
         )
         # A document that contains the query verbatim matches, however the query was parsed.
-        self.fits = [fit.also(self.matcher.saying_it) for fit in fits_to(request.preferences)]
+        self.fits = [fit.also(self.matcher.saying_it | self.pages) for fit in fits_to(request.preferences)]
         for at, fit in enumerate(self.fits):
             if fit.preference.is_access_need:
                 need = fit.preference.codes
                 self.fits[at] = fit.without(falling_short(columns, need) | gaps.get(need, columns.nobody))
+            elif exemption := request.get_exemption(fit.preference):
+                self.fits[at] = replace(fit, exempt=columns.having(*exemption, all_of_them=False))
+        self.unexempted = _all_of(columns.alive, (fit.fits for fit in self.fits if fit.exempt is not None))
         self.wanted = all_fitting(columns, self.fits)
         self.full = self.matcher.with_all()
         # Independent of the filters, so that removing a filter never reduces the results.
@@ -109,7 +120,12 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
     whole = (
         evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
     )
-    if request.may_be_filled and count(results & whole) < BACKFILL_THRESHOLD:
+    whole &= evaluation.unexempted
+    if request.cutoff:
+        whole &= results
+        if request.sort == "best":
+            fill = _with_ids(db, columns, request.cutoff.near_misses) & evaluation.scope & ~results
+    elif request.may_be_filled and count(results & whole) < BACKFILL_THRESHOLD:
         # A document with none of the words may still be relevant if it matches a soft filter.
         fill = matcher.with_some() | some_fitting(columns, fits) | matcher.with_a_theme()
         fill = fill & evaluation.scope & evaluation.fitting & ~results
@@ -120,12 +136,13 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
         decisions &= matcher.with_all(naming=True)
     is_ranked = request.sort == "best" and (matcher or fits)
     query_vector = embeddings.embed_query(request.meant) if request.meant and is_ranked else None
-    others = evaluation.fitting & evaluation.scope & ~(results | fill)
+    others = columns.nobody if request.cutoff else evaluation.fitting & evaluation.scope & ~(results | fill)
     return Matches(
         results,
         fill,
         evaluation.full,
         whole,
+        evaluation.unexempted,
         fits,
         matcher,
         query_vector,

@@ -9,7 +9,7 @@ import numpy as np
 from search.backends.embedded.columns import miles_apart, on_sphere
 from search.backends.next_occurrence import OccurrenceFilter
 from search.backends.venues import VenueChooser
-from search.documents import slots
+from search.documents import ADVICE_KINDS, slots
 from search.query import Hit, Near, Preference, SearchRequest, StoredPlace
 
 # The result card's columns (see `storage.as_row`): scalar values, then JSON values.
@@ -55,6 +55,8 @@ def build_hit(
     label, card = (place["label"], card | place["card"]) if place else ("", card)
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None
     fits, lacks = verdict
+    if kind in ADVICE_KINDS:
+        fits, lacks = (tuple(item for item in items if not item.is_about_attending) for items in verdict)
     # Positional arguments, because keywords here cost a tenth of the search time.
     return Hit(
         document_id, kind, title, url, summary, reach, label, miles, coming, confirmed, bool(closed), has_all_words,

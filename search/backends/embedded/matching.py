@@ -54,6 +54,7 @@ class ConceptMatcher:
         self._weights: dict[Concept, list[tuple[Variant, float]]] = {}
         self._phrase_scores: dict[Variant, NDArray[np.float64]] = {}
         self._token_scores: dict[str, tuple[NDArray[np.int32], NDArray[np.float64]]] = {}
+        self.verbatim = verbatim
         self.saying_it = self._verbatim_matches(verbatim)
         if verbatim and self.saying_it.any():
             self.asides.append(Concept((verbatim,)))
@@ -72,6 +73,24 @@ class ConceptMatcher:
         """
         matches = (self._surely_having(concept, naming) for concept in self.concepts)
         return reduce(np.bitwise_and, matches, self.columns.alive)
+
+    def with_typed_words(self) -> Bits:
+        """Return the documents with every concept as it was typed, and not just a synonym."""
+        matches = (self._having_way(concept.ways[0]) for concept in self.concepts)
+        return reduce(np.bitwise_and, matches, self.columns.alive)
+
+    def named_directly(self) -> Bits:
+        """Return the documents whose naming fields have every concept, or a direct synonym or narrower term."""
+        having = self.columns.alive
+        for concept in self.concepts:
+            direct = (way for way in concept.ways if way.weight >= weights().synonym and not way.is_loose)
+            matches = (self._having_way(way, naming=True) for way in direct)
+            having = having & reduce(np.bitwise_or, matches, self.columns.nobody)
+        return having
+
+    def named_verbatim(self) -> Bits:
+        """Return the documents with the whole query as a phrase in their naming fields."""
+        return self._having_way(self.verbatim, naming=True) if self.verbatim else self.columns.nobody
 
     def about_all(self) -> Bits:
         """Return the documents with every concept in their naming fields, or with the verbatim query."""

@@ -10,7 +10,7 @@ from search.backends.embedded.boosts import (
     preference_penalties,
 )
 from search.backends.embedded.columns import Columns, rows_of, unpacked
-from search.backends.embedded.evaluation import Matches
+from search.backends.embedded.evaluation import Evaluation, Matches
 from search.backends.next_occurrence import occurrence_filter
 from search.lib import dates
 from search.query import (
@@ -43,9 +43,12 @@ def get_first_page(
 
     A partial match can outrank a weak result. If there are few of both, semantic matches follow.
     """
+    if request.cutoff and matches.fill.any() and len(rows) < BACKFILL_THRESHOLD:  # They all fit on the page.
+        shown = order_rows(db, columns, request, matches, rows_of(matches.results | matches.fill), miles)
+        return shown, len(shown) - len(rows)
     first = order_rows(db, columns, request, matches, rows, miles, PAGE_SIZE)[:PAGE_SIZE]
     filling = order_rows(db, columns, request, matches, rows_of(matches.fill), miles, PAGE_SIZE)
-    if not len(filling) and (matches.meant is None or len(first) >= BACKFILL_THRESHOLD):
+    if not len(filling) and (matches.meant is None or request.cutoff or len(first) >= BACKFILL_THRESHOLD):
         return first, 0
     room = PAGE_SIZE if len(rows) >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
     merged = np.concatenate([first, filling[:room]])
@@ -118,13 +121,30 @@ def order_rows(
     return rows[np.concatenate([first[np.lexsort((alphabetical[first], -score, tier))], rest])]
 
 
+def score_rows(
+    db: sqlite3.Connection,
+    columns: Columns,
+    request: SearchRequest,
+    evaluation: Evaluation,
+    rows: NDArray[np.int64],
+    similarity: NDArray[np.float64] | None,
+) -> NDArray[np.float64]:
+    """Return each row's score, ignoring distance. `similarity` is every document's similarity to the query."""
+    score, multiplier = _score(columns, request, evaluation, rows, columns.alphabetical(db)[rows])
+    return score if similarity is None else embeddings.hybrid_score(score, multiplier, similarity[rows])
+
+
 def _tiers(matches: Matches, rows: NDArray[np.int64]) -> NDArray[np.int64]:
-    below = np.where(unpacked(matches.results & matches.full)[rows], MENTION_TIER, PARTIAL_TIER)
+    below = np.where(unpacked(matches.results & matches.full & matches.unexempted)[rows], MENTION_TIER, PARTIAL_TIER)
     return np.where(unpacked(matches.whole)[rows], 0, below)
 
 
 def _score(
-    columns: Columns, request: SearchRequest, matches: Matches, rows: NDArray[np.int64], tie: NDArray[np.int64]
+    columns: Columns,
+    request: SearchRequest,
+    matches: Matches | Evaluation,
+    rows: NDArray[np.int64],
+    tie: NDArray[np.int64],
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return each row's score before distance decay, and the product of its boosts and penalties."""
     matcher, static_boost = matches.matcher, columns.standing(dates.today())[rows]

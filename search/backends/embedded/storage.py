@@ -21,12 +21,12 @@ from typing import Any
 
 from search.backends import duplicates
 from search.backends.embedded import postings
-from search.documents import SearchDocument
+from search.documents import TRANSLATION, SearchDocument
 from search.lib import analysis, dates
 from search.semantic import embeddings
 
 # Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
-SCHEMA = 17
+SCHEMA = 18
 LOCK_TIMEOUT_SECONDS = 20
 # The duration of an occurrence with no end time.
 DEFAULT_DURATION = timedelta(hours=1)
@@ -151,7 +151,8 @@ def put(
         )
         db.execute("DELETE FROM name WHERE rowid = ?", (row,))
         db.execute("INSERT INTO name (rowid, words) VALUES (?, ?)", (row, " ".join(words[0])))
-        _store_words(db, known, *words)
+        if document.kind != TRANSLATION:  # Spelling correction offers only English words.
+            _store_words(db, known, *words)
 
 
 def remove(db: sqlite3.Connection, source: str, ids: Iterable[str]) -> None:

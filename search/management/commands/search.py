@@ -26,6 +26,7 @@ class Command(QuickStartCommand):
 
         questions = verbs.add_parser("evaluate", help="score search against relevance judgements")
         questions.add_argument("file", type=Path, help="rows of query, relevance and id, as CSV")
+        questions.add_argument("--as-shown", action="store_true", help="score only what the results page shows")
         questions.add_argument(
             "--missed", action="store_true", help="also list queries with no relevant result in the top three"
         )
@@ -63,7 +64,7 @@ class Command(QuickStartCommand):
         self.stdout.write(f"{load_postcodes(file)} postcodes loaded.")
         return 0
 
-    def _evaluate(self, bar: tqdm, *, file: Path, missed: bool, **options: object) -> int:
+    def _evaluate(self, bar: tqdm, *, file: Path, missed: bool, as_shown: bool, **options: object) -> int:
         judged, errors = evaluation.read_judgements(file)
         for line in errors:
             self.stdout.write(line)
@@ -73,7 +74,7 @@ class Command(QuickStartCommand):
         if unknown := evaluation.find_unindexed_ids(judged):
             self.stdout.write(f"{len(unknown)} of the relevant results are not in the index, such as {unknown[0]}.")
         bar.total, bar.unit = len(judged), " queries"
-        result = evaluation.evaluate(judged, bar.update)
+        result = evaluation.evaluate(judged, bar.update, as_shown=as_shown)
         for score in result.scores if missed else ():
             if not score.is_found:
                 self.stdout.write(f"missed {score.query} (first right answer: {score.rank or 'not on the first page'})")

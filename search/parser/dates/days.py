@@ -40,7 +40,7 @@ _STARTS_SCHOOL = (
 # Past events and end dates are not filters: "had his first seizure saturday", "died in the summer", "banned till
 # monday".
 _HAPPENED = re.compile(
-    r"\b(?:(?:had|got|came|went|was|were|said|told|sent|rang|happened|started|died|fell|took|broke)"
+    r"\b(?:(?:had|(?<!you )got|came|went|was|were|said|told|sent|rang|happened|started|died|fell|took|broke)"
     r"(?: (?!there|theres|club|group|any|every|each|for|looking|hoping|wondering|thinking|wanting)\w+){0,4}(?: on)?|last|since|(?<!day )(?<!mon )(?<!tues )(?<!wed )(?:till|til|until))"
     rf" (?P<day>{weekdays.SURE}|this (?:morning|afternoon|evening))\b(?<!s)(?! (?:of|in|and|or|{_PART})\b)"
     r"|\b(?:happened|started|died|left|since)(?: \w+){0,2} (?P<season>(?:in |over |at )?(?:the )?(?:summer|christmas|easter))\b(?! \w*(?:hol|club|camp|scheme|break))"

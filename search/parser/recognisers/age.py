@@ -36,7 +36,7 @@ _UNIT = r"(?: ?(?:y o|y|yo|yr|yrs|years?)(?: olds?| of age)?|(?:y|yr)old)"
 _UNIT_OLD = r"(?: ?(?:y o|y|yo|yr|yrs)(?: olds?| of age)?| ?years? (?:olds?|of age)|(?:y|yr)old)"
 _NOT_AFTER = (
     r"(?! (?:hours?|hrs?|minutes?|mins?|am|pm|weeks?|days|day(?! (?:activit|cent|service|opportunit|trip|care))|miles?|people|children|kids|boys|girls|sons|daughters|sessions?|"
-    r"times|pounds?|quid|p|places|percent|other|more|months?|mths?|years?|yrs?|lots|stone|of)\b)"
+    r"(?:morning|afternoon|evening|night)s? (?:a|per|each)|times|pounds?|quid|p|places|percent|other|more|months?|mths?|years?|yrs?|lots|stone|of)\b)"
 )
 _NOT_BEFORE = (
     r"(?<!\bsection )(?<!\boption )(?<!\blevel )(?<!\bstage )(?<!\bstep )(?<!\bpart )(?<!\bbus )(?<!\bnumber )(?<!\bpost )"

@@ -29,7 +29,9 @@ _DURATION = re.compile(
     r"|\b(?:since|for the) (?:last |past )?(?:january|february|march|april|may|june|july|august|september|october|november|december|"
     r"week|month|year|term|summer|easter|christmas)\b"
 )
-_JUST_DIAGNOSED = re.compile(r"\b(?:just|newly|recently) (?:(?:been )?diagnosed|(?:got|had) (?:the|a) diagnosis)\b")
+JUST_DIAGNOSED = re.compile(
+    r"\b(?:just|newly|recently) (?:(?:been )?diagnosed|(?:got|had) (?:the|a) diagnosis)\b", re.IGNORECASE
+)
 _AUDIENCES = frozenset({"girls", "boys"})
 _POSSESSIVES = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
 
@@ -84,7 +86,7 @@ def _just_diagnosed(state: ParserState) -> None:
     course.
     """
     if any(part.filter == "need" for part in state.parts):
-        for _, span in state.stream.find(_JUST_DIAGNOSED):
+        for _, span in state.stream.find(JUST_DIAGNOSED):
             state.count(span)
             state.stream.take(span)
 

@@ -10,7 +10,7 @@ from search.documents import DAY_PARTS, slots
 from search.parser.dates import calendar_dates
 from search.parser.dates.days import When, find_days, find_frequencies, intersect
 from search.parser.dates.times import parse_hours
-from search.parser.narrative import is_narrative
+from search.parser.narrative import is_circumstance
 from search.parser.state import ParserState
 from search.parser.tokens import TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part
@@ -44,13 +44,15 @@ def read_days(state: ParserState) -> None:
     for span in calendar_dates.find_invalid_dates(state.stream, state.knowledge.today):
         state.notes.append(Note("day", f"We could not use the date “{state.stream.typed(span)}”."))
     mentions = list(find_days(state.stream, today=state.knowledge.today, breaks=state.knowledge.breaks))
-    mentions = [when for when in mentions if when.refused or not is_narrative(state.stream, when.span)]
     for when in mentions:
         if _SCHEME.fullmatch(" ".join(state.stream.words[when.span.first : when.span.end])):
             state.asides.append(" ".join(state.stream.words[when.span.first : when.span.end]))
         elif not when.refused and all(state.is_wanted(when.filter, code) for code in when.codes):
             # The words may also be in a title: "Sunday gymnastics", "Easter camp".
             state.count(when.span, but=_SELECTORS)
+    in_story = [when for when in mentions if not when.refused and is_circumstance(state.stream, when.span)]
+    state.story_times += [state.stream.typed(when.span) for when in in_story if when.filter != "season"]
+    mentions = [when for when in mentions if when not in in_story]
     for when in intersect((when for when in mentions if _is_enabled(state, when)), state.stream):
         state.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 

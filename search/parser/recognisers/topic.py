@@ -4,7 +4,7 @@ import re
 
 from search.lib.analysis import stem, stop_words, tokens
 from search.parser import vocabulary
-from search.parser.narrative import is_narrative
+from search.parser.narrative import is_circumstance, is_narrative
 from search.parser.negation import find_negations, negated_delivery, with_need_not, with_no_good, with_not
 from search.parser.state import ParserState
 from search.parser.tokens import Span, TokenStream
@@ -13,7 +13,6 @@ from search.query import Preference
 
 # The `filter` name of a part that expands an abbreviation. It is not a real filter.
 MEANING = "meaning"
-HAPPENING = ("activity", "event")
 # Facets whose terms also appear in listings' text, possibly as synonyms.
 TEXT_FACETS = frozenset({"need", "access", "language", "diagnosis"})
 _INSTEAD = re.compile(
@@ -22,9 +21,6 @@ _INSTEAD = re.compile(
 _HAS_NOT = re.compile(
     r"\b(?:isnt|is not|not|hasnt got|has not got|doesnt have|does not have) (?:for )?(?:a |an |any )?$"
 )
-# "What's on" excludes helplines, which are open but not "on".
-_WHATS_ON = re.compile(r"\b(?:whats|what is|wats|wots)\b")
-_ON = re.compile(r" on\b(?! (?:offer|a|an|his|her|my|the (?!\d|week))\b)")
 _RULED_OUT = re.compile(r"(?: (?:was|has|been|is))* ruled out\b")
 # "Not autistic enough" and "not autism diagnosed yet" do not negate the need.
 _NOT_YET = frozenset({"enough", "yet", "diagnosed", "diagnosis", "assessed", "assessment"})
@@ -38,6 +34,7 @@ _WONDERING = re.compile(
 _IS_AT_HOME = re.compile(
     r"\b(?:fine|ok|okay|good|speaks?|talks?|eats?|only|lives?|living|stuck|sat|sits?|stays?|staying|still|happens?|violent|meltdowns?|is|hes|shes|theyre|im) $"
 )
+_SETTING = re.compile(r" (?:at|in(?! person)|on|online|phone call)\b")
 # Something to be borrowed, repaired or learnt is a search term, not a filter.
 _ACQUIRE_BEFORE = re.compile(
     r"\b(?:hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?|"
@@ -118,14 +115,6 @@ def read_negations(state: ParserState) -> None:
         _negate(state, term, span)
 
 
-def read_whats_on(state: ParserState) -> None:
-    """Treat "what's on" as a search for things to do."""
-    for _, span in state.stream.find(_WHATS_ON):
-        # A date may have consumed the "on".
-        if _ON.match(state.stream.after(span.end)):
-            state.prefer("kind", state.known("kind", HAPPENING), span, name="Things to do")
-
-
 def _is_in_long_phrase(state: ParserState, span: Span) -> bool:
     return any(
         phrase.first <= span.first and span.end <= phrase.end and phrase != span for phrase in state.long_phrases
@@ -198,6 +187,9 @@ def _is_descriptive(stream: TokenStream, span: Span, meaning: vocabulary.Meaning
     """Return whether the phrase describes how or where something happened, instead of requesting it."""
     if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(stream.before(span.first)):
         return True
+    # "Face to face" and "home visit" are always requests, but anything can happen "at home" or "online".
+    if meaning.filter == "delivery" and _SETTING.match(stream.after(span.first)):
+        return is_circumstance(stream, span)
     return meaning.filter in ("delivery", "carer") and is_narrative(stream, span)
 
 

@@ -102,13 +102,11 @@ def test_filters_work_without_javascript(live_demonstration, open_page, size):
     assert {tags.strip() for tags in page.locator(".card__tags").all_inner_texts()} == {"Activity"}
 
 
-@pytest.mark.parametrize("query", ["q=swimming", "q=autism+assessment", "need=autism&age=7&near=CV6+1AA&miles=3"])
-def test_results_start_near_the_top_and_cards_are_short(live_demonstration, phone, query):
-    phone.goto(f"{live_demonstration}/local-offer/search/?{query}")
+def test_cards_show_their_photo_and_all_their_text(live_demonstration, phone):
+    phone.goto(f"{live_demonstration}/local-offer/search/?q=swimming")
 
-    cards = [card.bounding_box() for card in phone.locator(".card:visible").all()]
-    assert cards[0]["y"] - phone.locator(".site-phase").bounding_box()["height"] <= 400
-    assert max(card["height"] for card in cards) <= 300
+    expect(phone.locator(".card__photo").first).to_have_js_property("naturalWidth", 480)
+    assert phone.locator(".card__summary").evaluate_all("all => all.every(p => p.scrollHeight <= p.clientHeight + 1)")
 
 
 def test_filters_update_the_results_in_place(live_demonstration, desktop):

@@ -96,6 +96,10 @@ def test_listing_shows_regulator_registration_number(name, expected, demonstrati
     assert expected in text
 
 
+def test_strategy_page_has_no_note_about_how_the_demo_was_made(demonstration, client):
+    assert "assumed" not in officers.text(client.get("/strategies/strategy/"))
+
+
 def test_meetings_are_on_weekdays(demonstration):
     weekdays = {timezone.localtime(meeting.starts_at).isoweekday() for meeting in Meeting.objects.all()}
 

@@ -554,14 +554,14 @@ def test_update_can_be_removed(client: Client, editor: User) -> None:
     assert "We did" not in shown
 
 
-def test_homepage_shows_the_latest_update(client: Client, editor: User) -> None:
+def test_landing_page_shows_the_latest_update(client: Client, editor: User) -> None:
     create_home_page()
     publish_response(create_comment("Nothing came of this yet."), editor)
-    assert "You said, we did" not in text(parse_html(client.get("/")).main)
+    assert "You said, we did" not in text(parse_html(client.get("/local-offer/")).main)
     comment = publish_response(create_comment(), editor)
     respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor)
 
-    shown = parse_html(client.get("/")).select_one("[aria-labelledby=you-said]")
+    shown = parse_html(client.get("/local-offer/")).select_one("[aria-labelledby=you-said]")
 
     assert comment.public_words in text(shown)
     assert "The times are right now." in text(shown)

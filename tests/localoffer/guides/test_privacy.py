@@ -18,7 +18,7 @@ SEARCHES = (
     "/local-offer/search.json?q=badge",
     reverse("localoffer:search-atom") + "?q=badge",
 )
-LISTS = ("/", "/local-offer/", "/local-offer/guides/", "/sitemap.xml")
+LISTS = ("/local-offer/guides/", "/sitemap.xml")
 
 
 @pytest.fixture

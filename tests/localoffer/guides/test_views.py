@@ -51,11 +51,11 @@ def test_a_preview_shows_the_draft_and_not_the_published_guide(client):
     assert "Services that help" not in html
 
 
-def test_guide_reads_only_the_versions_itself_and_its_terms(client, django_assert_max_num_queries):
+def test_guide_reads_only_the_versions_itself_its_terms_and_its_services(client, django_assert_max_num_queries):
     for _ in range(2):  # the first request may create the site settings
         client.get("/local-offer/guides/sleep/")
 
-    with django_assert_max_num_queries(3):
+    with django_assert_max_num_queries(4):
         client.get("/local-offer/guides/sleep/")
 
 
@@ -83,11 +83,10 @@ def test_unpublished_guide_is_not_listed(client):
     GuidePage.objects.get(slug="sleep").unpublish()
 
     assert "Sleep" not in text(page(client, "/local-offer/guides/").main)
-    assert "Sleep" not in [text(link) for link in page(client, "/local-offer/").select(".shelf a")]
 
 
-def test_landing_page_counts_match_search_results(client):
-    soup = page(client, "/local-offer/")
+def test_topic_index_counts_match_search_results(client):
+    soup = page(client, "/local-offer/topics/")
 
     entries = soup.select(".browse li")
     assert len(entries) > 30
@@ -105,7 +104,9 @@ def test_age_link_finds_overlapping_ranges(client, name, youngest, oldest):
 
     [link] = page(client, "/local-offer/").select(f"[aria-labelledby=by-age] a:-soup-contains('{name}')")
 
-    assert "For some" in titles(page(client, link["href"]))
+    everything = page(client, link["href"]).find("a", string=re.compile("^See everything"))
+
+    assert "For some" in titles(page(client, everything["href"]))
 
 
 def test_landing_page_has_search_form(client):

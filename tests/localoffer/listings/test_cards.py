@@ -3,6 +3,7 @@
 import pytest
 
 from localoffer.listings.cards import format_wait
+from localoffer.listings.presenters.text import opening_sentences
 
 
 @pytest.mark.parametrize(
@@ -19,3 +20,18 @@ from localoffer.listings.cards import format_wait
 )
 def test_a_long_wait_is_in_months_or_years(is_open, weeks, expected):
     assert format_wait(is_open, weeks, None) == expected
+
+
+@pytest.mark.parametrize(
+    ("opening", "rest"),
+    [
+        ("A club with " + "games, " * 60 + "and tea.", " Book first."),
+        ("Come along! We teach disabled children to swim in groups of three.", " Book first."),
+        ("Do you help to look after your mum, dad, brother, sister or nan? We are a youth club.", " Book first."),
+        ("A weekly club for disabled children and their families, held at St. Mary's\nHall.", " Book first."),
+        ("A weekly club for disabled children and their brothers and sisters", "\r\n\r\nBook first"),
+        ("", ""),
+    ],
+)
+def test_a_card_opens_with_whole_sentences(opening, rest):
+    assert opening_sentences(opening + rest) == opening.replace("\n", " ")

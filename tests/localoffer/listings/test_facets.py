@@ -194,8 +194,6 @@ def test_card_text() -> None:
 
     assert build_card(service, on=TODAY) == {
         "ages": "Ages 5 to 11",
-        "carer": "A parent or carer stays",
-        "confirmed_by": "the provider",
         "cost": "£2.50 to £6",
         "diagnosis": "No diagnosis needed",
         "outside": "Outside Coventry",

@@ -9,10 +9,11 @@ from django.test.utils import CaptureQueriesContext
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.loading import load_with_parts, load_with_prices
 from localoffer.listings.presenters.listing import present_listing
-from localoffer.listings.sessions import count_listings_this_week, find_slots, get_weekend_sessions
+from localoffer.listings.sessions import find_slots
 from localoffer.models import AccessFact, Confirmation, Contact, CostOption, Location, Organization, Service
 from localoffer.privacy.masking import ADDRESS_MASK, CONTACT_MASK, get_text_masker
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
 from tests.localoffer.support.council import TODAY, access_term, at, key
 from tests.localoffer.support.feeds import a_service
@@ -93,11 +94,9 @@ def test_listing_page_and_whats_on_read_the_directory_in_few_queries(client, clu
 
 def test_suspension_takes_a_listing_out_of_the_cached_week(club):
     calendar = school_calendar()
-    before = count_listings_this_week(NOW, calendar)
-    assert "Club" in [session.title for session in get_weekend_sessions(NOW, calendar, limit=2)]
+    assert "Club" in [session.title for session in get_week_highlights(NOW, calendar, limit=100)]
 
     Service.objects.filter(pk=club.pk).update(suspended_on=TODAY)
 
-    assert count_listings_this_week(NOW, calendar) == before - 1
     slots = find_slots(NOW.date(), NOW.date() + timedelta(6), now=NOW, calendar=calendar)
     assert club.pk not in {slot.service_id for slot in slots}

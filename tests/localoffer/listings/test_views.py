@@ -106,13 +106,14 @@ def test_summary_shows_the_key_details(client):
     summary = summary_rows(soup)
     assert list(summary) == ["Who", "When", "Where", "Cost"]
     assert summary["Who"] == (
-        "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis. "
-        "You do not need an EHC plan. A parent or carer stays."
+        "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis "
+        "or an EHC plan. A parent or carer needs to stay."
     )
     assert summary["Cost"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
     assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
     assert summary["Where"] == "Quill Hall, CV6"
-    assert "You can refer yourself, or ask your school to refer you. Ring us first." in contact_text(soup)
+    assert "You do not need a referral." in contact_text(soup)
+    assert "Ring us first." in contact_text(soup)
     assert "Details confirmed by the provider (manager) 3 weeks ago." in facts_text(soup)
     assert text(soup.h1) == "Sunbeams"
     assert "Run by Sunbeams CIC" in text(soup)
@@ -136,13 +137,13 @@ def test_provider_text_is_not_rendered_as_html(client):
 
 
 def test_accessibility_table_distinguishes_not_asked_from_no(client):
-    facts = access_rows(page(client, publish_listing(**FULL)))
+    soup = page(client, publish_listing(**FULL))
+    facts = access_rows(soup)
 
     assert facts["Hoist"] == ["Partly", "A ceiling hoist."]
     assert facts["Lift"] == ["No", ""]
-    [not_asked] = [point for point in facts if "Changing Places toilet" in point]
-    assert facts[not_asked] == ["Not asked", "Contact the provider to check."]
-    assert len(not_asked.split(", ")) == Term.objects.of("access").count() - 2
+    assert len(facts) == 2
+    assert len(soup.select(".listing__not-asked li")) == Term.objects.of("access").count() - 2
 
 
 def test_contact_details_are_links(client):
@@ -324,7 +325,7 @@ def test_closed_listing_shows_a_warning_and_no_dates(client):
 @pytest.mark.parametrize(
     ("on", "says"),
     [
-        ("2026-03-01", "They may have changed, so check before you go"),
+        ("2026-03-01", "They may have changed, so check with the provider"),
         ("2025-01-01", "These details have not been checked since 1 January 2025."),
     ],
 )
@@ -338,7 +339,7 @@ def test_stale_details_show_a_warning(client, on, says):
 def test_footer_has_the_disclaimer(client):
     foot = text(page(client, publish_listing(**FULL)).select_one(".listing__foot"))
 
-    assert "The council does not inspect or recommend this service." in foot
+    assert "The council does not inspect or recommend services that other organisations run." in foot
     assert "Questions to ask before you go" in foot
     assert "Is something wrong or missing? Tell us" in foot
 
@@ -407,19 +408,6 @@ def test_other_names_are_deduplicated(client):
     ]
 
 
-@pytest.mark.parametrize(
-    ("tier", "said"),
-    [
-        ("universal", "You do not need an assessment first."),
-        ("specialist", "You need an assessment first."),
-    ],
-)
-def test_support_level_is_shown(client, tier, said):
-    soup = page(client, publish_listing(send={"tier": tier}))
-
-    assert said in summary_rows(soup)["Who"]
-
-
 def test_eligibility_decision_maker_is_shown(client):
     soup = page(client, publish_listing(send={"who_decides": "The council’s panel."}))
 
@@ -432,7 +420,6 @@ def test_confirmer_role_is_shown(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
     assert shown in facts_text(soup)
-    assert f"{shown}." in text(soup.select_one(".listing__foot"))
 
 
 def test_a_role_that_repeats_who_confirmed_is_left_out(client):
@@ -524,7 +511,7 @@ def test_impossible_age_clears_the_previous_value(client):
 def test_free_is_shown_once(client):
     free = [{"id": key("free"), "option": "Free", "amount": 0, "send": {"for": "family"}}]
 
-    assert summary_rows(page(client, publish_listing(cost_options=free, fees="Free.")))["Cost"] == "Family: Free"
+    assert summary_rows(page(client, publish_listing(cost_options=free, fees="Free.")))["Cost"] == "Free"
 
 
 def test_school_links_to_its_sen_information_report(client):

@@ -34,8 +34,8 @@ def swimming(council: None) -> Service:
     return Service.objects.get(name="Saturday swimming")
 
 
-def get_footer_text(client: Client) -> str:
-    return text(page(client, LISTING_URL).select_one(".listing__foot"))
+def get_listing_text(client: Client) -> str:
+    return text(page(client, LISTING_URL).main)
 
 
 def test_confirmation_is_recorded_and_shown(client: Client, swimming: Service) -> None:
@@ -49,9 +49,9 @@ def test_confirmation_is_recorded_and_shown(client: Client, swimming: Service) -
         "phone",
         TODAY,
     )
-    assert "Details confirmed by the provider (Pool manager) today." in get_footer_text(client)
-    assert "The council does not inspect or recommend this service." in get_footer_text(client)
-    assert "Checked" not in get_footer_text(client)
+    assert "Details confirmed by the provider (Pool manager) today." in get_listing_text(client)
+    assert "The council does not inspect or recommend" in get_listing_text(client)
+    assert "Checked" not in get_listing_text(client)
 
 
 def test_edits_create_no_confirmation_and_repeats_are_retained(swimming: Service) -> None:
@@ -154,7 +154,7 @@ def test_confirmation_is_rejected_if_the_listing_changed(editor: Client, swimmin
 
 
 def test_withdrawing_a_confirmation_is_idempotent(client: Client, editor: Client, swimming: Service) -> None:
-    before = get_footer_text(client)
+    before = get_listing_text(client)
     flag(service=swimming, reason=Flag.Reason.DOUBTED, words="Nobody was there.")
     confirm(service=swimming, confirmer=POOL_MANAGER)
     url = reverse("service:confirm", args=[swimming.pk])
@@ -168,7 +168,7 @@ def test_withdrawing_a_confirmation_is_idempotent(client: Client, editor: Client
     assert (swimming.checked_on, swimming.flagged_on) == (date(2026, 11, 3), TODAY)
     assert swimming.confirmations.get().role == "manager"
     resolve_flags(service=swimming, by=User.objects.get())
-    assert get_footer_text(client) == before
+    assert get_listing_text(client) == before
 
 
 def test_venue_and_accessibility_confirmations_can_be_withdrawn(editor: Client, swimming: Service) -> None:

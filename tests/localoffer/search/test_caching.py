@@ -20,9 +20,9 @@ def card_text(client, title, **parameters):
 
 
 def test_a_reused_card_shows_each_searchs_own_distance_and_unmatched_filters(client):
-    first = card_text(client, "Saturday swimming", q="swimming age 15", near="CV6 1AA")
+    first = card_text(client, "Saturday swimming", q="saturday swimming age 15", near="CV6 1AA")
     rendered = fragments._render_cached_card.cache_info().misses
-    second = card_text(client, "Saturday swimming", q="swimming age 16", near="CV6")
+    second = card_text(client, "Saturday swimming", q="saturday swimming age 16", near="CV6")
 
     assert "Does not match: Age 15" in first
     assert "less than 0.1 miles" in first

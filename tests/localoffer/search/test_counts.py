@@ -48,8 +48,9 @@ def test_passing_mentions_are_not_counted_as_results(client):
 
     soup = page(client, q="chess")
 
-    assert soup.h1.get_text().startswith("chess: 2 results, and 1 page that mentions it")
-    assert titles(soup.find("h2", string="Pages that mention your search").find_next("ul")) == ["Minibus"]
+    assert soup.h1.get_text().startswith("chess: 2 results, page")
+    assert sorted(titles(soup)) == ["Chess club", "Rooks"]
+    assert "Minibus" in titles(page(client, soup.find("a", string="Show every page that mentions “chess”")["href"]))
     assert get_json(client, q="chess")["total"] == 3
 
 
@@ -149,3 +150,9 @@ def test_specialists_come_first_and_adult_services_last_without_an_age(client):
 
     assert (shown[0], shown[-1]) == ("Waiting for an autism assessment", "Adult autism team")
     assert for_an_adult.index("Adult autism team") < for_an_adult.index("All welcome")
+
+
+def test_an_age_alone_puts_the_listings_for_that_age_first(client):
+    add(a_service("Toddler group", maximum_age=4))
+
+    assert full_matches(client, age="0-4")[0] == full_matches(client, q="3 year old")[0] == "Toddler group"

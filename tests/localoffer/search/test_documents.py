@@ -13,7 +13,7 @@ from localoffer.models import BankHoliday, CheckedBy, Location, Schedule, School
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search import documents
 from search import registry
-from search.documents import Point, SearchDocument
+from search.documents import ALL_NEEDS, Point, SearchDocument
 from search.models import KnownPlace, Note
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -275,3 +275,24 @@ def test_vocabularies_are_cached_until_a_term_changes() -> None:
 
     assert "den" in [term.code for term in registry.vocabulary("access")]
     assert "den" in document(service).told["access"]
+
+
+@pytest.mark.parametrize(
+    ("name", "needs", "tier", "is_for_all"),
+    [
+        ("Holiday club", [], "targeted", True),
+        ("Club for autistic girls", [], "targeted", False),
+        ("Holiday club", ["Autism", "Vision"], "targeted", False),
+        ("Holiday club", ["Autism", "Vision"], "universal", True),
+        ("Holiday club", ["Autism", "Vision", "ADHD"], "targeted", True),
+        ("Autism club", ["Autism", "Vision", "ADHD"], "universal", False),
+    ],
+)
+def test_a_listing_without_a_specialism_is_for_all_needs(
+    name: str, needs: list[str], tier: str, is_for_all: bool
+) -> None:
+    attributes = [{"taxonomy_term": {"name": need}} for need in needs]
+
+    result = document(import_listing(name, attributes=attributes, send={"tier": tier}))
+
+    assert (ALL_NEEDS in result.codes["focus"]) is is_for_all

@@ -78,7 +78,7 @@ def test_feed_does_not_change_at_new_year(client, settings):
 
 def test_empty_results_link_to_the_feed(client):
     soup = page(client, q="swimming", need="deafness", day="monday")
-    assert soup.find("h2", string="Other ways to search")
+    assert soup.select("#nothing-found")
 
     following = soup.find("a", string="Subscribe to feed")["href"]
 

@@ -82,6 +82,7 @@ def test_response_keys_match_the_description(client, api_schema):
     }
     club = SearchDocument("chess", "activity", title="Chess club", **fields)
     engine().put("test", [club, SearchDocument("decision:1", "decision", title="Chess strategy", **fields)])
+    engine().put("test", [SearchDocument("definition:1", "definition", title="Chess", **fields)])
     queries = (
         {"q": "chess"},
         {"q": "chess with a hoist"},

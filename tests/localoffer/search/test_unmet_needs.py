@@ -2,10 +2,6 @@
 
 import pytest
 
-from localoffer.search.browse import COMMON_QUERIES
-from search.backends import engine
-from search.backends.embedded.backend import EmbeddedEngine
-from search.documents import SearchDocument
 from search.models import UnmetNeed
 from search.unmet_needs import actions as unmet_need_actions
 from tests.localoffer.support.council import SEARCH, page, text
@@ -91,45 +87,6 @@ def test_forged_or_cross_origin_form_is_not_counted(client):
     assert from_elsewhere.status_code == 403
     assert client.get(address).status_code == 405
     assert not UnmetNeed.objects.exists()
-
-
-def test_no_results_shows_related_guides(client):
-    soup = page(client, q="swimming badge", literal="1", day="sunday", cost="free", access="hoist")
-
-    heading = soup.find("h2", string="Guides that may help")
-    assert "Apply for a swimming badge" in text(heading.find_next("ul"))
-
-
-def test_no_results_falls_back_to_common_guides(client):
-    soup = page(client, q="zzzz", literal="1")
-
-    assert not soup.select("#results .cards")
-    assert soup.find("h2", string="Guides that may help").find_next("ul").select("a")
-
-
-def test_common_guides_are_cached_until_the_index_changes(client, monkeypatch):
-    queries = []
-    search = EmbeddedEngine.search
-
-    def record_search(self, request):
-        queries.append(request.words)
-        return search(self, request)
-
-    page(client, q="zzzz", literal="1")
-    monkeypatch.setattr(EmbeddedEngine, "search", record_search)
-    page(client, q="zzzz", literal="1")
-    assert queries
-    assert set(queries).isdisjoint(COMMON_QUERIES)
-
-    engine().put("test", [SearchDocument(id="new", kind="guide", url="/new/", title="Short breaks: respite")])
-    assert "Short breaks: respite" in text(page(client, q="zzzz", literal="1").select_one("#results"))
-
-
-def test_two_filters_are_dropped_if_one_is_not_enough(client):
-    soup = page(client, q="swimming", need="downs-syndrome", access="hoist", kind="activity")
-
-    steps = {text(step) for step in soup.select("#results ul a")}
-    assert any(step.startswith("Without “Down's syndrome” and “Hoist”: ") for step in steps)
 
 
 def test_card_shows_that_it_is_on_my_list(client):

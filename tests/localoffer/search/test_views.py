@@ -263,12 +263,6 @@ def test_synonym_match_shows_the_listings_own_word(client):
     assert why == ["pool"]
 
 
-def test_relaxed_search_is_offered_above_partial_matches(client):
-    soup = page(client, q="swimming teachers this weekend")
-
-    assert "Without “Saturday 28 November or Sunday 29 November”: 1" in text(soup.select_one("#wider-search"))
-
-
 def test_partial_matches_are_labelled(client):
     soup, total = page(client, q="swimming teachers"), client.get(JSON, {"q": "swimming teachers"}).json()["total"]
 
@@ -355,14 +349,6 @@ def test_needs_use_plain_names(client):
     assert "Speech, language and communication" not in text(soup)
 
 
-def test_no_results_offers_needs_to_browse(client):
-    soup = page(client, q="zzzz", literal="1", day="sunday")
-
-    chips = soup.select("#results [aria-labelledby=by-need] .chip")
-    assert (chips[0].get_text(), chips[0]["href"]) == ("Autism", f"{SEARCH}?need=autism")
-    assert (chips[-1].get_text(), chips[-1]["href"]) == ("All needs", SEARCH)
-
-
 def test_parsed_filters_can_be_removed(client):
     parameters = {"q": "swimming near cv6 on saturday"}
 
@@ -437,14 +423,14 @@ def parsed_filter_text(soup):
 
 
 @pytest.mark.parametrize(
-    ("kind", "lead", "has_hours"),
+    ("kind", "lead"),
     [
-        ("service", "Waiting list: about 2 years", True),
-        ("helpline", "Call 01632 960301", True),
-        ("activity", "Next: Monday 30 November, 9am", False),
+        ("service", "Waiting list: about 2 years"),
+        ("helpline", "Call 01632 960301"),
+        ("activity", "Next: Monday 30 November, 9am"),
     ],
 )
-def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead, has_hours):
+def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead):
     hours = {"id": key("mondays"), "freq": "WEEKLY", "byday": "MO", "opens_at": "09:00", "closes_at": "17:00"}
     listing = a_service("Yoga", send={"kind": kind}, schedules=[hours], phones=[{"number": "01632 960301"}])
     import_services([listing], source="yoga")
@@ -454,7 +440,7 @@ def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead, has_ho
     card = page(client, q="yoga").select_one(".card")
 
     assert text(card.select_one(".card__lead strong")) == lead
-    assert ("Open: Every Monday, 9am to 5pm" in text(card)) == has_hours
+    assert "9am to 5pm" not in text(card)
     assert bool(card.select("a[href^='tel:']")) == (kind == "helpline")
 
 
@@ -485,11 +471,11 @@ def test_card_shows_key_details(client):
         "Free",
         "Ages 5 to 11",
         "CV6",
-        "Full, with a wait of about 3 months (Nov 2026)",
+        "Full, with a wait of about 3 months",
         "No diagnosis needed",
-        "Confirmed by the provider 3 weeks ago",
     ):
         assert expected in content
+    assert "Confirmed" not in content
 
 
 def test_unconfirmed_listing_is_labelled(client):
@@ -576,7 +562,7 @@ def test_partial_matches_have_their_own_heading(client):
     ("query", "heading", "first_line"),
     [
         ("swimming teachers", "1 result", "More that may help"),
-        ("swimming lessons on sunday", "no exact matches", "These might help"),
+        ("swimming club on sunday", "no exact matches", "These might help"),
     ],
 )
 def test_heading_does_not_count_partial_matches(client, query, heading, first_line):
@@ -666,7 +652,7 @@ def test_a_filter_that_would_find_nothing_is_not_offered(client):
 def test_a_chosen_filter_that_finds_nothing_can_still_be_taken_away(client):
     soup = page(client, q="swimming", need="downs-syndrome")
 
-    assert "0 results" in text(soup.h1)
+    assert "no results" in text(soup.h1)
     assert "Remove: Down's syndrome" in text(soup.select_one(".results-chosen"))
 
 
@@ -714,23 +700,6 @@ def test_title_has_no_full_postcode(client):
     assert title.startswith("swimming near CV6:")
 
 
-def test_no_results_offers_next_steps(client):
-    soup = page(client, q="zzzz", near="cv6", miles="1", need="autism", age="7", literal="1")
-
-    links = {text(link): link["href"] for link in soup.select("#results a")}
-    for label in (
-        "Within 2 miles",
-        "Any distance",
-        "Any age",
-        "Without “Autism”",
-        "Our guides",
-        "Everything in the Local Offer",
-    ):
-        assert label in links
-    assert "need" not in parse_qs(urlsplit(links["Without “Autism”"]).query)
-    assert "Talk to a person" in text(soup.select_one("#results"))
-
-
 def test_crisis_query_shows_contacts_first(client):
     soup = page(client, q="I want to kill myself")
 
@@ -743,22 +712,6 @@ def test_crisis_query_shows_contacts_first(client):
     assert len(panel.select(".urgent__contacts li")) == 5
     assert any(link.startswith("https://") for link in links)
     assert soup.select_one(".govuk-exit-this-page") is not None
-
-
-def test_relaxed_search_is_offered_with_many_results(client):
-    clubs = [
-        a_service(f"Chess {day} {number}", schedules=[{"id": key(f"{day} {number}"), "freq": "WEEKLY", "byday": day}])
-        for day, times in (("SA", 12), ("MO", 5))
-        for number in range(times)
-    ]
-    import_services(clubs, source="clubs")
-    search.indexing.actions.rebuild()
-
-    soup = page(client, q="chess saturday")
-
-    assert "12 results" in text(soup.h1)
-    wider = soup.find("a", string="Without “Saturday”: 17")
-    assert "17 results" in text(page(client, wider["href"]).h1)
 
 
 def test_search_can_be_shared_without_the_full_postcode(client):

@@ -290,8 +290,7 @@ def api_access_facts(client: Client, listing: Service) -> list[dict[str, Any]]:
 def test_custom_access_point_appears_on_page_and_forms(client: Client, editor: Client, sand: Term) -> None:
     listing = a_beach("Crab hunt", {"send": {"point": "step_free", "answer": "yes"}})
 
-    [not_asked] = [point for point, answer in access_table(client, listing).items() if answer == "Not asked"]
-    assert SAND in not_asked
+    assert SAND in page(client, listing.get_absolute_url()).select_one(".listing__not-asked").text
     assert SAND in [change.label for change in get_page_fields("access", load_listing(listing.pk))]
     form = editor.get(reverse("location:edit", args=[listing.places.get().location_id])).content.decode()
     assert SAND in form

@@ -3,12 +3,14 @@
 import pytest
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
+from django.contrib.staticfiles import finders
 from django.urls import reverse
 from wagtail.models import PageViewRestriction
 from wagtail.test.utils.form_data import inline_formset, nested_form_data, streamfield
 
 from localoffer.bootstrap import set_up_pages
 from localoffer.models import (
+    AgePage,
     GlossaryEntry,
     GlossaryPage,
     GuidePage,
@@ -20,7 +22,9 @@ from localoffer.models import (
     TopicIndexPage,
     TopicPage,
     YoungPeoplePage,
+    YoungPeopleTopicPage,
 )
+from localoffer.models.browse.illustrations import Illustration
 from tests.localoffer.support.council import page, text
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -86,11 +90,17 @@ def test_only_published_topics_are_linked(client, topic, url):
     assert not page(client, url).select(f"main a[href='{URL}']")
 
 
-def test_home_page_leads_with_each_topics_first_guide(client, topic):
-    topic.key_guides = [KeyGuide(guide=GuidePage.objects.get(slug="sleep"), sort_order=0)]
-    topic.save()
+@pytest.mark.parametrize("url", ["/", "/local-offer/"])
+def test_topic_pages_replace_the_categories_and_have_a_default_picture(client, topic, url):
+    soup = page(client, url)
 
-    assert links(page(client, "/"), "guides-title") == ["Sleep", "Apply for a swimming badge"]
+    assert links(soup, "by-topic") == ["Autism"]
+    assert "infinity" in soup.select_one("[aria-labelledby=by-topic] img")["src"]
+    assert len(soup.select("main a:-soup-contains(Autism)")) == 1
+
+
+def test_every_picture_has_a_file():
+    assert [name for name in Illustration if not finders.find(f"localoffer/illustrations/{name}.svg")] == []
 
 
 def test_an_editor_publishes_a_topic(editor_client):
@@ -99,6 +109,7 @@ def test_an_editor_publishes_a_topic(editor_client):
         "title": "Autism",
         "slug": "autism",
         "summary": "Help for autistic children.",
+        "illustration": "kite",
         "body": streamfield([]),
         "need": Term.objects.get(code="autism").pk,
         "key_guides": inline_formset([{"guide": GuidePage.objects.get(slug="sleep").pk}]),
@@ -109,14 +120,14 @@ def test_an_editor_publishes_a_topic(editor_client):
     assert editor_client.post(url, nested_form_data(form)).status_code == 302
 
     assert links(page(editor_client, URL), "topic-key-services") == ["Sleep clinic"]
-    assert links(page(editor_client, "/"), "guides-title")[0] == "Sleep"
+    assert "kite" in page(editor_client, "/").select_one("[aria-labelledby=by-topic] img")["src"]
     edit = reverse("wagtailadmin_pages:edit", args=[TopicPage.objects.get(slug="autism").pk])
     assert "Sleep clinic" in editor_client.get(edit).content.decode()
 
 
-@pytest.mark.parametrize("model", [TopicIndexPage, YoungPeoplePage, GlossaryPage])
+@pytest.mark.parametrize("model", [TopicIndexPage, AgePage, YoungPeoplePage, YoungPeopleTopicPage, GlossaryPage])
 def test_an_editor_can_open_the_initial_pages(editor_client, model):
-    initial = model.objects.get()
+    initial = model.objects.first()
 
     assert editor_client.get(reverse("wagtailadmin_pages:edit", args=[initial.pk])).status_code == 200
     assert text(page(editor_client, initial.get_url_parts()[2]).h1) == initial.title

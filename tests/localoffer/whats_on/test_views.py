@@ -1,4 +1,4 @@
-"""The What's on page, calendar files, and the home page's weekend section."""
+"""The What's on page, calendar files, and the home page's highlights."""
 
 from datetime import UTC, date, datetime, timedelta
 from unittest.mock import patch
@@ -10,18 +10,17 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
-import search.indexing.actions
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.sessions import count_listings_this_week, get_weekend_sessions
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import MAX_DAYS, parse_selection
 from localoffer.whats_on.presenters import PAGE_SIZE
+from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest
-from tests.localoffer.support.council import TODAY, access_term, at, key, page, text, topics
+from tests.localoffer.support.council import access_term, at, key, page, text, topics
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -46,8 +45,8 @@ def club(
     )
 
 
-def this_weekend(now: datetime):
-    return tuple(get_weekend_sessions(now, school_calendar(), limit=100))
+def this_week(now: datetime):
+    return tuple(get_week_highlights(now, school_calendar(), limit=100))
 
 
 def titles(sessions) -> list[str]:
@@ -174,12 +173,12 @@ def test_date_range_is_always_future_ordered_and_bounded(query: dict[str, str], 
 
 @pytest.mark.slow
 def test_pagination(client: Client) -> None:
-    import_services([club(f"Club {number}", "MO,TU,WE,TH,FR") for number in range(10)], source="clubs")
+    import_services([club(f"Club {number}", "MO,TU,WE,TH") for number in range(10)], source="clubs")
 
     first, second = page(client, WHATS_ON), page(client, WHATS_ON, page="2")
 
     assert len(sessions(first)) == PAGE_SIZE
-    assert len(sessions(first)) + len(sessions(second)) == 10 * 5 + 1
+    assert len(sessions(first)) + len(sessions(second)) == 10 * 4 + 1
     assert sessions(page(client, WHATS_ON, page="1000000000")) == sessions(second)
 
 
@@ -196,7 +195,7 @@ def test_calendar_file_matches_the_page(client: Client) -> None:
 
     [entry] = calendar.vevent_list
     assert entry.summary.value == "Saturday swimming"
-    assert entry.location.value == "Quill Pool, CV6"
+    assert entry.location.value == "Quill Pool, 1 Hall Street, Coventry, CV6 1AA"
     assert entry.dtstart.value == on(28, hour=10)
     assert entry.dtend.value == on(28, hour=12)
     assert "Free" in entry.description.value
@@ -323,16 +322,16 @@ def test_cancelled_closed_distant_and_non_activity_listings_are_excluded() -> No
     ]
     import_services(listings, source="clubs")
 
-    assert titles(this_weekend(on(24))) == ["Saturday swimming"]
+    assert titles(this_week(on(24))) == ["Saturday swimming"]
 
 
-def test_weekend_lists_remaining_sessions_once_per_listing() -> None:
+def test_highlights_list_remaining_sessions_once_per_listing() -> None:
     import_services([club("Both days", "SA,SU", "14:00", "15:00")], source="clubs")
 
-    assert titles(this_weekend(on(24))) == ["Saturday swimming", "Both days"]
-    assert titles(this_weekend(on(28, hour=13))) == ["Both days"]
-    assert titles(this_weekend(on(29, hour=13))) == ["Both days"]
-    assert titles(this_weekend(on(29, hour=16))) == []
+    assert titles(this_week(on(24))) == ["Saturday swimming", "Both days"]
+    assert titles(this_week(on(28, hour=13))) == ["Both days"]
+    assert titles(this_week(on(29, hour=13))) == ["Both days", "Saturday swimming"]
+    assert titles(this_week(on(29, hour=16))) == ["Saturday swimming", "Both days"]
 
 
 def test_public_holidays_are_marked(client: Client) -> None:
@@ -353,22 +352,21 @@ def test_public_holidays_are_marked(client: Client) -> None:
     ]
 
 
-def test_home_page_marks_a_weekend_public_holiday(client: Client, settings) -> None:
+def test_home_page_marks_a_public_holiday(client: Client, settings) -> None:
     import_services([club("Saturday club", "SA")], source="clubs")
-    warning = "is a public holiday. Many places are closed: call before you go."
+    warning = "Public holiday: call before you go."
 
     settings.TODAY = date(2026, 12, 21)
-    assert f"Saturday 26 December {warning}" in text(page(client, "/"))
+    assert warning in text(page(client, "/"))
     settings.TODAY = date(2026, 11, 24)
     assert warning not in text(page(client, "/"))
 
 
 def test_session_under_way_is_included() -> None:
-    assert titles(this_weekend(on(28, hour=11))) == ["Saturday swimming"]
+    assert titles(this_week(on(28, hour=11))) == ["Saturday swimming"]
 
 
 def test_a_week_is_today_and_the_six_days_after_it() -> None:
-    before = count_listings_this_week(on(24, hour=12), school_calendar())
     clubs = [
         club("Tonight", "TU", "20:00", "21:00"),
         club("In six days", "MO", "20:00", "21:00"),
@@ -376,32 +374,54 @@ def test_a_week_is_today_and_the_six_days_after_it() -> None:
     ]
     import_services(clubs, source="clubs")
 
-    assert count_listings_this_week(on(24, hour=12), school_calendar()) == before + 2
+    assert titles(this_week(on(24, hour=12))) == ["Tonight", "Saturday swimming", "In six days"]
 
 
-def test_home_page_counts_sessions_and_shows_the_weekend(client: Client, settings) -> None:
-    settings.TODAY = TODAY
-    import_services(
-        [club(f"Club {number}", "SU", f"1{number}:00", f"1{number}:30") for number in range(8)], source="clubs"
-    )
-    search.indexing.actions.rebuild()
+def dated(name: str, first: str, last: str) -> dict:
+    listing = club(name, "")
+    listing["service_at_locations"][0]["schedules"] = [
+        {"id": key(f"{name} dates"), "valid_from": first, "valid_to": last, "opens_at": "10:00"}
+    ]
+    return listing
+
+
+def test_home_page_prefers_events_then_sessions_to_daily_places(client: Client) -> None:
+    clubs = [club(f"Club {number}", "SU") for number in range(4)]
+    import_services([*clubs, club("Park", "MO,TU,WE,TH,FR"), dated("Fair", "2026-11-30", "2026-11-30")], source="clubs")
 
     soup = page(client, "/")
 
-    [first, *_] = soup.select(".way-on__link")
-    assert (text(first), first["href"]) == ("Things to do this week (9)", WHATS_ON)
-    assert len(soup.select(".session")) == 6
-    assert (
-        text(soup.select_one(".session"))
-        == "Saturday 28 November, 10am to midday Saturday swimming Quill Pool, CV6 | Ages 5 to 11"
-    )
+    assert sessions(soup) == ["Saturday swimming", "Club 0", "Club 1", "Fair"]
+    assert text(soup.select_one(".session-card__when")) == "Saturday 28 November, 10am to midday"
 
 
-def test_weekend_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:
+@pytest.mark.parametrize("when", ["week", "weekend"])
+def test_events_come_first_and_daily_places_are_listed_once(client: Client, when: str) -> None:
+    park = club("Park", "SA,SU")
+    park["service_at_locations"] += club("Other park", "MO,TU,FR")["service_at_locations"]
+    others = [dated("Fair", "2026-11-29", "2026-11-29"), dated("Exhibition", "2026-11-29", "2026-12-20")]
+    import_services([park, *others], source="clubs")
+
+    soup = page(client, WHATS_ON, when=when)
+
+    assert sessions(soup) == ["Fair", "Saturday swimming", "Park", "Exhibition"]
+    assert sessions(soup.select_one("[aria-labelledby=most-days]")) == ["Park", "Exhibition"]
+
+
+def test_daily_places_on_a_later_page_are_linked_from_the_first(client: Client) -> None:
+    import_services([club("Park", "MO,TU,WE,TH,FR"), club("Club", "MO,TU,WE,TH")], source="clubs")
+
+    link = page(client, WHATS_ON, to="2027-01-31").select_one("a[href$='#most-days']")
+
+    assert "page=2" in link["href"]
+    assert sessions(page(client, link["href"]))[-1] == "Park"
+
+
+def test_highlights_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:
     import_services([club(f"Club {number}", "SU") for number in range(40)], source="clubs")
 
     with django_assert_max_num_queries(13):
-        this_weekend(on(24))
+        this_week(on(24))
 
 
 def test_page_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:

@@ -76,6 +76,18 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
     assert shares[3] >= MIN_OVERLAP
 
 
+@pytest.mark.parametrize("filled", ["the demonstration"], indirect=True)
+def test_both_backends_show_the_same_page_after_the_cutoff(filled):
+    embedded, cluster = filled
+    for query in questions()[::15]:
+        request = read_parameters(QueryDict(f"q={query}")).request
+        request = replace(request, cutoff=embedded.find_cutoff(request))
+        here, there = embedded.search(request), cluster.search(request)
+        assert (here.total, here.pages, here.facets) == (there.total, there.pages, there.facets), query
+        for result in (here, there):
+            assert {hit.id for hit in result.hits if hit.only_fills} == request.cutoff.near_misses, query
+
+
 def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cluster_index):
     labelled = [item for path in sorted(DATA.glob("questions_*.csv")) for item in evaluation.read_judgements(path)[0]]
     labelled = labelled[::4]

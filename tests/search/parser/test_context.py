@@ -33,9 +33,9 @@ def test_false_friends_are_not_filters(knowledge, typed):
         ("he falls apart at home, school see nothing", []),
         ("a man gave him a tenner to hold a parcel, is that county lines", []),
         ("he is 7, saturdays are best", ["age:7", "day:saturday"]),
-        ("he is so bored, is there anything he might enjoy on saturday", ["day:saturday"]),
+        ("he is so bored, is there anything he might enjoy on saturday", ["kind:activity", "day:saturday"]),
         ("drums please, we can only do saturdays", ["day:saturday"]),
-        ("he has drums on his mind saturday", ["day:saturday"]),
+        ("he has drums on his mind saturday", []),
     ],
 )  # fmt: skip
 def test_narrative_clause_adds_no_time_cost_or_delivery_filter(knowledge, typed, keys):

@@ -62,7 +62,7 @@ def test_each_filter_type_is_recognised(knowledge, typed, part):
         ("still awake at 2 in the morning", []),
         ("up since 4am every day, he is 6", ["age:6"]),
         ("club for my girl 7 in the morning", ["kind:activity", "age:7", "time:morning"]),
-        ("something after half 3", ["time:afternoon"]),
+        ("something after half 3", ["kind:activity", "time:afternoon"]),
     ],
 )
 def test_clock_time_is_neither_age_nor_filter(knowledge, typed, parts):

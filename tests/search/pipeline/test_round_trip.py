@@ -161,7 +161,7 @@ def test_backfill_that_meets_all_filters_lacks_words(directory):
 
 def test_filter_only_query_reports_unmatched_filters(directory, source):
     source.clear()
-    source.put("monday", "Drums", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})
+    source.put("monday", "Drums", "activity", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})
     engine().replace_all(("memory", item) for item in source.values())
 
     assert [item["lacks"] for item in search_json([("q", "free saturday")])["results"]] == [["day"]]

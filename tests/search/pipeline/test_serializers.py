@@ -30,7 +30,15 @@ def search_json(text):
 
 
 def test_empty_response_has_required_keys(source):
-    assert search_json("") == {"query": "", "total": 0, "page": 1, "pages": 1, "results": [], "facets": {}}
+    assert search_json("") == {
+        "query": "",
+        "query_language": "en",
+        "total": 0,
+        "page": 1,
+        "pages": 1,
+        "results": [],
+        "facets": {},
+    }
 
 
 def test_full_response_format(source):
@@ -38,19 +46,21 @@ def test_full_response_format(source):
     source.put(
         "sunbeams",
         "Saturday Sunbeams",
+        "service",
         summary="Music and play.",
         codes={"need": frozenset({"autism"}), "day": frozenset({"saturday"})},
         places=(DocumentPlace(Point(52.4216, -1.5076), "CV6"),),
         occurrences=(datetime(2040, 11, 28, 10, tzinfo=UTC),),
         confirmed_on=date(2026, 10, 2),
     )
-    source.put("line", "Sunbeams telephone line", reach="national")
+    source.put("line", "Sunbeams telephone line", "service", reach="national")
     engine().put("memory", source.values())
 
     shape = search_json("q=saturday+sunbeams&near=CV1+5RR")
 
     assert json.loads(json.dumps(shape)) == {
         "query": "saturday sunbeams",
+        "query_language": "en",
         "total": 1,
         "page": 1,
         "pages": 1,
@@ -64,7 +74,7 @@ def test_full_response_format(source):
         ],
         "results": [
             {
-                "kind": "guide",
+                "kind": "service",
                 "id": "sunbeams",
                 "title": "Saturday Sunbeams",
                 "url": "/sunbeams/",
@@ -76,7 +86,7 @@ def test_full_response_format(source):
                 "why": ["sunbeams", "Saturday", "1 mile"],
             },
             {
-                "kind": "guide",
+                "kind": "service",
                 "id": "line",
                 "title": "Sunbeams telephone line",
                 "url": "/line/",
@@ -87,7 +97,7 @@ def test_full_response_format(source):
         ],
         "facets": {
             "need": [{"value": "autism", "name": "Autism", "count": 1}],
-            "kind": [{"value": "guide", "name": "guide", "count": 1}],
+            "kind": [{"value": "service", "name": "service", "count": 1}],
             "day": [{"value": "saturday", "name": "saturday", "count": 1}],
         },
         "relaxations": [
@@ -178,8 +188,8 @@ def test_body_match_reason_allows_for_synonyms(source):
     ("question", "shown"), [("art+studio", ["studio"]), ("art+zebras+saturday", ["studio", "room"])]
 )
 def test_other_sorts_show_partial_matches_only_without_results(source, question, shown):
-    source.put("studio", "Art studio")
-    source.put("room", "A big hall with many rooms", body="There is a corner for art.")
+    source.put("studio", "Art studio", "service")
+    source.put("room", "A big hall with many rooms", "service", body="There is a corner for art.")
     engine().put("memory", source.values())
 
     assert [item["id"] for item in search_json(f"q={question}&sort=az")["results"]] == shown
@@ -187,8 +197,8 @@ def test_other_sorts_show_partial_matches_only_without_results(source, question,
 
 def test_partial_match_reports_missing_topic_words(source):
     monday, free = {"day": frozenset({"monday"})}, {"cost": frozenset({"free"})}
-    source.put("chess", "Chess", codes=monday | free)
-    source.put("bells", "Bells", codes=monday | free)
+    source.put("chess", "Chess", "service", codes=monday | free)
+    source.put("bells", "Bells", "service", codes=monday | free)
     engine().put("memory", source.values())
 
     lacks = {item["id"]: item["lacks"] for item in search_json("q=free chess sunday")["results"]}

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.documents import DAY_PARTS, FACETS, DocumentPlace, Point, SearchDocument
+from search.documents import ALL_NEEDS, DAY_PARTS, FACETS, DocumentPlace, Point, SearchDocument
 from search.query import BACKFILL_THRESHOLD, PAGE_SIZE, Near, Preference, SearchRequest, literal_concepts
 from tests.search.support import brute_force
 
@@ -265,3 +265,33 @@ def test_inferred_codes_rank_lower_and_fail_hard_filters(index):
 
     assert [(hit.id, hit.lacks) for hit in result.hits] == [("set", ()), ("a-told", ()), ("b-silent", (autism,))]
     assert index.search(SearchRequest("swimming", filters={"need": ("autism",)})).total == 1
+
+
+def test_a_guide_needs_no_day(engine_factory):
+    engine, sunday = engine_factory(), Preference("day", ("sunday",))
+    engine.put("test", [SearchDocument(kind, kind, "/", "Swimming") for kind in ("guide", "activity")])
+
+    hits = engine.search(SearchRequest("swimming", preferences=(sunday,))).hits
+
+    assert {hit.id: (hit.only_fills, hit.fits, hit.lacks) for hit in hits} == {
+        "guide": (False, (), ()),
+        "activity": (True, (), (sunday,)),
+    }
+    assert engine.totals([SearchRequest(preferences=(sunday,))]) == [0]
+
+
+def test_a_service_for_all_needs_matches_after_the_specialists(engine_factory):
+    engine, adhd = engine_factory(), Preference("need", ("adhd",))
+    engine.put(
+        "test",
+        [
+            SearchDocument("general", "activity", "/", "Chess", codes={"focus": frozenset({ALL_NEEDS})}),
+            SearchDocument("specialist", "activity", "/", "Games", body="Chess", codes={"need": frozenset({"adhd"})}),
+            SearchDocument("other", "activity", "/", "Chess club", codes={"need": frozenset({"vision"})}),
+        ],
+    )
+
+    result = engine.search(SearchRequest("chess", preferences=(adhd,)))
+
+    assert ([hit.id for hit in result.hits if hit.fits_all], result.total) == (["specialist", "general"], 2)
+    assert engine.totals([SearchRequest(preferences=(adhd,))]) == [1]

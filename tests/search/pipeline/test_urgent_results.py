@@ -7,6 +7,7 @@ from django.http import QueryDict
 
 from search.backends import engine
 from search.documents import SearchDocument
+from search.models import CrisisContact
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
 from search.pipeline.urgent_results import put_first
@@ -180,3 +181,41 @@ def test_bullying_or_loneliness_with_danger_keeps_the_panel(query):
 
 def test_a_lonely_parent_is_not_offered_childline():
     assert respond("lonely mum coffee morning").helpline is None
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "my son hits me and im scared of him",
+        "my 9 year old punches and kicks me",
+        "scared of my teenage son",
+        "he keeps running off into the road",
+    ],
+)
+def test_a_childs_dangerous_behaviour_gets_social_care_and_behaviour_support(query):
+    add("service", behaviour="Behaviour support", library="Mill Road library")
+    CrisisContact.objects.create(
+        slug="duty", name="Duty team", phone="01632 960001", themes=["child_abuse"], position=99
+    )
+
+    response = respond(query)
+
+    assert [contact.slug for contact in response.urgent.main_contacts] == ["999", "duty"]
+    assert "social care" in response.urgent.instruction
+    assert response.result.hits[0].id == "behaviour"
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "he hits me",
+        "my sons dad hits me",
+        "my son hit me and i hit him back",
+        "my 30 year old son beats me",
+        "my son hits me and i cant go on",
+        "she runs into traffic to end her life",
+        "i keep thinking about running into traffic",
+    ],
+)
+def test_behaviour_never_hides_another_danger(query):
+    assert not respond(query).urgent.is_about_behaviour

@@ -1,13 +1,14 @@
 """Rank a search that has no words: specialist listings first, and children's services before adults'.
 
 A document's `focus` codes record the signs that it specialises in each of its needs and topics. Each sign becomes a
-weak preference, which changes the order but never the results.
+weak preference, which changes the order but never the results. The `ages` module does the same for an age.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from search.lib import analysis
+from search.pipeline.browsing.ages import get_age_codes, get_age_preferences
 from search.query import Preference, SearchRequest
 
 FOCUS_FACETS = ("need", "topic")
@@ -26,11 +27,18 @@ class Subject:
 
 
 def get_focus_codes(
-    subjects: Mapping[str, Sequence[Subject]], *, title: str, summary: str, minimum_age: float | None
+    subjects: Mapping[str, Sequence[Subject]],
+    *,
+    title: str,
+    summary: str,
+    kind: str,
+    ages: tuple[float | None, float | None],
 ) -> frozenset[str]:
     """Return the `focus` codes for a document with these `subjects` by facet."""
-    for_adults = (minimum_age or 0) >= ADULT_AGE
-    return frozenset(
+    for_adults = (ages[0] or 0) >= ADULT_AGE
+    topics = subjects.get("topic", ())
+    main_topics = [code for topic in topics for code in topic.codes] if len(topics) <= MAX_SPECIALIST_TERMS else []
+    return frozenset(get_age_codes(*ages, kind=kind, topics=main_topics)).union(
         _focus_code(facet, code, sign, for_adults=for_adults)
         for facet, terms in subjects.items()
         for subject in terms
@@ -41,12 +49,17 @@ def get_focus_codes(
 
 def rank_for_browsing(request: SearchRequest) -> SearchRequest:
     """Add the weak preferences, unless words, a location or a chosen sort already decide the order."""
-    if request.sort != "best" or request.near or request.question or request.words or request.preferences:
+    has_query = request.question or request.words or request.preferences
+    if request.sort != "best" or request.near or (has_query and not _is_only_an_age(request)):
         return request
-    has_age = request.age is not None or any(demand.ages for demand in request.demands)
+    ages = _get_ages(request)
+    has_subject = any(request.filters.get(facet) for facet in FOCUS_FACETS)
     # Without an age, adults' services gain nothing, so they follow all the others.
-    audiences = (False, True) if has_age else (False,)
-    preferences = [] if has_age else [Preference("age", ages=(0, ADULT_AGE - 1), weak=True)]
+    audiences = (False, True) if ages else (False,)
+    if ages:
+        preferences = get_age_preferences(ages, has_subject=has_subject)
+    else:
+        preferences = [Preference("age", ages=(0, ADULT_AGE - 1), weak=True)]
     for facet in FOCUS_FACETS:
         for sign in SIGNS if request.filters.get(facet) else ():
             codes = (
@@ -55,10 +68,22 @@ def rank_for_browsing(request: SearchRequest) -> SearchRequest:
                 for for_adults in audiences
             )
             preferences.append(Preference("focus", tuple(codes), weak=True))
-    if any(request.filters.get(facet) for facet in FOCUS_FACETS):
+    if has_subject:
         # A guide applies to every family with the need, so it goes before a general service.
         preferences.append(Preference("kind", ("guide",), weak=True))
-    return replace(request, preferences=tuple(preferences))
+    return replace(request, preferences=(*request.preferences, *preferences), meant="", verbatim=None)
+
+
+def _is_only_an_age(request: SearchRequest) -> bool:
+    """Return whether the query gives one age or age range and nothing else, such as "under 5s"."""
+    has_text = request.words or request.concepts or request.hints or request.asides or request.themes
+    return not has_text and len(request.preferences) == 1 and request.preferences[0].ages is not None
+
+
+def _get_ages(request: SearchRequest) -> tuple[float, float] | None:
+    if request.age is not None:
+        return request.age, request.age
+    return next((item.ages for item in (*request.demands, *request.preferences) if item.ages), None)
 
 
 def _signs(subject: Subject, term_count: int, title: str, summary: str) -> Iterator[str]:

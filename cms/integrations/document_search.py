@@ -1,0 +1,100 @@
+"""Index the strategies and plans in force, and open consultations, as the public reads them.
+
+The daily refresh picks up the dates on which an edition takes effect and a consultation opens or closes.
+"""
+
+from collections.abc import Collection
+from typing import Any
+
+from bs4 import BeautifulSoup
+from django.db.models import Model, QuerySet
+from django.db.models.signals import post_save
+
+from governance.documents.selectors import get_document_overview
+from governance.ledger import visibility
+from governance.models import Consultation, Decision, Document, Edition, Erasure, Pin, Withholding
+from governance.models.redaction import reader
+from governance.signals import record_changed
+from localoffer.listings.presenters.text import opening_sentences
+from search import registry
+from search.documents import CONSULTATION, STRATEGY, SearchDocument
+from search.indexing import outbox
+from signpost.dates import format_date
+
+
+def register() -> None:
+    registry.register_source(registry.build_row_source(STRATEGY, build_strategy_documents))
+    registry.register_source(registry.build_row_source(CONSULTATION, build_consultation_documents))
+    record_changed.connect(_on_record_changed)
+    post_save.connect(_on_consultation_save, sender=Consultation)
+    for model in (Withholding, Erasure):
+        post_save.connect(_on_redaction, sender=model)
+
+
+def build_strategy_documents(pks: Collection[int] | None) -> list[SearchDocument]:
+    with reader.unredacted(), reader.as_the_public(reader.Redactor()):
+        documents = visibility.public_documents()
+        overviews = map(get_document_overview, documents if pks is None else documents.filter(pk__in=pks))
+        return [
+            _build_strategy(overview.document, overview.in_force, overview.text)
+            for overview in overviews
+            if overview.in_force and not (overview.document.is_withheld or overview.in_force.is_withheld)
+        ]
+
+
+def _build_strategy(document: Document, edition: Edition, pin: Pin | None) -> SearchDocument:
+    """An edition from before this website has no snapshot, so its result leads to the document's overview."""
+    text = BeautifulSoup(pin.html, "html.parser").get_text(" ") if pin else ""
+    return SearchDocument(
+        id=f"{STRATEGY}:{document.pk}",
+        kind=STRATEGY,
+        url=(edition if pin else document).get_absolute_url(),
+        title=document.title,
+        summary=document.summary,
+        other_names=pin.title if pin else edition.title,
+        terms=document.get_kind_display(),
+        body=f"{document.summary}\n{text}",
+        reach="city",
+    )
+
+
+def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocument]:
+    """The draft under consultation is left out, because no board has approved it."""
+    with reader.unredacted(), reader.as_the_public(reader.Redactor()):
+        consultations = Consultation.objects.public()
+        return [
+            SearchDocument(
+                id=f"{CONSULTATION}:{each.pk}",
+                kind=CONSULTATION,
+                url=each.get_absolute_url(),
+                title=each.title,
+                summary=f"Have your say by {format_date(each.closes_on)}. {opening_sentences(each.introduction)}",
+                terms="Open public consultation\nHave your say\nSurvey",
+                body=each.introduction,
+                reach="city",
+            )
+            for each in (consultations if pks is None else consultations.filter(pk__in=pks))
+            if each.is_open and not each.is_withheld
+        ]
+
+
+def _on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
+    if sender is Edition:
+        _queue(Edition.objects.filter(pk=pk))
+    elif sender is Decision:
+        _queue(Edition.objects.filter(passages__submissions__decisions=pk))
+
+
+def _on_consultation_save(instance: Consultation, **kwargs: Any) -> None:
+    outbox.enqueue_rows(CONSULTATION, [instance.pk])
+
+
+def _on_redaction(**kwargs: Any) -> None:
+    """Queue everything, because any snapshot may repeat the text."""
+    _queue(Edition.objects.all())
+
+
+def _queue(editions: QuerySet[Edition]) -> None:
+    rows = list(editions.values_list("document", "consultations"))
+    outbox.enqueue_rows(STRATEGY, (document for document, _ in rows))
+    outbox.enqueue_rows(CONSULTATION, (consultation for _, consultation in rows if consultation))

@@ -1,0 +1,118 @@
+"""Index every public Wagtail page that has no search source of its own, and the glossary's entries."""
+
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from django.conf import settings
+from django.db.models import Model
+from django.db.models.signals import post_delete, post_save
+from wagtail.fields import StreamField
+from wagtail.models import Page, PageViewRestriction
+from wagtail.query import PageQuerySet
+
+from cms.models import HomePage, StrategiesPage
+from cms.translations.selectors import translation_language
+from governance.documents.pages import GovernedPage
+from localoffer.listings.presenters.text import opening_sentences
+from localoffer.models import GlossaryEntry, GlossaryPage, GuidePage, TopicPage
+from search import registry
+from search.documents import DEFINITION, PAGE, TOPIC, TRANSLATION, SearchDocument
+from search.indexing import outbox
+from signpost.caching.page_tree import private_pages_q, sharing_privacy_q
+
+
+def register() -> None:
+    registry.register_source(registry.build_row_source(PAGE, build_page_documents))
+    registry.register_source(registry.build_row_source(DEFINITION, build_definition_documents))
+    post_save.connect(_on_save)  # each page type is a different sender
+    post_delete.connect(_on_page_delete, sender=Page)
+    for signal in (post_save, post_delete):
+        signal.connect(_on_privacy_change, sender=PageViewRestriction)
+        signal.connect(_on_entry_change, sender=GlossaryEntry)
+
+
+def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument]:
+    pages = _of_indexed_types(_public_pages())
+    for page in (pages if pks is None else pages.filter(pk__in=pks)).specific():
+        if path := _get_path(page):
+            language = translation_language(page)
+            lead = getattr(page, "summary", "") or getattr(page, "introduction", "") or page.search_description
+            text = "\n".join(filter(None, (lead, *_iter_text(page))))
+            yield SearchDocument(
+                id=f"{PAGE}:{page.pk}",
+                kind=TRANSLATION if language else TOPIC if isinstance(page, TopicPage) else PAGE,
+                url=path,
+                title=page.title,
+                summary=lead or opening_sentences(next((line for line in text.splitlines() if "." in line), "")),
+                other_names=f"{page.seo_title}\n{'' if language else page.slug}",
+                body=f"{text}\n{_get_english_title(page)}" if language else text,
+                codes={"language": frozenset({language.query_code})} if language else {},
+                reach="city",
+                card={"language": language.code, "direction": language.direction} if language else {},
+            )
+
+
+def build_definition_documents(pks: Collection[int] | None) -> Iterator[SearchDocument]:
+    for page in _public_pages().type(GlossaryPage).filter(locale__language_code=settings.LANGUAGE_CODE):
+        entries, path = GlossaryEntry.objects.filter(page=page.pk), _get_path(page)
+        for entry in entries if pks is None else entries.filter(pk__in=pks):
+            yield SearchDocument(
+                id=f"{DEFINITION}:{entry.pk}",
+                kind=DEFINITION,
+                url=f"{path}#{entry.anchor}",
+                title=entry.term,
+                summary=entry.definition,
+                body=entry.definition,
+                reach="city",
+            )
+
+
+def _of_indexed_types(pages: PageQuerySet) -> PageQuerySet:
+    """A governed page holds a draft, so `document_search` indexes its approved text instead."""
+    english_guides = GuidePage.objects.in_english().values("pk")
+    return pages.not_type(HomePage, StrategiesPage, GovernedPage).exclude(pk__in=english_guides)
+
+
+def _public_pages() -> PageQuerySet:
+    return Page.objects.live().filter(alias_of=None).exclude(private_pages_q())
+
+
+def _get_path(page: Page) -> str:
+    """Return the page's path, or "" if it is outside the site."""
+    parts = page.get_url_parts()
+    return parts[2] or "" if parts else ""
+
+
+def _get_english_title(page: Page) -> str:
+    """A query's translated terms match this, whichever word endings or script the family typed."""
+    originals = page.get_translations().live().filter(locale__language_code=settings.LANGUAGE_CODE)
+    return originals.values_list("title", flat=True).first() or ""
+
+
+def _iter_text(page: Page) -> Iterator[str]:
+    for field in page._meta.concrete_fields:
+        if isinstance(field, StreamField):
+            yield from field.get_searchable_content(getattr(page, field.name))
+
+
+def _on_save(instance: Model, update_fields: Collection[str] | None, **kwargs: Any) -> None:
+    """Publishing, unpublishing and moving all save the whole page. Saving a draft updates only a few fields."""
+    if isinstance(instance, Page) and (update_fields is None or "live" in update_fields):
+        _queue(Page.objects.descendant_of(instance, inclusive=True))
+
+
+def _on_page_delete(instance: Page, **kwargs: Any) -> None:
+    outbox.enqueue_rows(PAGE, [instance.pk])
+
+
+def _on_privacy_change(instance: PageViewRestriction, **kwargs: Any) -> None:
+    _queue(Page.objects.filter(sharing_privacy_q(Page.objects.filter(pk=instance.page_id))))
+
+
+def _on_entry_change(instance: GlossaryEntry, **kwargs: Any) -> None:
+    outbox.enqueue_rows(DEFINITION, [instance.pk])
+
+
+def _queue(pages: PageQuerySet) -> None:
+    outbox.enqueue_rows(PAGE, _of_indexed_types(pages).values_list("pk", flat=True))
+    outbox.enqueue_rows(DEFINITION, GlossaryEntry.objects.filter(page__in=pages).values_list("pk", flat=True))

@@ -1,0 +1,32 @@
+"""Write the letters that a family can download from a guide and fill in.
+
+In a letter's text, a blank line ends a paragraph and [square brackets] mark what to fill in.
+"""
+
+from io import BytesIO
+
+from docx.shared import Pt
+
+from localoffer.models import GuideLetter
+from signpost.exports.word import page_layout, template
+from signpost.exports.word.styles import Styles
+from signpost.resources import package_path
+
+_STYLES = {"#": "Heading 1", "##": "Heading 2", "-": "List Bullet"}
+
+
+def render_letter(letter: GuideLetter) -> bytes:
+    """Return a Word file. It is the parent's letter, so it does not use the council's template or letterhead."""
+    word_file = template.open_blank()
+    word_file.core_properties.author = word_file.core_properties.comments = ""
+    word_file.core_properties.title = str(letter.label)
+    page_layout.set_paper(word_file)
+    Styles(word_file).set_language("en-GB")
+    word_file.styles["Heading 1"].font.size, word_file.styles["Heading 2"].font.size = Pt(13), Pt(12)
+    text = package_path("localoffer", f"data/letters/{letter}.txt").read_text(encoding="utf-8")
+    for block in text.strip().split("\n\n"):
+        marker, _, rest = block.partition(" ")
+        word_file.add_paragraph(rest if marker in _STYLES else block, _STYLES.get(marker, "Body Text"))
+    file = BytesIO()
+    word_file.save(file)
+    return file.getvalue()

@@ -1,0 +1,139 @@
+"""Choose the standard sentences that suit a listing.
+
+Every provider answers the same questions, so an answer can be true and still make no sense for its type of listing.
+"""
+
+from dataclasses import dataclass
+
+from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_weekdays
+from localoffer.models import Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
+from search.crisis import detection as crisis_detection
+
+REFERRERS = {
+    Referral.SCHOOL: "your school",
+    Referral.GP: "a GP",
+    Referral.HEALTH_VISITOR: "a health visitor",
+    Referral.SOCIAL_WORKER: "a social worker",
+}
+DIAGNOSES: dict[str, str] = {
+    Diagnosis.NEEDED: "You need a diagnosis.",
+    Diagnosis.WAITING_IS_ENOUGH: "You can use this while you wait for a diagnosis.",
+}
+CARERS: dict[str, str] = {
+    Carer.FREE: "A carer comes free.",
+    Carer.PAYS: "A carer pays too.",
+    Carer.MUST_STAY: "A parent or carer needs to stay.",
+    Carer.NOT_NEEDED: "A parent or carer does not need to stay.",
+}
+# A service that runs on more days of the week than this has opening hours, not sessions.
+MAX_SESSION_DAYS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Wording:
+    """The sentences shared by a listing's page, My list and print packs, and the standard sections that apply."""
+
+    conditions: str
+    referral: str
+    has_sessions: bool
+    looks_after_children: bool
+    has_disclaimer: bool
+
+
+def choose_wording(service: Service) -> Wording:
+    """Return the wording for a listing fetched `with_parts`."""
+    has_sessions = _has_sessions(service)
+    sentences = (
+        _describe_specialist_support(service),
+        DIAGNOSES.get(service.diagnosis, ""),
+        "You need an EHC plan." if service.plan == Plan.NEEDED else "",
+        _describe_not_needed(service),
+        _describe_carer(service),
+    )
+    is_club = service.kind == Kind.SERVICE and has_sessions and set(service.delivery) <= {Delivery.IN_PERSON}
+    sector = service.organization.sector if service.organization else ""
+    return Wording(
+        conditions=" ".join(filter(None, sentences)),
+        referral=_describe_referral(service),
+        has_sessions=has_sessions,
+        looks_after_children=is_club or service.kind in (Kind.ACTIVITY, Kind.CHILDCARE) or bool(service.short_break),
+        has_disclaimer=sector not in (Sector.COUNCIL, Sector.NHS, Sector.SCHOOL),
+    )
+
+
+def is_about_danger(service: Service) -> bool:
+    """Return whether this is a crisis service that users may need to browse discreetly.
+
+    An editor's choice takes priority. Otherwise it is inferred from the listing's names.
+    """
+    if service.is_about_danger is not None:
+        return service.is_about_danger
+    return crisis_detection.is_crisis_service((service.name, service.alternate_name, *service.also_called))
+
+
+def needs_no_reassurance(service: Service) -> bool:
+    """Return whether "no diagnosis needed" goes without saying: on a helpline, or where people go to get one."""
+    return service.kind == Kind.HELPLINE or (service.tier == Tier.SPECIALIST and _is_assessment(service))
+
+
+def _is_assessment(service: Service) -> bool:
+    return any(word in service.name.lower() for word in ("assessment", "diagnos"))
+
+
+def _has_sessions(service: Service) -> bool:
+    """Return whether the times are dates to go to. "Service" is the default type, so it includes imported clubs."""
+    if service.kind != Kind.SERVICE:
+        return service.kind in SESSION_KINDS
+    needs_referral = service.referral and Referral.SELF not in service.referral
+    is_by_appointment = service.tier == Tier.SPECIALIST or service.waiting_weeks
+    if needs_referral or (is_by_appointment and not service.short_break):
+        return False
+    schedules = get_schedules(service)
+    return bool(schedules) and len(get_weekdays(schedules)) <= MAX_SESSION_DAYS
+
+
+def _describe_specialist_support(service: Service) -> str:
+    if service.tier != Tier.SPECIALIST or service.plan == Plan.NEEDED or needs_no_reassurance(service):
+        return ""
+    # A clinic or team does its own assessment, so a family should not go looking for one first.
+    is_team = service.kind == Kind.SERVICE and not service.short_break
+    return "This is a specialist service." if is_team else "You need an assessment first."
+
+
+def _describe_not_needed(service: Service) -> str:
+    if needs_no_reassurance(service):
+        return ""
+    names = ["a diagnosis"] if service.diagnosis == Diagnosis.NOT_NEEDED else []
+    if service.plan == Plan.NOT_NEEDED:
+        names.append("an EHC plan")
+    if service.tier == Tier.UNIVERSAL and (service.short_break or not names) and not _is_assessment(service):
+        names.append("an assessment")
+    return f"You do not need {_join(names)}." if names else ""
+
+
+def _describe_carer(service: Service) -> str:
+    is_remote = service.delivery and not {Delivery.IN_PERSON, Delivery.HOME_VISIT} & set(service.delivery)
+    if service.kind == Kind.HELPLINE or is_remote:
+        return ""
+    # Elsewhere, providers give this answer to mean that the question does not apply.
+    if service.carer == Carer.NOT_NEEDED and service.kind not in (Kind.ACTIVITY, Kind.SUPPORT_GROUP):
+        return ""
+    return CARERS.get(service.carer, "")
+
+
+def _describe_referral(service: Service) -> str:
+    referrers = _join([name for code, name in REFERRERS.items() if code in service.referral])
+    if Referral.ANY_PROFESSIONAL in service.referral:
+        referrers = ", such as ".join(filter(None, ("a professional who knows you", referrers)))
+    if Referral.SELF not in service.referral:
+        return f"You need a referral from {referrers}." if referrers else ""
+    if service.kind == Kind.SETTING:
+        return ""  # places are given through admissions
+    takes_referrals = service.kind == Kind.SERVICE and service.tier in (Tier.TARGETED, Tier.SPECIALIST)
+    if takes_referrals and not is_about_danger(service):
+        return f"You can refer yourself, or ask {referrers}." if referrers else "You can refer yourself."
+    return "You do not need a referral."
+
+
+def _join(names: list[str]) -> str:
+    return " or ".join(filter(None, (", ".join(names[:-1]), *names[-1:])))

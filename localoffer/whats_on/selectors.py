@@ -1,0 +1,34 @@
+"""Choose and order the sessions for What's on and the home page."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+from math import inf
+from uuid import UUID
+
+from localoffer.listings.sessions import DAYS_IN_WEEK, ListingSession, find_slots, present_slots
+from localoffer.schedules.occurrences import SchoolCalendar
+from localoffer.schedules.slots import Recurrence, Slot
+
+
+def arrange_slots(slots: Sequence[Slot]) -> list[Slot]:
+    """Return one-off events, then regular sessions, then each daily listing's next session at its nearest venue."""
+    dated = (slot for slot in slots if slot.recurrence != Recurrence.DAILY)
+    daily = (slot for slot in slots if slot.recurrence == Recurrence.DAILY)
+    return [
+        *sorted(dated, key=lambda slot: slot.recurrence),
+        *_first_per_listing(sorted(daily, key=lambda slot: inf if slot.miles is None else slot.miles)),
+    ]
+
+
+def get_week_highlights(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
+    """Return a session of each of the first `limit` listings in this week's What's on, in time order."""
+    slots = find_slots(now.date(), now.date() + timedelta(days=DAYS_IN_WEEK - 1), now=now, calendar=calendar)
+    chosen = _first_per_listing(arrange_slots(slots))[:limit]
+    return present_slots(sorted(chosen, key=lambda slot: slot.starts), calendar)
+
+
+def _first_per_listing(slots: Iterable[Slot]) -> list[Slot]:
+    first: dict[UUID, Slot] = {}
+    for slot in slots:
+        first.setdefault(slot.service_id, slot)
+    return list(first.values())

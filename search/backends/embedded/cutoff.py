@@ -1,0 +1,120 @@
+"""Decide which documents are worth showing: those about the query, and a few near misses.
+
+A word match alone also finds the bus service that stops at the swimming pool, and a ranking always has a first place.
+The thresholds were chosen on the development sets in `tests/search/data/`.
+"""
+
+import sqlite3
+from functools import reduce
+
+import numpy as np
+from numpy.typing import NDArray
+
+from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
+from search.backends.embedded.evaluation import Evaluation
+from search.backends.embedded.ordering import score_rows
+from search.query import BACKFILL_THRESHOLD, MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS, SearchRequest
+from search.semantic import embeddings
+
+# The similarity that a result needs, as a share of the best in the directory, by where it has the query's words.
+NAMED_SHARE, BODY_SHARE, SOME_WORDS_SHARE = 0.5, 0.6, 0.75
+# A near miss needs this share of the best score.
+NEAR_MISS_SCORE = 0.2
+# Without the words in its name, a document below the first similarity is a guess, and below the second is unrelated.
+CONFIDENT_SIMILARITY, MIN_SIMILARITY = 0.33, 0.23
+# A result with only some of the words needs this similarity.
+SOME_WORDS_SIMILARITY = 0.45
+MAX_GUESSES = 3
+# Someone who asks for a club may be glad of a one-off event, but not of a clinic.
+INTERCHANGEABLE_KINDS = ("activity", "event")
+
+
+class Assessment:
+    """The relevance of each document to one request."""
+
+    def __init__(self, db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> None:
+        self.db, self.columns, self.request = db, columns, request
+        self.evaluation = evaluation = Evaluation(db, columns, request)
+        vector = embeddings.embed_query(request.meant) if request.meant else None
+        self.similarity = None if vector is None else embeddings.cosine_similarity(vector, columns.meanings)
+        ages = (fit.fits for fit in evaluation.fits if fit.preference.ages)
+        self.right_age = reduce(np.bitwise_and, ages, evaluation.scope & ~evaluation.pages)
+        self.best = 0 if self.similarity is None else self.similarity[rows_of(self.right_age)].max(initial=0)
+        # The words are the whole subject, as in "swimming on Saturday" but not "dyslexia test".
+        self.is_a_name = request.names_a_topic and not request.asides
+        # Independent of the selected filters, so that a filter's count is the number of results that it gives.
+        self.relevant = (self._find_relevant() | evaluation.pages) & evaluation.base & evaluation.scope
+        self.leaves_some_out = count(self.relevant) < count(evaluation.base & evaluation.scope)
+
+    def _find_relevant(self) -> Bits:
+        matcher, full = self.evaluation.matcher, self.evaluation.full
+        if self.similarity is None:
+            return full
+        if not matcher.number:
+            return self._similar(NAMED_SHARE) if self.request.describes_a_need else full
+        named = matcher.with_all(naming=True)
+        relevant = (
+            (named & self._similar(NAMED_SHARE))
+            | matcher.named_verbatim()
+            | (full & self._similar(BODY_SHARE, CONFIDENT_SIMILARITY))
+            | self._similar(SOME_WORDS_SHARE, SOME_WORDS_SIMILARITY)
+        ) & self.evaluation.base
+        if self.is_a_name or self.request.names_a_type:
+            relevant |= matcher.named_directly()
+        if self.is_a_name and not (relevant & self.evaluation.scope).any():
+            return matcher.with_typed_words()  # Nothing is about it, so a mention is the best answer.
+        return relevant
+
+    def find_near_misses(self) -> tuple[NDArray[np.int64], bool]:
+        """Return the rows of the best near misses, and whether there is nothing better than a guess."""
+        evaluation, columns = self.evaluation, self.columns
+        results = evaluation.results & self.relevant
+        if count(results) >= BACKFILL_THRESHOLD:
+            return rows_of(columns.nobody), False
+        candidates = self._similar(0, MIN_SIMILARITY) | (evaluation.full & self._similar(BODY_SHARE))
+        if self.is_a_name and self.relevant.any():
+            candidates &= evaluation.matcher.with_some(naming=True) | self._similar(BODY_SHARE, CONFIDENT_SIMILARITY)
+        # These are on the subject whatever they score, such as the same sport on another day.
+        on_subject = self.relevant if evaluation.matcher.number else columns.nobody
+        if self.similarity is None:
+            on_subject = on_subject | evaluation.matcher.with_some(naming=True)
+        if results.any():
+            on_subject = on_subject & self.right_age
+        candidates = candidates | self.relevant | on_subject
+        rows = rows_of(candidates & evaluation.scope & self._of_the_kind())
+        if not len(rows):
+            return rows, False
+        # The best score ignores the selected filters, so that ticking one never brings up weaker documents.
+        scores = score_rows(self.db, columns, self.request, evaluation, rows, self.similarity)
+        is_near = (scores >= NEAR_MISS_SCORE * scores.max()) | unpacked(on_subject)[rows]
+        is_near &= unpacked(evaluation.fitting & ~results)[rows]
+        rows = rows[is_near][np.argsort(-scores[is_near], kind="stable")][:MAX_NEAR_MISSES]
+        if results.any() or self.similarity is None:
+            return rows, False
+        is_guess = not unpacked(self.relevant | self._similar(0, CONFIDENT_SIMILARITY))[rows].any()
+        return rows[:MAX_GUESSES] if is_guess else rows, is_guess
+
+    def _of_the_kind(self) -> Bits:
+        """Return the documents of the type that the query asks for, less any that it rules out by name."""
+        matcher, allowed = self.evaluation.matcher, self.columns.alive
+        for fit in self.evaluation.fits:
+            preference = fit.preference
+            if preference.refused and preference.concepts:
+                allowed = allowed & fit.fits
+            # With many other words, the type is part of a story: "he gags on lumps and nursery are worried".
+            elif (
+                preference.filter == "kind"
+                and not (preference.weak or preference.refused)
+                and matcher.number <= MAX_TOPIC_CONCEPTS
+            ):
+                # A feed without types calls everything a service.
+                others = fit.silent & matcher.named_directly() if matcher.number else self.columns.nobody
+                if not set(INTERCHANGEABLE_KINDS).isdisjoint(preference.codes):
+                    others = others | self.columns.having("kind", INTERCHANGEABLE_KINDS, all_of_them=False)
+                allowed = allowed & (fit.fits | others)
+        return allowed
+
+    def _similar(self, share: float, at_least: float = 0) -> Bits:
+        if self.similarity is None:
+            return self.columns.nobody
+        return packed(self.similarity >= max(share * self.best, at_least))

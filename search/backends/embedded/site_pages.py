@@ -1,0 +1,67 @@
+"""Choose the site's other pages, and the glossary entries, that are about a query.
+
+A strategy or a privacy notice mentions almost everything, so these need a closer match than a listing does.
+"""
+
+import sqlite3
+from collections.abc import Sequence
+
+from search.backends.embedded.columns import Bits, Columns
+from search.backends.embedded.matching import ConceptMatcher
+from search.documents import CONSULTATION, DEFINITION, PAGE_KINDS, SITE_KINDS, STRATEGY, TRANSLATION
+from search.lib import analysis
+from search.lib.language_codes import ENGLISH
+from search.query import Concept, SearchRequest, any_of, verbatim
+
+# This many of a strategy's title words are unlikely to be about something else.
+MIN_TITLE_WORDS = 3
+
+
+def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest, concepts: Sequence[Concept]) -> Bits:
+    """Return the pages that may be results. `concepts` covers the whole query, including words parsed as filters.
+
+    A page needs every word in its name. If none has, its text counts when no listing or guide has the words, or for a
+    strategy or consultation when the query is about the council's plans.
+    """
+    text = request.corrected_question
+    has_subject = bool(request.words or request.asides)
+    matcher = ConceptMatcher(db, columns, concepts if has_subject else [any_of([text])], verbatim=verbatim(text))
+    full = matcher.with_all()
+    pages = full & _of_kind(columns, *PAGE_KINDS)
+    if request.language != ENGLISH:
+        pages &= ~_of_kind(columns, TRANSLATION)  # These come from `match_translations`.
+    if not pages.any():
+        return pages
+    named, word_count = matcher.with_all(naming=True), len(analysis.query_terms(text))
+    if (named & _directory(columns)).any():
+        # "EHC" is in a translation's title, and "needs assessment" in the JSNA's, but a guide is what was wanted.
+        pages &= ~_of_kind(columns, TRANSLATION)
+        if not request.with_decisions and word_count < MIN_TITLE_WORDS:
+            pages &= ~_of_kind(columns, STRATEGY)
+    if (pages & named).any():
+        return pages & named
+    if not request.words or (full & _directory(columns)).any():
+        pages &= _of_kind(columns, STRATEGY, CONSULTATION) if request.with_decisions else columns.nobody
+    return pages if word_count == 1 else pages & (matcher.with_some(naming=True) | matcher.saying_it)
+
+
+def match_translations(columns: Columns, language: str) -> Bits:
+    return _of_kind(columns, TRANSLATION) & columns.having("language", (language,), all_of_them=False)
+
+
+def match_definitions(db: sqlite3.Connection, columns: Columns, concepts: Sequence[Concept]) -> Bits:
+    """Return the glossary entries with every concept in their term or, if nothing has such a name, their text."""
+    matcher = ConceptMatcher(db, columns, concepts)
+    entries = matcher.with_all() & _of_kind(columns, DEFINITION)
+    if not entries.any():
+        return entries
+    named = matcher.with_all(naming=True)
+    return entries & named if (named & (entries | _directory(columns))).any() else entries
+
+
+def _directory(columns: Columns) -> Bits:
+    return ~(_of_kind(columns, *SITE_KINDS) | columns.decisions)
+
+
+def _of_kind(columns: Columns, *kinds: str) -> Bits:
+    return columns.having("kind", kinds, all_of_them=False)

@@ -1,0 +1,69 @@
+"""Recognise a child who hurts a parent or runs into the road.
+
+The theme classifiers have no such theme, and would offer the parent Childline or a mental health crisis line.
+"""
+
+import re
+from dataclasses import dataclass, replace
+
+from search.crisis import classifier
+from search.lib import analysis
+from search.models import CrisisTheme
+
+_CHILD = (
+    r"(?:my |our |^)(?:(?:own|autistic|adhd|disabled|teenage|little|adopted|foster|\d+ ?(?:years?|yrs?) old|\d+ ?yo) )*"
+    r"(?:(?:grand|step)?(?:son|daughter)|child|kid|toddler|teen(?:ager)?|lad|\d+ ?(?:years?|yrs?) old|\d+ ?yo)"
+)
+_LINK = r"(?: (?:is|has|been|keeps?|gets|getting|started|just|always|so|very|really|being|wont stop|and|he|she|\d+))*"
+_HURTS = r"(?:hit|hurt|kick|punch|bit|attack|beat|slap|headbutt|scratch|strangl|threaten|push)\w*"
+# With any of these, the danger may be a different one: self-harm, or abuse by an adult.
+_OTHER_DANGER = re.compile(
+    r"\b(?:\w+sel(?:f|ves)|self|purpose|deliberate\w*|hop(?:es?|ing)|wants?|wanted|care if|die|dead|suicid\w+|overdos\w+|"
+    r"i (?:\w+ ){0,3}(?:hit|hurt|slap|smack|punch|lock|r[ua]n)\w*|back|husband|wife|partner|boyfriend|girlfriend|ex|"
+    r"(?:step)?(?:dad|father|mum|mother)|uncle|teacher|staff|sex\w*|touch\w*|adult|1[89]|[2-9]\d)\b"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Behaviour:
+    """A dangerous behaviour, and the themes that the classifiers mistake it for."""
+
+    pattern: re.Pattern[str]
+    instruction: str
+    service_names: tuple[str, ...]
+    mistaken_for: frozenset[CrisisTheme] = frozenset()
+    stems: frozenset[str] = frozenset()
+
+
+BEHAVIOURS = (
+    Behaviour(
+        re.compile(
+            rf"\b(?:{_CHILD}{_LINK} (?:(?:{_HURTS} (?:and )?)+(?:me|us)|violent|aggressive|lash\w+ out)"
+            rf"|(?:scared|afraid|frightened|terrified) of {_CHILD}(?= and\b| he\b| she\b|$)|{_HURTS} by {_CHILD}"
+            r"|child (?:to|on) parent (?:violence|abuse))\b"
+        ),
+        "Call 999 if anyone is in danger now. Move yourself and other children somewhere safe. "
+        "You can ask children’s social care for help at any time of day.",
+        ("behaviour support", "challenging behaviour", "child to parent violence", "meltdowns"),
+        frozenset({CrisisTheme.CHILD_ABUSE, CrisisTheme.DOMESTIC_ABUSE}),
+    ),
+    Behaviour(
+        re.compile(
+            r"\b(?:runs|running|ran off|bolt\w*|dart\w*|dash\w+|wander\w*)(?: off| out| away| straight)* "
+            r"(?:in ?to|on ?to|in|across|towards|near) (?:the |a |busy |main )*(?:roads?|traffic|street)\b"
+        ),
+        "Call 999 if your child is hurt, missing or in danger now. "
+        "If you cannot keep them safe, ask children’s social care for help.",
+        ("runs off", "wandering", "home safety", "road safety", "locks", "behaviour support", "occupational therapy"),
+    ),
+)
+
+
+def match_behaviour(text: str) -> Behaviour | None:
+    """Return the behaviour that a short message describes, with the `stems` of the words that describe it."""
+    words = analysis.plain(text)
+    line = " ".join(words)
+    for behaviour in BEHAVIOURS if len(words) <= classifier.WINDOW_SIZE else ():
+        if (match := behaviour.pattern.search(line)) and not _OTHER_DANGER.search(line):
+            return replace(behaviour, stems=frozenset(analysis.tokens(match[0])))
+    return None

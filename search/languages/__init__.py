@@ -1,0 +1,1 @@
+"""Queries in other languages: detecting the language, and translating the terms that editors have listed."""

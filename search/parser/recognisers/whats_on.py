@@ -1,0 +1,51 @@
+"""Recognise "what's on" in its many forms. It excludes helplines and services, which are open but not "on"."""
+
+import re
+
+from search.documents import SCHEDULE_FACETS
+from search.lib.analysis import stem, stop_words
+from search.parser import vocabulary
+from search.parser.state import ParserState
+from search.parser.tokens import Span
+
+HAPPENING = ("activity", "event")
+_WHATS_ON = re.compile(r"\b(?:whats|what is|wats|wots)\b")
+_ON = re.compile(r" on\b(?! (?:offer|a|an|his|her|my|the (?!\d|week))\b)")
+# With a day or time and no subject, these ask for something to do.
+_OPEN_QUESTION = re.compile(
+    r"\b(?:(?:any|some) ?(?:thing|think|where)|owt|summat|much|things|stuff|w(?:ha|a|o)ts?|where|ideas?|suggestions?|plans|"
+    r"planned|happening|bored|nothing|entertain\w*|occup(?:y|ied)|busy|outings?|(?:go|get) out(?: of the house)?)\b"
+)
+_ANYTHING_ON = re.compile(r"thing (?:going on|happening|on(?: for| near| in| around|$))\b")
+_NOT_LEISURE = re.compile(r"\b(?:help|support|advice|services?|someone|somebody|open now)\b")
+_FILLER = frozenset({"shall", "else", "round", "nearby", "locally", "interesting", "up", "open"})
+
+
+def read_whats_on(state: ParserState) -> None:
+    """Add a filter for activities and events. This runs last, to see whether the query has another subject."""
+    stream = state.stream
+    # A date may have consumed the "on".
+    spans = [span for _, span in stream.find(_WHATS_ON) if _ON.match(stream.after(span.end))]
+    if spans := spans or _take_open_question(state):
+        state.prefer("kind", state.known("kind", HAPPENING), spans[0], name="Things to do")
+
+
+def _take_open_question(state: ParserState) -> list[Span]:
+    """Consume a question such as "anything happening on Sunday", and return the spans of its cues."""
+    stream, facets = state.stream, {part.filter for part in state.parts}
+    # The question is the same after the user has removed its day.
+    facets.update(SCHEDULE_FACETS.intersection(key.partition(":")[0] for key in state.knowledge.without))
+    text = " ".join(stream.words)
+    asks_when = not facets.isdisjoint(SCHEDULE_FACETS) or _ANYTHING_ON.search(text)
+    if not asks_when or "kind" in facets or _NOT_LEISURE.search(text):
+        return []
+    spans = [span for _, span in stream.find(_OPEN_QUESTION)]
+    rest = [at for at in stream.left() if not any(span.first <= at < span.end for span in spans)]
+    if not spans or not all(_is_filler(stream.words[at]) for at in rest):
+        return []
+    stream.take(Span(0, len(stream.words)))
+    return spans
+
+
+def _is_filler(word: str) -> bool:
+    return word in _FILLER or word in stop_words() or stem(word) in vocabulary.generic_words()

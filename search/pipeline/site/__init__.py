@@ -1,0 +1,1 @@
+"""Search the rest of the site: its pages, strategies, consultations and glossary."""

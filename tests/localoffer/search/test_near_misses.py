@@ -1,0 +1,112 @@
+"""The page around the results: its counts, near misses, suggested changes and what it says when nothing fits."""
+
+import re
+
+import pytest
+
+from cms.models import SiteSettings
+from search.bootstrap import set_up_synonyms
+from tests.localoffer.search.test_counts import HOME, a_minibus, add, get_json, venue
+from tests.localoffer.support.council import page, text, titles
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+
+
+def an_activity(name, day, **more):
+    places = [venue(name, HOME, (day, "10:00"))]
+    return a_service(name, send={"kind": "activity"}, service_at_locations=places, **more)
+
+
+def counted(soup):
+    return [card for card in soup.select("#results .card") if not card.select(".card__lacks")]
+
+
+def changes(soup):
+    return {text(link): link["href"] for link in soup.select("#wider-search a, .results-ways-on .chip")}
+
+
+def test_at_most_five_near_misses_are_shown_and_the_heading_counts_them(client):
+    names = ("Alder", "Birch", "Cedar", "Elm", "Hazel", "Larch", "Maple")
+    add(an_activity("Chess knights", "SA"), *(an_activity(f"{name} chess", "MO") for name in names))
+
+    soup = page(client, q="chess on saturday")
+
+    assert "1 result and 5 partial matches" in text(soup.h1)
+    assert (len(counted(soup)), len(titles(soup))) == (1, 6)
+    assert len(get_json(client, q="chess on saturday")["results"]) >= 8
+
+
+@pytest.mark.parametrize("query", ["chess", "chess on saturday", "chess club", "my autistic son wont sleep"])
+def test_each_filter_gives_the_number_of_results_beside_it(client, query):
+    add(an_activity("Chess knights", "SA"), an_activity("Chess rooks", "MO"), a_minibus())
+    soup = page(client, q=query)
+
+    assert soup.select("#filters [type=checkbox]")
+    for box in soup.select("#filters [type=checkbox]"):
+        number = int(re.findall(r"\d+", text(soup.find("label", {"for": box["id"]})))[-1])
+        filtered = page(client, q=query, **{box["name"]: box["value"]})
+        assert len(counted(filtered)) == number
+        assert f": {number} result" in text(filtered.h1)
+
+
+def test_near_misses_are_of_the_type_asked_for(client):
+    shown = titles(page(client, q="swimming club on monday"))
+
+    assert "Saturday swimming" in shown
+    assert {"Swimming advice line", "Apply for a swimming badge"}.isdisjoint(shown)
+
+
+def test_a_broad_word_keeps_its_narrower_terms(client):
+    set_up_synonyms()
+    add(an_activity("Sports day", "SA", description="Try every sport."))
+
+    assert {"Sports day", "Saturday swimming"} <= set(titles(page(client, q="sport")))
+
+
+def test_a_mention_is_the_answer_when_nothing_is_about_the_word(client):
+    add(a_minibus())
+
+    assert titles(page(client, q="chess")) == ["Minibus"]
+
+
+def test_when_nothing_fits_the_page_offers_a_person(client):
+    SiteSettings.objects.update(contact_phone="024 7496 0000")
+    query = "help with funeral costs for disabled children"
+
+    soup = page(client, q=query)
+
+    assert get_json(client, q=query)["results"]
+    assert (titles(soup), changes(soup)) == ([], {})
+    assert "no results" in text(soup.h1)
+    assert "024 7496 0000" in text(soup.select_one("#nothing-found"))
+
+
+@pytest.mark.parametrize("parameters", [{"q": "chess on sunday"}, {"q": "chess", "day": "sunday"}])
+def test_another_day_is_offered(client, parameters):
+    add(an_activity("Chess knights", "SA"))
+
+    offered = changes(page(client, **parameters))
+
+    assert "1 result" in text(page(client, offered["Any day"]).h1)
+
+
+@pytest.mark.parametrize("query", ["chess age 15", "chess with a hoist", "chess not saturdays", "chess falconry"])
+def test_dropping_an_age_a_need_or_a_word_is_not_offered(client, query):
+    add(an_activity("Chess knights", "SA", maximum_age=11))
+
+    assert changes(page(client, q=query)) == {}
+
+
+def test_filters_that_leave_nothing_can_be_removed_together(client):
+    offered = changes(page(client, q="swimming", need="downs-syndrome", access="hoist", kind="activity"))
+
+    assert "Saturday swimming" in titles(page(client, offered["Remove all filters"]))
+
+
+def test_skip_link_comes_before_the_header_but_never_skips_urgent_help(client):
+    link = page(client, q="swimming").body.select("a")[1]
+    urgent = str(page(client, q="i want to kill myself"))
+
+    assert (text(link), link["href"]) == ("Skip to results", "#results")
+    assert "Skip to results" not in urgent[: urgent.index("tel:999")]
