@@ -201,7 +201,7 @@ def _next(stream: TokenStream, today: date) -> DateMatches:
         starts = [nexts[0] + WEEK] if match["after"] else nexts if match["which"] == "next" else [first]
         more = weekdays.named(what + match["more"])[length.days + 1 :]
         others = [_next_weekday(DAYS.index(day), start) for start in starts for day in more]
-        yield span, tuple(sorted([*((start, start + length) for start in starts), *_single_days(*others)]))
+        yield span, tuple(sorted([*((max(start, today), start + length) for start in starts), *_single_days(*others)]))
 
 
 def _relative(stream: TokenStream, today: date) -> DateMatches:

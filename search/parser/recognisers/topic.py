@@ -170,7 +170,7 @@ def _apply_meaning(state: ParserState, span: Span, meaning: vocabulary.Meaning) 
         return
     if meaning.filter == "need" and _WONDERING.search(state.stream.before(span.first)):
         state.asides.append("assessment")
-    if _is_descriptive(state.stream, span, meaning):
+    if _is_descriptive(state.stream, span, meaning) or _consume_difficulty(state, span, meaning):
         return
     text = " ".join(_content_words(state, span))
     if meaning.counted and meaning.filter in TEXT_FACETS:
@@ -181,6 +181,16 @@ def _apply_meaning(state: ParserState, span: Span, meaning: vocabulary.Meaning) 
     whole = _with_speaking(state.stream, span) if meaning.filter == "language" else span
     state.prefer(meaning.filter, codes, whole, words=text if meaning.counted else "")
     state.stream.take(whole)
+
+
+def _consume_difficulty(state: ParserState, span: Span, meaning: vocabulary.Meaning) -> bool:
+    """Make "can't walk far" or "one to one" an optional term if it is the subject of a story, and return whether it is."""
+    is_ambiguous = state.stream.words[span.first] == "cant" or "one_to_one" in meaning.codes
+    if meaning.filter != "access" or not is_ambiguous or not is_circumstance(state.stream, span):
+        return False
+    state.asides.append(state.stream.typed(span))
+    state.stream.take(span)
+    return True
 
 
 def _is_descriptive(stream: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:

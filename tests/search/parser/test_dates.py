@@ -112,6 +112,11 @@ def test_age_next_to_date_is_an_age(knowledge):
 
 
 @given(today=ANY_DAY)
+def test_this_weekend_has_no_day_that_has_passed(knowledge, today):
+    assert min(parsed_dates("this weekend", replace(knowledge, today=today))) >= today
+
+
+@given(today=ANY_DAY)
 def test_the_weekend_after_next_is_a_week_after_the_next(knowledge, today):
     then = replace(knowledge, today=today)
 

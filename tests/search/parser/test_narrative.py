@@ -68,3 +68,16 @@ def test_an_open_question_survives_removing_its_day(knowledge):
     parsed = parse_query("any ideas for sunday", replace(knowledge, without={"day:sunday"}))
 
     assert [part.name for part in parsed.parts] == ["Things to do"]
+
+
+@pytest.mark.parametrize(
+    ("story", "request_", "facet"),
+    [
+        ("she cant walk far and her legs ache", "day out, she cant walk far", "access"),
+        ("they have stopped his one to one", "club with one to one", "access"),
+        ("the head said there is no money", "things to do with no money", "cost"),
+    ],
+)
+def test_a_difficulty_is_a_filter_only_in_a_request(knowledge, story, request_, facet):
+    assert not parse_query(story, knowledge).parts
+    assert facet in [part.filter for part in parse_query(request_, knowledge).parts]
