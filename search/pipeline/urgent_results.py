@@ -82,7 +82,8 @@ def _is_known_danger(text: str) -> bool:
 def _is_clear_danger(text: str) -> bool:
     if crisis_detection.find_crisis_services(text) or crisis_detection.find_place_and_method_stems(text):
         return True
-    return len(analysis.plain(text)) <= classifier.WINDOW_SIZE and not crisis_detection.is_named(text)
+    is_short = len(analysis.plain(text)) <= classifier.WINDOW_SIZE
+    return is_short and _is_known_danger(text) and not crisis_detection.is_named(text)
 
 
 def _support_names(text: str) -> tuple[str, ...]:
