@@ -14,7 +14,7 @@ from cms.models import HomePage, StrategiesPage
 from cms.translations.selectors import translation_language
 from governance.documents.pages import GovernedPage
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.models import GlossaryEntry, GlossaryPage, GuidePage, TopicPage
+from localoffer.models import GlossaryEntry, GlossaryPage, GuidePage, TopicPage, YoungPeopleTopicPage
 from search import registry
 from search.documents import DEFINITION, PAGE, TOPIC, TRANSLATION, SearchDocument
 from search.indexing import outbox
@@ -42,7 +42,7 @@ def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument
                 id=f"{PAGE}:{page.pk}",
                 kind=TRANSLATION if language else TOPIC if isinstance(page, TopicPage) else PAGE,
                 url=path,
-                title=page.title,
+                title=f"{page.title}: for young people" if isinstance(page, YoungPeopleTopicPage) else page.title,
                 summary=lead or opening_sentences(next((line for line in text.splitlines() if "." in line), "")),
                 other_names=f"{page.seo_title}\n{'' if language else page.slug}",
                 body=f"{text}\n{_get_english_title(page)}" if language else text,

@@ -72,7 +72,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
         daily_refresh.is_filling_the_index(),
         frozenset(hit.id for hit in support),
         bullying.get_helpline() if guide_names and not urgent else None,
-        None if urgent else find_definition(request),
+        None if urgent and urgent.dangers else find_definition(request),
     )
 
 

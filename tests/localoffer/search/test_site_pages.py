@@ -78,11 +78,16 @@ def test_a_topic_page_follows_the_best_listings_and_guides(client):
     assert titles(page(client, q="swimming"))[:4] == [*before, "Swimming"]
 
 
+def test_a_young_peoples_page_says_who_it_is_for(client):
+    assert "Money: for young people" in titles(page(client, q="money"))
+
+
 def test_a_definition_is_given_only_when_it_answers_the_query(client):
     set_up_synonyms()
     expected = {
         "What's a SENCO?": "SENCO",
         "what does ehcp stand for": "EHC plan",
+        "what does camhs stand for": "CAMHS",
         "eotas": "EOTAS",
         "what is respite": "Short breaks",
         "extra time in gcses": "Access arrangements",
