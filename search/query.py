@@ -192,7 +192,7 @@ class SearchRequest:
     - `full_question`: the whole query, if `question` is truncated or translated, for crisis detection.
     - `language`: the code of the language that the query was typed in.
     - `meant`: the corrected text to embed, for semantic reranking and backfill. If empty, only words count.
-    - `describes_a_need`: the query tells of a need, as opposed to just naming it or listing filters.
+    - `says_more_than_filters`: the query has a subject, even if all its words were parsed as filters.
     - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
 
     Filters:
@@ -230,7 +230,7 @@ class SearchRequest:
     access_gaps: Mapping[AccessNeed, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     full_question: str = ""
     language: str = ENGLISH
-    describes_a_need: bool = False
+    says_more_than_filters: bool = False
     names_a_type: bool = False
     cutoff: Cutoff | None = None
     corrected_question: str = ""
@@ -244,12 +244,12 @@ class SearchRequest:
     def get_exemption(self, preference: Preference) -> tuple[str, tuple[str, ...]] | None:
         """Return the facet and codes of the documents that pass a soft filter without matching it.
 
-        A guide has no day, time or setting, and a service for all needs suits any. The query must ask for something
-        else too, or "Saturday" would find every guide and "ADHD" every general service.
+        A guide has no day, time, setting or price, and a service for all needs suits any. The query must ask for
+        something else too, or "Saturday" would find every guide and "ADHD" every general service.
         """
         if preference.weak or preference.refused:
             return None
-        if preference.is_about_attending and self.words:
+        if (preference.is_about_attending or preference.filter == "cost") and self.words:
             return "kind", ADVICE_KINDS
         if preference.filter == "need" and (self.words or self.names_a_type):
             return "focus", (ALL_NEEDS,)

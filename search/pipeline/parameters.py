@@ -253,8 +253,7 @@ def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) ->
         request,
         verbatim=verbatim(text_query) if semantic_text else None,
         concepts=thesaurus.concepts(keywords),
-        # "My 3 year old is not talking", but not "autism" or "autism clubs on Saturday".
-        describes_a_need={"need"} <= facets <= {"need", "age", "topic"} and len(text_query.split()) > 2,
+        says_more_than_filters=_says_more_than_filters(text_query, facets, has_asides=bool(parsed.asides)),
         names_a_type="kind" in facets,
         themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
     )
@@ -476,3 +475,10 @@ def _page(typed: str, problems: list[Problem]) -> int:
     if not 0 < page <= MAX_PAGE:
         problems.append(Problem("page", f"There is no page “{typed[:40]}”, so this is another one."))
     return min(max(1, page), MAX_PAGE)
+
+
+def _says_more_than_filters(text: str, facets: set[str], *, has_asides: bool) -> bool:
+    """True for "my 3 year old is not talking" and "dads group", but not "autism" or "free things to do"."""
+    if {"need"} <= facets <= {"need", "age", "topic"}:
+        return len(text.split()) > 2
+    return has_asides and facets.isdisjoint({"need", "topic", "access"})

@@ -83,7 +83,7 @@ class ConceptMatcher:
         """Return the documents whose naming fields have every concept, or a direct synonym or narrower term."""
         having = self.columns.alive
         for concept in self.concepts:
-            direct = (way for way in concept.ways if way.weight >= weights().synonym and not way.is_loose)
+            direct = (way for way in concept.ways if way.weight >= weights().synonym)
             matches = (self._having_way(way, naming=True) for way in direct)
             having = having & reduce(np.bitwise_or, matches, self.columns.nobody)
         return having

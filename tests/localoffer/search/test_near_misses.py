@@ -59,9 +59,15 @@ def test_near_misses_are_of_the_type_asked_for(client):
 
 def test_a_broad_word_keeps_its_narrower_terms(client):
     set_up_synonyms()
-    add(an_activity("Sports day", "SA", description="Try every sport."))
+    add(an_activity("Sports day", "SA", description="Try every sport."), an_activity("Rovers football", "SA"))
 
-    assert {"Sports day", "Saturday swimming"} <= set(titles(page(client, q="sport")))
+    assert {"Sports day", "Saturday swimming", "Rovers football"} <= set(titles(page(client, q="sport")))
+
+
+def test_either_of_two_alternatives_is_shown(client):
+    add(an_activity("Chess knights", "SA", description="Chess by the swimming pool."))
+
+    assert {"Chess knights", "Saturday swimming"} <= set(titles(page(client, q="chess or swimming")))
 
 
 def test_a_mention_is_the_answer_when_nothing_is_about_the_word(client):

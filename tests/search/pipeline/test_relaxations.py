@@ -20,7 +20,9 @@ FOUR_FILTERS = "opera tuesday bsl free age 4"
 @pytest.fixture
 def opera(source):
     """The worst case: removing two filters still finds nothing."""
-    source.put("opera", "Opera", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16)
+    source.put(
+        "opera", "Opera", "activity", codes={"day": frozenset({"monday"}), "cost": frozenset({"paid"})}, minimum_age=16
+    )
 
 
 @request_cache_scope()
