@@ -131,7 +131,9 @@ def assert_consistent(walk: ApprovalRun) -> None:
         assert_no_partial_state(walk)
         outbox.drain()
         assert not LocalReplica().due(Note.objects.all())
-        assert [found for found in indexing_actions.check() if found.source != "index"] == []
+        # An adopted edition is due today, and reaches search when the interrupted job brings it into force.
+        pending = {"index", "strategy"} if walk.now.state == EditionState.ADOPTED else {"index"}
+        assert [found for found in indexing_actions.check() if found.source not in pending] == []
 
 
 def assert_no_partial_state(walk: ApprovalRun) -> None:

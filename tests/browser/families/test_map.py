@@ -57,7 +57,7 @@ def test_map_loads_on_request_and_follows_the_results(live_demonstration, phone,
     before = phone.locator(".map__status").inner_text()
     phone.get_by_role("link", name=re.compile("^Filters")).click()
     phone.locator("#filters input:checked").first.uncheck()
-    phone.get_by_role("button", name="Apply").click()
+    phone.get_by_role("button", name="Apply filters").click()
     expect(phone.locator(".map__status")).not_to_have_text(before)
     expect(phone.locator(".map__status")).to_contain_text("The map shows")
     phone.get_by_role("button", name="Hide map").click()

@@ -45,7 +45,8 @@ def test_feed_excludes_partial_matches(client):
     shown = client.get("/local-offer/search.json", parameters).json()["results"]
     assert any("lacks" in result for result in shown)
 
-    assert titles(feed(client, **parameters)) == ["Saturday swimming"]
+    # A form has no day, so it is a full match.
+    assert titles(feed(client, **parameters)) == ["Apply for a swimming badge", "Saturday swimming"]
 
 
 def test_feed_includes_full_matches_ranked_below_partial_matches(client):

@@ -134,7 +134,7 @@ def test_invalid_page_is_clamped(page):
 
 def test_of_a_repeated_single_parameter_the_last_counts():
     assert read("q=one&q=zither&age=3&age=4").request == pipeline_parameters.SearchRequest(
-        words="zither", concepts=literal_concepts("zither"), question="zither", age=4
+        words="zither", concepts=literal_concepts("zither"), question="zither", corrected_question="zither", age=4
     )
 
 
