@@ -197,7 +197,9 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         guesses=() if support else guesses,
         decisions=tuple(_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.decisions),
         changes=suggest_changes(asked, answer),
-        has_mentions=bool(result.total and request.names_a_topic and request.cutoff and request.cutoff.relevant),
+        has_mentions=bool(
+            result.total and request.words == asked.query.lower() and request.cutoff and request.cutoff.relevant
+        ),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
         question=query_string,
     )

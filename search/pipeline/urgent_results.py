@@ -53,6 +53,8 @@ def restrict_request(request: SearchRequest) -> SearchRequest:
 def find_support(request: SearchRequest) -> tuple[Hit, ...]:
     """Return the support services to list first. The user's filters do not apply to them."""
     text = request.full_text
+    if not (_is_known_danger(text) or _may_need_general_support(text)):
+        return ()
     names = _support_names(text)
     # A listing that only mentions "refuge" or "urgent care" in passing is no help. For an unknown danger it may be.
     concept = any_of(names, is_loose=_is_known_danger(text))
@@ -77,6 +79,16 @@ def put_first(support: Sequence[Hit], result: SearchResult) -> SearchResult:
 
 def _is_known_danger(text: str) -> bool:
     return bool(crisis_detection.find_dangers(text) or crisis_detection.find_behaviour(text))
+
+
+def _may_need_general_support(text: str) -> bool:
+    """General support is mostly for mental health, which the classifier can rule out only in a short message."""
+    return (
+        len(analysis.plain(text)) > classifier.WINDOW_SIZE
+        or crisis_detection.is_named(text)
+        or bool(crisis_detection.find_place_and_method_stems(text))
+        or crisis_detection.may_be_mental_health(text)
+    )
 
 
 def _is_clear_danger(text: str) -> bool:

@@ -87,7 +87,13 @@ class Assessment:
         if self.is_a_name or request.names_a_type:
             relevant |= matcher.named_directly()
         if self.is_a_name and not (relevant & self.evaluation.scope).any():
-            return matcher.with_typed_words()  # Nothing is about it, so a mention is the best answer.
+            # Nothing is about it, so a mention is the best answer. Common words must be together to be a mention.
+            has_common_word = matcher.number > 1 and any(concept.weight < 1 for concept in matcher.concepts)
+            return (
+                matcher.saying_it
+                if has_common_word and self.best >= SOME_WORDS_SIMILARITY
+                else matcher.with_typed_words()
+            )
         return relevant
 
     def _scoring_well(self, documents: Bits, similarity: NDArray[np.float64]) -> Bits:

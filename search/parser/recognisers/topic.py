@@ -41,7 +41,7 @@ _ACQUIRE_BEFORE = re.compile(
     r"learn(?:ing)?|teach(?:ing)?) (?:us |me |him |her |them )?(?:to |a |an |the |his |her |my |our |some )*$"
 )
 _ACQUIRE_AFTER = re.compile(
-    r" (?:hire|loan|repairs?|(?:is )?broken?|too small|class(?:es)?|courses?|lessons?|training|workshops?)\b"
+    r" (?:hire|loan|repairs?|(?:is |has )?(?:broken?|too small)|class(?:es)?|courses?|lessons?|training|workshops?)\b"
 )
 _SPOKEN = frozenset({"speaking", "speaker", "speakers", "spoken", "language"})
 _SPEAKS = frozenset({"speak", "speaks", "speaking", "talks"})
@@ -56,6 +56,8 @@ _SOMEBODY_ELSE_IS = re.compile(
 _HEARD = frozenset(
     {"of", "keep", "keeps", "been", "that", "about", "from", "back", "how", "things", "this", "nothing", "it"}
 )
+# A hearing in law.
+_COURTS = frozenset({"tribunal", "appeal", "court", "exclusion", "panel"})
 # "Hearing" as an adjective ("other hearing people"), unlike "his hearing, school says".
 _HEARS = frozenset({"not", "a", "the", "other", "with", "all", "for", "only", "and", "mostly"})
 _WHO_HEAR = frozenset(
@@ -144,7 +146,7 @@ def _is_part_of_a_verb(stream: TokenStream, span: Span) -> bool:
     words = stream.words
     before, after = words[max(0, span.first - 1) : span.first], words[span.end : span.end + 1]
     if words[span.first : span.end] == ["hearing"]:
-        return not {*before, *after}.isdisjoint(_HEARD) or (
+        return not {*before, *after}.isdisjoint(_HEARD | _COURTS) or (
             _HEARS.issuperset(before) and not _WHO_HEAR.isdisjoint(after)
         )
     return words[span.first : span.end] == ["down"] and not (before and before[0] in _HAS)

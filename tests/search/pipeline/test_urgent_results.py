@@ -179,6 +179,13 @@ def test_bullying_or_loneliness_with_danger_keeps_the_panel(query):
     assert response.helpline is None
 
 
+def test_mental_health_services_do_not_lead_when_that_danger_is_ruled_out():
+    response = respond("daughter has seizures at night")
+
+    assert response.urgent
+    assert not response.support_ids
+
+
 def test_a_lonely_parent_is_not_offered_childline():
     assert respond("lonely mum coffee morning").helpline is None
 
