@@ -1,5 +1,6 @@
 """Text for search result cards, written for a reading age of 9 to 11."""
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
@@ -7,7 +8,7 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
 from localoffer.lib.formatting import format_age_range, format_price
-from localoffer.listings.facets import SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.facets import FULL_PRICE, SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import needs_no_reassurance
 from localoffer.models import (
@@ -16,6 +17,7 @@ from localoffer.models import (
     Contact,
     Diagnosis,
     Kind,
+    Payer,
     Phone,
     Plan,
     Schedule,
@@ -37,6 +39,7 @@ CANCELLED_SHOWN = 2
 WEEKS_IN_YEAR = 52
 MAX_WAIT_IN_WEEKS = 8
 MAX_WAIT_IN_MONTHS = 23
+PRICE_PERIOD = re.compile(r"(?:an?|per) (?:hour|day|week|month|term|year)\b")
 DIAGNOSES = {
     Diagnosis.NOT_NEEDED: "No diagnosis needed",
     Diagnosis.WAITING_IS_ENOUGH: "Open to people waiting for a diagnosis",
@@ -114,17 +117,22 @@ def summarise(text: str) -> str:
 
 
 def format_cost(service: Service, on: date) -> str:
-    """Return "Free", "£6", "£2 to £9", the provider's own text if short, or ""."""
+    """Return "Free", "£6", "£2 to £9", "Free or £48 a day", the provider's own text if short, or ""."""
     if "free" in get_cost_codes(service, on):
         return "Free"
-    amounts = sorted(
-        {price.amount for price in get_current_prices(service, on) if price.payer != "carer" and price.amount}
-    )
-    if len(amounts) == 1:
-        return format_price(amounts[0])
-    if amounts:
-        return f"{format_price(amounts[0])} to {format_price(amounts[-1])}"
-    return service.fees if 0 < len(service.fees) <= 60 else ""
+    prices = [price for price in get_current_prices(service, on) if price.payer != Payer.CARER]
+    amounts = sorted({price.amount for price in prices if price.amount})
+    if not amounts:
+        return service.fees if len(service.fees) <= 60 else ""
+    text = format_price(amounts[0]) + (f" to {format_price(amounts[-1])}" if len(amounts) > 1 else "")
+    matches = [PRICE_PERIOD.match(price.amount_description) for price in prices if price.amount]
+    periods = {f" {match[0]}" if match else "" for match in matches}
+    if len(periods) == 1:
+        text += periods.pop()
+    # A free option at a club is usually a taster session. Elsewhere it is a funded place.
+    if service.kind not in SESSION_KINDS and any(price.amount == 0 and price.payer in FULL_PRICE for price in prices):
+        return f"Free or {text}"
+    return text
 
 
 def format_availability(service: Service) -> str:

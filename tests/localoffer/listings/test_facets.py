@@ -142,6 +142,21 @@ def test_costs(values: dict[str, Any], expected: set[str] | None) -> None:
     assert import_and_get_codes(**values).get("cost") == expected
 
 
+@pytest.mark.parametrize(
+    ("kind", "prices", "expected"),
+    [
+        ("childcare", {0: "funded hours", 48: "a day"}, "Free or £48 a day"),
+        ("childcare", {6: "an hour, meals included"}, "£6 an hour"),
+        ("childcare", {6: "an hour", 48: "a day"}, "£6 to £48"),
+        ("activity", {0: "first session", 4: "a session"}, "£4"),
+    ],
+)
+def test_card_cost_gives_the_period_and_funded_places(kind: str, prices: dict[int, str], expected: str) -> None:
+    options = [{"amount": amount, "amount_description": per} for amount, per in prices.items()]
+
+    assert build_card(import_listing(send={"kind": kind}, cost_options=options), on=TODAY)["cost"] == expected
+
+
 def test_not_asked_gives_no_facet() -> None:
     assert "diagnosis" not in import_and_get_codes(send={"diagnosis": "not_asked", "carer": "not_asked"})
 
