@@ -3,14 +3,17 @@
 from typing import Any
 from uuid import UUID
 
+from django import forms
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest
 from wagtail.admin import menu
 from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.forms.choosers import BaseFilterForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
 from wagtail.admin.views import generic
-from wagtail.admin.views.generic.chooser import ChosenMultipleView, ChosenView
+from wagtail.admin.views.generic.chooser import ChooseResultsView, ChooseView, ChosenMultipleView, ChosenView
 from wagtail.admin.viewsets.chooser import ChooserViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.viewsets.pages import PageListingViewSet
@@ -160,6 +163,25 @@ class BankHolidayViewSet(ModelViewSet):
     form_fields = ["name", "on"]
 
 
+class _NameFilterForm(BaseFilterForm):
+    """A chooser's search box. Wagtail adds one only for models in its own search index."""
+
+    q = forms.CharField(label="Search by name", required=False, widget=forms.TextInput({"placeholder": "Search"}))
+
+    def filter(self, objects: QuerySet[Any]) -> QuerySet[Any]:
+        self.search_query = self.cleaned_data["q"]
+        self.is_searching = bool(self.search_query)
+        return objects.filter(name__icontains=self.search_query)
+
+
+class _Choose(ChooseView):
+    filter_form_class = _NameFilterForm
+
+
+class _ChooseResults(ChooseResultsView):
+    filter_form_class = _NameFilterForm
+
+
 class _Chosen(ChosenView):
     def get_object(self, pk: str) -> Any:
         return super().get_object(_parse_uuid(pk))
@@ -181,6 +203,8 @@ def _parse_uuid(value: str) -> UUID:
 class DirectoryChooserViewSet(ChooserViewSet):
     """Base chooser for models with a UUID primary key."""
 
+    choose_view_class = _Choose
+    choose_results_view_class = _ChooseResults
     chosen_view_class = _Chosen
     chosen_multiple_view_class = _ChosenMultiple
 

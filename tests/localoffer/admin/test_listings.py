@@ -520,6 +520,13 @@ def test_chooser_returns_404_for_unknown_ids(editor: Client, chooser: str, path:
     assert response.status_code == 404
 
 
+def test_chooser_searches_by_name(editor: Client, sunbeams: Service):
+    for chooser in ("choose_listing", "choose_place", "choose_organisation"):
+        assert 'name="q"' in editor.get(f"/admin/{chooser}/").json()["html"]
+    assert sunbeams.name in editor.get("/admin/choose_listing/results/?q=sunbeam").content.decode()
+    assert sunbeams.name not in editor.get("/admin/choose_listing/results/?q=portage").content.decode()
+
+
 def test_chooser_finds_a_listing_by_id(editor: Client, sunbeams: Service):
     for path in (f"chosen/{sunbeams.pk}/", f"chosen-multiple/?id={sunbeams.pk}"):
         response = editor.get(f"/admin/choose_listing/{path}")
