@@ -4,6 +4,7 @@ import re
 
 MAX_INTRODUCTION_LENGTH = 200
 MIN_OPENING_LENGTH = 60
+_REFERS_BACK = re.compile(r"\s+(?:It|That|This) means\b")
 _ABBREVIATIONS = ("Dr", "Mr", "Mrs", "Ms", "St", "e.g", "i.e")
 _SENTENCE_BREAK = re.compile(
     r"(?:(?<=[.!?])|(?<=[.!?][\"”)]))"
@@ -22,6 +23,9 @@ def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
     first, *rest = paragraphs(text) or ("",)
     ends = [*(match.start() for match in _SENTENCE_BREAK.finditer(first)), len(first)]
     end = max((end for end in ends if end <= MAX_INTRODUCTION_LENGTH), default=ends[0])
+    # The rest appears under its own heading, where "That means" would have nothing to refer to.
+    if _REFERS_BACK.match(first, end):
+        end = ends[ends.index(end) + 1]
     return first[:end], (*paragraphs(first[end:]), *rest)
 
 

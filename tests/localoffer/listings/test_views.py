@@ -621,6 +621,14 @@ def test_opening_sentences_come_first_and_the_rest_follows_the_key_facts(client)
     assert text(soup.select_one(".listing__facts").find_next(class_="prose")) == more
 
 
+def test_an_explanation_stays_with_the_sentence_that_it_explains(client):
+    opening = f"We have a resource base. That means {'more and ' * 20}more help."
+
+    soup = page(client, publish_listing(description=f"{opening} Visit us."))
+
+    assert text(soup.select_one(".listing__summary")) == opening
+
+
 def test_required_referral_names_who_can_refer(client):
     soup = page(client, publish_listing(send={"referral": ["gp", "school", "social_worker"]}))
 
