@@ -34,10 +34,12 @@ _WONDERING = re.compile(
 _IS_AT_HOME = re.compile(
     r"\b(?:fine|ok|okay|good|speaks?|talks?|eats?|only|lives?|living|stuck|sat|sits?|stays?|staying|still|happens?|violent|meltdowns?|is|hes|shes|theyre|im) $"
 )
+_SAYS = re.compile(r" (?:says?|said|told|keeps?|wont)\b")
+_REPORTED = re.compile(r"\b(?:school|nursery|college|childminder) (?:says?|said) they $")
 _SETTING = re.compile(r" (?:at|in(?! person)|on|online|phone call)\b")
 # Something to be borrowed, repaired or learnt is a search term, not a filter.
 _ACQUIRE_BEFORE = re.compile(
-    r"\b(?:hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?|"
+    r"\b(?:hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand|outgrown|grown out of|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?|"
     r"learn(?:ing)?|teach(?:ing)?) (?:us |me |him |her |them )?(?:to |a |an |the |his |her |my |our |some )*$"
 )
 _ACQUIRE_AFTER = re.compile(
@@ -198,6 +200,11 @@ def _consume_difficulty(state: ParserState, span: Span, meaning: vocabulary.Mean
 def _is_descriptive(stream: TokenStream, span: Span, meaning: vocabulary.Meaning) -> bool:
     """Return whether the phrase describes how or where something happened, instead of requesting it."""
     if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(stream.before(span.first)):
+        return True
+    # "Nursery say they can't cope" asks for neither a nursery nor a helpline.
+    if meaning.filter == "kind" and (
+        _SAYS.match(stream.after(span.end)) or _REPORTED.search(stream.before(span.first))
+    ):
         return True
     # "Face to face" and "home visit" are always requests, but anything can happen "at home" or "online".
     if meaning.filter == "delivery" and _SETTING.match(stream.after(span.first)):

@@ -76,6 +76,7 @@ def test_an_open_question_survives_removing_its_day(knowledge):
         ("she cant walk far and her legs ache", "day out, she cant walk far", "access"),
         ("they have stopped his one to one", "club with one to one", "access"),
         ("her wheelchair is too small", "club for a wheelchair user", "access"),
+        ("the club said he is too rough", "a club for him", "kind"),
         ("the head said there is no money", "things to do with no money", "cost"),
     ],
 )
