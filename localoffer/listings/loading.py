@@ -33,7 +33,7 @@ WANTED = subquery("wanted")
 CONFIDENTIAL = subquery("confidential")
 WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
 SUMMARY_FIELDS = (
-    "slug", "name", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
+    "slug", "name", "kind", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
     "waiting_open", "flagged_on",
 )  # fmt: skip
 PAGE_RELATIONS = ("terms", "schedules", "answers", "languages", "service_areas")
