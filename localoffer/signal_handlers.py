@@ -26,6 +26,7 @@ from localoffer.models import (
     Organization,
     Phone,
     Schedule,
+    School,
     SchoolTerm,
     Season,
     Service,
@@ -47,7 +48,7 @@ from localoffer.search.documents import GUIDE
 from search.indexing import outbox
 from signpost.caching.page_tree import sharing_privacy_q
 
-LISTING_CHILDREN: tuple[type[Model], ...] = (ServiceTerm, ServiceAnswer, Language, ServiceArea)
+LISTING_CHILDREN: tuple[type[Model], ...] = (ServiceTerm, ServiceAnswer, Language, ServiceArea, School)
 LISTING_OR_VENUE_CHILDREN: tuple[type[Model], ...] = (Schedule, CostOption, Contact, Phone)
 
 

@@ -52,6 +52,9 @@ def load_with_parts(services: QuerySet[Service]) -> list[Service]:
     _set_children(rows["locations"], "accessibility", rows["access"], "location_id")
     sources = sorted(rows["sources"], key=lambda source: source.first_seen)
     _set_prefetched(listings, "sources", _group(sources, "service_id"))
+    schools = {school.service_id: school for school in rows["school"]}
+    for listing in listings:
+        Service.school.related.set_cached_value(listing, schools.get(listing.pk))
     for parents, name, key in (("places", "place", "place_id"), ("access", "access", "access_fact_id")):
         latest_first = sorted(rows[f"{name}_confirmations"], key=lambda row: (row.on, row.pk), reverse=True)
         _set_prefetched(rows[parents], "confirmations", _group(latest_first, key))
@@ -119,7 +122,7 @@ def _get_page_query() -> CombinedQuery:
     facts = AccessFact.objects.filter(location__in=places.values("location"))
     parts: dict[str, QuerySet[Any]] = {
         name: _get_related_model(Service, name)._default_manager.filter(service__in=WANTED)
-        for name in (*PAGE_RELATIONS, "sources")
+        for name in (*PAGE_RELATIONS, "sources", "school")
     }
     parts |= {
         "services": Service.objects.filter(pk__in=WANTED),

@@ -13,6 +13,7 @@ from localoffer.models.imports import (
     PlanState,
     Rhythm,
     RowKind,
+    SchoolImport,
     Source,
     SourceRecord,
     TermMapping,
@@ -88,6 +89,7 @@ from localoffer.models.services.choices import (
 )
 from localoffer.models.services.listing import Service, ServiceSlug
 from localoffer.models.services.parts import Language, ServiceAnswer, ServiceArea, ServiceAtLocation, ServiceTerm
+from localoffer.models.services.school import School, SchoolBase, SchoolNeed, SchoolPhase, SchoolType
 from localoffer.models.settings import OfferSettings, SavedView
 from localoffer.models.taxonomy import Term, TermMerge, Vocabulary
 from localoffer.models.webhooks import (
@@ -175,7 +177,13 @@ __all__ = [
     "SafeguardingAlert",
     "SavedView",
     "Schedule",
+    "School",
+    "SchoolBase",
+    "SchoolImport",
+    "SchoolNeed",
+    "SchoolPhase",
     "SchoolTerm",
+    "SchoolType",
     "Season",
     "Sector",
     "Service",

@@ -189,6 +189,29 @@ class ImportPlan(models.Model):
         return [] if self.state == PlanState.UNREADABLE else self.trouble.splitlines()
 
 
+class SchoolImportQuerySet(models.QuerySet["SchoolImport"]):
+    def current(self) -> "SchoolImport | None":
+        """Return the latest import of the council's own schools that was applied and has not been undone."""
+        return self.filter(plan__state=PlanState.APPLIED).order_by("plan__applied_at", "pk").last()
+
+
+class SchoolImport(models.Model):
+    """The scope of an import that included the council's own schools."""
+
+    plan = models.OneToOneField(ImportPlan, on_delete=models.CASCADE, related_name="school_import")
+    # The council's code, as in `School.authority`.
+    authority = models.CharField(max_length=3)
+    # The date of the file's data.
+    as_of = models.DateField()
+    # The file had all of the council's schools, and none failed or was skipped.
+    is_complete = models.BooleanField(default=False)
+
+    objects = SchoolImportQuerySet.as_manager()
+
+    def __str__(self) -> str:
+        return str(self.plan)
+
+
 class PlanRowQuerySet(models.QuerySet["PlanRow"]):
     def probable_duplicates(self) -> "PlanRowQuerySet":
         return self.filter(kind=RowKind.ADD).exclude(duplicates=[])

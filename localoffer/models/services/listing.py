@@ -213,6 +213,7 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
             "languages",
             "service_areas",
             "sources",
+            "school",
             "places__location__accessibility__confirmations",
             "places__location__accessibility__point__parent__parent",
             "places__schedules",
