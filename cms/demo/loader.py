@@ -37,6 +37,7 @@ from cms.demo.localoffer import (
     providers,
     reports,
     reviews,
+    schools,
     short_breaks,
     taxonomy,
     topics,
@@ -109,6 +110,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     with mute_notifications():
         providers.load(today())
     report("imports")
+    schools.load()
     imports.load()
     report("webhooks")
     webhooks.load()

@@ -29,7 +29,7 @@ from localoffer.models import (
     Term,
     Webhook,
 )
-from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, is_over
+from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, IS_REGISTER_ONLY, is_over
 from localoffer.permissions import has_active_permission
 from signpost.dates import AcademicYear, format_date, format_day_month
 from signpost.reserved_urls import PAGE_MOVED_ACTION
@@ -122,7 +122,7 @@ LISTINGS = (
         "never",
         "Never confirmed",
         "never confirmed",
-        lambda today: IS_PUBLISHED & Q(checked_on__isnull=True) & ~is_over(today),
+        lambda today: IS_PUBLISHED & Q(checked_on__isnull=True) & ~IS_REGISTER_ONLY & ~is_over(today),
     ),
     TaskType(
         "unmapped",

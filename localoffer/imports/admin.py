@@ -1,7 +1,7 @@
 """Admin views for managing sources and for previewing, applying and undoing imports."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any
 from uuid import UUID
 
@@ -43,10 +43,13 @@ from localoffer.imports.formats import csv_table
 from localoffer.imports.formats.table.columns import find_saved_mapping
 from localoffer.imports.forms import ColumnsForm, NewImportForm
 from localoffer.imports.reader import parse_listing
+from localoffer.imports.schools.actions import plan_school_import
+from localoffer.imports.schools.forms import SchoolImportForm
+from localoffer.imports.sections import SCHOOL_ROW_LABELS, Section, get_sections, summarize_schools
 from localoffer.imports.summary import summarize_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, Source, TermMapping
-from localoffer.models.imports import PlanRowQuerySet
+from localoffer.models.imports import SCHOOLS_SOURCE, PlanRowQuerySet
 from search.lib import dates
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, update_in_batches
@@ -55,15 +58,6 @@ PAGE_SIZE = 25
 MAX_WARNING_MESSAGES = 5
 # The longest that a web request waits for a feed.
 FEED_TIME_LIMIT_SECONDS = 25
-# The tabs on a plan's page: label and row filter.
-TABS: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
-    "add": ("To add", lambda rows: rows.filter(kind=RowKind.ADD, duplicates=[])),
-    "duplicates": ("Possible duplicates", lambda rows: rows.probable_duplicates()),
-    "change": ("To update", lambda rows: rows.filter(kind=RowKind.CHANGE, is_guarded=False)),
-    "guarded": ("Conflicts with local edits", lambda rows: rows.filter(kind=RowKind.CHANGE).guarded()),
-    "gone": ("Removed from source", lambda rows: rows.filter(kind=RowKind.GONE)),
-    "refused": ("Errors", lambda rows: rows.filter(kind=RowKind.REFUSED)),
-}
 
 
 class BaseImportView(BaseAdminView):
@@ -100,6 +94,17 @@ class NewImportView(BaseImportView, FormView):
             plan.save()
             return redirect("imports:columns", plan.pk)
         return _load_plan(self.request, plan, client)
+
+
+class SchoolImportView(BaseImportView, FormView):
+    form_class = SchoolImportForm
+    template_name = "localoffer/admin/imports/schools.html"
+    page_title = "Import schools"
+
+    def form_valid(self, form: forms.Form) -> HttpResponse:
+        values = form.cleaned_data
+        plan = plan_school_import(extract=values["extract"], is_complete=values["is_complete"], by=self.user)
+        return redirect("imports:plan", plan.pk)
 
 
 class BasePlanView(BaseImportView, SingleObjectMixin):
@@ -144,24 +149,33 @@ class PlanView(BasePlanView, TemplateView):
 
     template_name = "localoffer/admin/imports/plan.html"
 
+    @cached_property
+    def sections(self) -> dict[str, Section]:
+        return get_sections(self.object)
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         rows = self.object.rows.all()
         is_done = self.object.state in (PlanState.APPLIED, PlanState.UNDONE)
-        counts = {code: find(rows).count() for code, (_, find) in TABS.items()}
+        counts = {code: section.select(rows).count() for code, section in self.sections.items()}
+        skipped = rows.filter(outcome=Outcome.LEFT)
+        if self.object.is_for_schools:  # new and closed schools are always offered again
+            skipped = skipped.filter(kind=RowKind.CHANGE)
         show = self.get_active_tab(counts)
-        page = Paginator(TABS[show][1](rows), PAGE_SIZE).get_page(self.request.GET.get("page"))
-        tabs = [(code, label, counts[code], code == show) for code, (label, _) in TABS.items() if counts[code]]
+        page = Paginator(self.sections[show].select(rows), PAGE_SIZE).get_page(self.request.GET.get("page"))
+        tabs = [(code, self.sections[code].label, count, code == show) for code, count in counts.items() if count]
         return super().get_context_data(
             rows=page,
             shown=self._with_summaries(page),
             here=set(Service.objects.filter(pk__in=[row.service_id for row in page]).values_list("pk", flat=True)),
             tabs=tabs,
             show=show,
+            hint=self.sections[show].hint,
+            school_counts=self.object.is_for_schools and summarize_schools(self.object),
             waits=self.object.state == PlanState.WAITING,
             is_done=is_done,
             is_in_queue=tasks.is_in_queue(self.object),
             has_no_changes=is_done and is_empty(self.object),
-            can_ask_again=is_done and rows.filter(outcome=Outcome.LEFT).exists(),
+            can_ask_again=is_done and skipped.exists(),
             is_left=rows.filter(outcome=Outcome.NOT_UNDONE).exists(),
             misses_much=self.object.state == PlanState.WAITING and has_many_missing(self.object),
             sums=self.get_outcome_counts(),
@@ -181,15 +195,17 @@ class PlanView(BasePlanView, TemplateView):
 
     def get_active_tab(self, counts: dict[str, int]) -> str:
         requested = self.request.GET.get("show", "")
-        return requested if requested in TABS else next((code for code, count in counts.items() if count), "add")
+        return (
+            requested if requested in self.sections else next((code for code, count in counts.items() if count), "add")
+        )
 
     def get_outcome_counts(self) -> list[tuple[str, int]]:
         """Return the number of rows for each kind and outcome."""
         counts = Counter(self.object.rows.exclude(outcome="").values_list("kind", "outcome"))
         rows = [PlanRow(kind=kind, outcome=outcome) for kind, outcome in sorted(counts)]
+        labels = dict(RowKind.choices) | (SCHOOL_ROW_LABELS if self.object.is_for_schools else {})
         return [
-            (f"{row.get_kind_display()}: {row.get_outcome_display().lower()}", counts[row.kind, row.outcome])
-            for row in rows
+            (f"{labels[row.kind]}: {row.get_outcome_display().lower()}", counts[row.kind, row.outcome]) for row in rows
         ]
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -198,8 +214,8 @@ class PlanView(BasePlanView, TemplateView):
             return redirect("imports:plan", self.object.pk)
         data = request.POST
         show = data.get("show", "")
-        if data.get("all") and show in TABS:
-            _choose_all(TABS[show][1](self.object.rows.all()), accept=data["all"] == "take")
+        if data.get("all") and show in self.sections:
+            _choose_all(self.sections[show].select(self.object.rows.all()), accept=data["all"] == "take")
         else:
             _save_choices(self.object.rows.filter(pk__in=data.getlist("row")), data)
         ImportPlan.objects.filter(pk=self.object.pk).update(is_in_hand=True)
@@ -245,12 +261,18 @@ class ApplyView(PlanActionView):
             [difference for difference in differences if difference["taken"]] for differences in changes.iterator()
         ]
         guarded = sum(any(difference["guard"] for difference in differences) for differences in taken)
+        if self.object.is_for_schools:
+            linked, gone = "will be linked to the schools register", "will be hidden, because the school has closed"
+        else:
+            linked = "will be linked to an existing listing, which will not change"
+            gone = "will be marked as removed from the source"
         effects = [
             (of_kind[RowKind.ADD, Choice.TAKE], "will be added"),
-            (of_kind[RowKind.ADD, Choice.SAME], "will be linked to an existing listing, which will not change"),
+            (of_kind[RowKind.ADD, Choice.SAME], linked),
+            (rows.probable_duplicates().filter(choice=Choice.LEAVE).count(), "may already exist and will be skipped"),
             (sum(map(bool, taken)), "will be updated"),
             (guarded, "of these will overwrite details that someone checked or edited here"),
-            (of_kind[RowKind.GONE, Choice.TAKE], "will be marked as removed from the source"),
+            (of_kind[RowKind.GONE, Choice.TAKE], gone),
             (of_kind[RowKind.GONE, Choice.HIDE], "will be hidden from families"),
         ]
         return [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
@@ -320,6 +342,7 @@ class ImportIndexView(generic.IndexView):
     def header_buttons(self) -> list[Any]:
         return [
             HeaderButton("New import", reverse("imports:read"), icon_name="download"),
+            HeaderButton("Import schools", reverse("imports:schools"), icon_name="download"),
             HeaderButton("Sources", reverse("source:index"), icon_name="link"),
             HeaderButton("Import mappings", reverse("words:index"), icon_name="tag"),
         ]
@@ -349,6 +372,7 @@ class ImportViewSet(WorkListViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         views: tuple[tuple[str, str, type[BaseImportView]], ...] = (
             ("new/", "read", NewImportView),
+            ("schools/", "schools", SchoolImportView),
             ("<int:pk>/", "plan", PlanView),
             ("<int:pk>/columns/", "columns", ColumnsView),
             ("<int:pk>/apply/", "apply", ApplyView),
@@ -367,6 +391,8 @@ class SourceEditView(generic.EditView):
     @cached_property
     def header_more_buttons(self) -> list[Any]:
         url = f"{reverse('imports:read')}?{urlencode({'source': self.object.pk})}"
+        if self.object.name == SCHOOLS_SOURCE:
+            url = reverse("imports:schools")
         return [*super().header_more_buttons, HeaderButton("Import now", url, icon_name="download")]
 
 

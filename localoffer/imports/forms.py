@@ -1,27 +1,42 @@
 """Forms for starting an import and mapping a table's columns."""
 
+from contextlib import suppress
 from typing import Any
 
 from django import forms
 
 from localoffer.imports.formats import csv_table
 from localoffer.imports.formats.table.columns import FIELDS, KEEP, SKIP, find_saved_mapping, guess_mapping
+from localoffer.imports.schools.columns import REQUIRED, find_missing
 from localoffer.models import Source
+from localoffer.models.imports import SCHOOLS_SOURCE
 from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator
 from signpost.tables.mapping import ColumnMappingForm
+from signpost.tables.reader import open_table
 
 ALLOWED_EXTENSIONS = (*csv_table.JSON_EXTENSIONS, *csv_table.EXTENSIONS)
+
+
+def _reject_schools_file(upload: Any) -> None:
+    """Refuse a GIAS file before it is saved, because it names head teachers."""
+    with suppress(UnreadableInputError), open_table(upload.file, expected=REQUIRED, mixed_encodings=True) as table:
+        if not find_missing(table.headings):
+            raise forms.ValidationError(csv_table.SCHOOLS_FILE_MESSAGE, code="schools_file")
 
 
 class NewImportForm(forms.Form):
     """Choose a source, and upload a file or use the source's feed URL."""
 
-    source = forms.ModelChoiceField(Source.objects.all(), help_text="If the source is not listed, add it first.")
+    source = forms.ModelChoiceField(
+        Source.objects.exclude(name=SCHOOLS_SOURCE), help_text="If the source is not listed, add it first."
+    )
     file = forms.FileField(
         required=False,
         validators=[
-            FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it.")
+            _reject_schools_file,
+            FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it."),
         ],
         help_text="Open Referral UK or Outpost JSON, a CSV file or an Excel workbook (.xlsx). Leave blank to use the source’s feed URL.",
     )

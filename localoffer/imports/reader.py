@@ -10,8 +10,10 @@ from localoffer.imports.formats.oruk import service as oruk_service
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
 from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.warnings import ImportWarnings
+from localoffer.imports.schools import mapper as school_mapper
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.models.imports import SCHOOLS_SOURCE
 
 BATCH_SIZE = 250
 _END = object()
@@ -21,6 +23,8 @@ ParsedRow = tuple[dict[str, Any], Listing]
 
 def parse_listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
     """Detect the format of a sanitised row and map it. Raises InvalidRowError."""
+    if source == SCHOOLS_SOURCE:
+        return school_mapper.listing(value)
     if outpost.is_outpost_service(value):
         listing = outpost.listing(value, terms=terms, source=source)
     else:

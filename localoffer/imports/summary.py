@@ -4,22 +4,23 @@ from collections.abc import Iterator
 from datetime import date
 from itertools import chain
 
-from localoffer.imports.diff import format_rows, format_value
+from localoffer.imports.diff import field_label, format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import format_times
-from localoffer.models import CostOption, Schedule
+from localoffer.models import CostOption, Schedule, School
 from localoffer.models.locations import get_postcode_error
 
 SHOWN_FIELDS = [field for field in FIELDS if field.columns or field.name in ("fees", "url", "email")]
+SCHOOL_FIELDS = ("urn", "establishment_type", "base", "needs", "specialist_places")
 MAX_LENGTH = 300
 
 
 def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
     """Yield (label, text) for each non-empty field."""
     values, places = listing.values, listing.places or []
-    fields = {
+    fields = _summarize_school(listing.school or {}) | {
         "Organisation": listing.organisation.values["name"] if listing.organisation else "",
         "Ages": format_age_range(
             values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")
@@ -33,6 +34,11 @@ def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, s
     for name, text in fields.items():
         if text:
             yield name, text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]} …"
+
+
+def _summarize_school(facts: Values) -> dict[str, str]:
+    fields = (field for field in School._meta.concrete_fields if field.name in SCHOOL_FIELDS)
+    return {field_label(School, field.name): format_value(facts.get(field.name), field) for field in fields}
 
 
 def _parts(listing: Listing, name: str) -> list[Values]:

@@ -67,6 +67,8 @@ class Listing:
     # The last day on which the source allows the listing to be public.
     visible_to: date | None = None
     hidden_contacts: list[Values] = field(default_factory=list)
+    # Fields of `School`, if the listing is from the schools register.
+    school: Values | None = None
 
     @property
     def name(self) -> str:
@@ -90,6 +92,8 @@ class Listing:
             fields[HIDDEN_ADDRESSES] = sorted(secret, key=str)
         if self.terms is not None:
             fields["terms"] = sorted(self.terms)
+        if self.school:
+            fields["school"] = self.school
         digests = {name: digest(value) for name, value in fields.items()}
         return digests | {VISIBLE_TO: self.visible_to.isoformat()} if self.visible_to else digests
 

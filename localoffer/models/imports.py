@@ -9,6 +9,10 @@ from django.db import models
 from localoffer.models.services.listing import Service
 from localoffer.models.taxonomy import Term
 
+SCHOOLS_SOURCE = "GIAS schools register"
+# The key of a converted school's first difference.
+NEW_URN = "school.urn"
+
 
 class Rhythm(models.TextChoices):
     BY_HAND = "by_hand", "Manual"
@@ -181,6 +185,10 @@ class ImportPlan(models.Model):
         return f"{self.source}, {self.made_at:%d.%m.%Y}" if self.made_at else str(self.source)
 
     @property
+    def is_for_schools(self) -> bool:
+        return self.source.name == SCHOOLS_SOURCE
+
+    @property
     def error(self) -> str:
         return self.trouble if self.state == PlanState.UNREADABLE else ""
 
@@ -219,6 +227,10 @@ class PlanRowQuerySet(models.QuerySet["PlanRow"]):
     def guarded(self) -> "PlanRowQuerySet":
         """Return rows that conflict with something a person confirmed or edited."""
         return self.filter(is_guarded=True)
+
+    def conversions(self) -> "PlanRowQuerySet":
+        """Return rows for schools that have a new URN."""
+        return self.filter(differences__0__key=NEW_URN)
 
     def to_apply(self) -> "PlanRowQuerySet":
         return self.filter(outcome="").exclude(kind=RowKind.REFUSED)

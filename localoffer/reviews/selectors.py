@@ -25,7 +25,7 @@ def forecast(review_rules: Rules, *, today: date) -> Forecast:
     """Forecast the overdue count for the first day of the month, three months ahead."""
     by = first_of_month(today, MONTHS_AHEAD)
     per_day = get_confirmation_rate(today)
-    running = Service.objects.published_or_hidden().not_over(today).values_list("kind", "checked_on")
+    running = Service.objects.subject_to_review(today).values_list("kind", "checked_on")
     days = (review_rules.of(kind).overdue_on(on) if on else today for kind, on in running)
     return Forecast(by, overdue_by(days, a_day=per_day, today=today, by=by), per_day * 7)
 
@@ -82,10 +82,7 @@ class FreshnessSummary:
 def summarise_freshness(review_rules: Rules, *, today: date) -> FreshnessSummary:
     """Summarise freshness in two queries. A listing counts under each of its topics and their parents."""
     running = list(
-        Service.objects.published_or_hidden()
-        .not_over(today)
-        .order_by()
-        .only("pk", "kind", "checked_on", "flagged_on", "hidden_on")
+        Service.objects.subject_to_review(today).order_by().only("pk", "kind", "checked_on", "flagged_on", "hidden_on")
     )
     state = {
         listing.pk: (review_rules.freshness(listing, today=today), review_rules.is_overdue(listing, today=today))

@@ -28,11 +28,21 @@ AMOUNT = re.compile(r"£\d{1,3}(,\d{3})+")
 NumberedRow = tuple[int, list[str] | UnreadableInputError]
 
 
-def read_csv_rows(file: IO[bytes], expected: Collection[str]) -> Generator[NumberedRow, None, None]:
+def _decode_as_windows_1252(error: UnicodeError) -> tuple[str, int]:
+    assert isinstance(error, UnicodeDecodeError)
+    return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
+
+
+codecs.register_error("windows_1252", _decode_as_windows_1252)
+
+
+def read_csv_rows(
+    file: IO[bytes], expected: Collection[str], mixed_encodings: bool = False
+) -> Generator[NumberedRow, None, None]:
     """Yield each row with the number of the line that it starts on. Raises UnreadableInputError or LimitError."""
-    encoding = _detect_encoding(file)
+    encoding = _detect_encoding(file, mixed_encodings)
     file.seek(0)
-    text = io.TextIOWrapper(file, encoding=encoding, newline="")
+    text = io.TextIOWrapper(file, encoding=encoding, errors="windows_1252" if mixed_encodings else "strict", newline="")
     try:
         lines = read_csv_lines(text)
         first_lines = list(islice(lines, MAX_ROWS_BEFORE_HEADINGS))
@@ -137,7 +147,7 @@ def _holds_rows(cells: list[str], delimiter: str, width: int, *, is_spaced: bool
     return line_count > 1 and separators >= line_count * (width - 1)
 
 
-def _detect_encoding(file: IO[bytes]) -> str:
+def _detect_encoding(file: IO[bytes], mixed_encodings: bool) -> str:
     file.seek(0)
     start = file.read(4)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
@@ -155,7 +165,7 @@ def _detect_encoding(file: IO[bytes]) -> str:
             decoder.decode(chunk)
         except UnicodeDecodeError:
             is_utf_8 = False
-    if is_utf_8 and not decoder.getstate()[0]:
+    if (is_utf_8 and not decoder.getstate()[0]) or (has_utf_8 and mixed_encodings):
         return "utf-8-sig"
     if has_utf_8:
         raise UnreadableInputError(

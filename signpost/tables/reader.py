@@ -148,7 +148,12 @@ def _strip_rows(rows: Iterator[NumberedRow], numbers: dict[int, int]) -> Iterato
 
 @contextmanager
 def open_table(
-    file: IO[bytes], *, expected: Collection[str] = (), full_rows: bool = False, on_bad_row: BadRowHandler | None = None
+    file: IO[bytes],
+    *,
+    expected: Collection[str] = (),
+    full_rows: bool = False,
+    on_bad_row: BadRowHandler | None = None,
+    mixed_encodings: bool = False,
 ) -> Iterator[Table]:
     """Read a seekable binary file as a table, and leave the file open. The format is detected from the content.
 
@@ -158,13 +163,18 @@ def open_table(
     A row with extra cells or an unmatched quotation mark is an error, unless `on_bad_row` is given: then it is called
     with the line and a message that starts "Line 3 has", and the row is skipped. The file is still rejected if it is
     not clear where the next row starts.
+    With `mixed_encodings`, a CSV file may mix UTF-8 and Windows-1252. Use it for downloads that users cannot correct.
 
     Raises UnreadableInputError, on opening or while iterating.
     """
     is_excel = is_workbook(file)
     skipped_sheets: list[str] = []
     merged_cells: MergedCells = {}
-    rows = read_excel_rows(file, expected, skipped_sheets, merged_cells) if is_excel else read_csv_rows(file, expected)
+    rows = (
+        read_excel_rows(file, expected, skipped_sheets, merged_cells)
+        if is_excel
+        else read_csv_rows(file, expected, mixed_encodings)
+    )
     with report_limits(), closing(rows):
         table = Table(
             rows, expected, is_workbook=is_excel, full_rows=full_rows, on_bad_row=on_bad_row, merged_cells=merged_cells

@@ -26,7 +26,18 @@ from localoffer.imports.writer.results import UNCHANGED, ReviewChoices
 from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, import_change_reason
-from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
+from localoffer.models import (
+    Choice,
+    ImportPlan,
+    Outcome,
+    PlanRow,
+    PlanState,
+    RowKind,
+    SchoolImport,
+    Service,
+    SourceRecord,
+    Status,
+)
 from search.lib import dates
 from signpost.transactions import batch_transaction, update_in_batches
 
@@ -53,9 +64,17 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
     records = SourceRecord.objects.of(plan.source.name).listed().exclude(source_id__in=gone_ids)
     read_on = timezone.localdate(plan.made_at)
     update_in_batches(records.filter(last_seen__lt=read_on), last_seen=read_on)
+    if plan.is_for_schools and any(map(_leaves_school_outdated, plan.rows.all())):
+        SchoolImport.objects.filter(plan=plan).update(is_complete=False)
     plan.state, plan.applied_at = PlanState.APPLIED, timezone.now()
     plan.save(update_fields=["state", "applied_at"])
     return plan
+
+
+def _leaves_school_outdated(row: PlanRow) -> bool:
+    if row.kind != RowKind.CHANGE or row.outcome == Outcome.REFUSED:
+        return row.outcome != Outcome.DONE
+    return any(key.startswith("school.") for key in get_review_choices(row).skipped)
 
 
 class _PlanApplier:
@@ -148,6 +167,9 @@ class _PlanApplier:
         if service is None:
             _reject(row, "The listing it was matched to has been deleted.")
             return
+        if parsed.school and hasattr(service, "school"):
+            _reject(row, f"“{service}” is already linked to another school.")
+            return
         record = SourceRecord.objects.create(
             service=service,
             source=self.source,
@@ -158,10 +180,27 @@ class _PlanApplier:
         )
         row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Created(record).to_json()]
         row.reason = f"Linked to “{service}”, which is unchanged."
+        if parsed.school:
+            self._add_school(row, parsed, record)
         with_parts = Service.objects.with_parts().get(pk=service.pk)
         if hidden := hide_confidential_addresses(with_parts, parsed.places or (), by=self.by, reason=self.reason):
             record_changes(hidden)
             row.reason += f" {ADDRESS_HIDDEN_MESSAGE}"
+
+    def _add_school(self, row: PlanRow, listing: Listing, record: SourceRecord) -> None:
+        """Add a school's facts to the listing that it was linked to, and fill in that listing's blanks."""
+        service, blank = record.service, Service()
+        wanted = {name for name in listing.values if getattr(service, name) == getattr(blank, name)}
+        wanted |= {"school", "places"}
+        record.said = {name: digest for name, digest in record.said.items() if name not in wanted}
+        record.save(update_fields=["said"])
+        batch = Batch([listing], source=self.source, terms=self.terms, on=self.today)
+        batch.compare()
+        batch.write(self.reason, by=self.by)
+        record_changes(batch.touched)
+        # Undoing deletes the record, so it has no values to restore.
+        row.journal += [entry.to_json() for entry in batch.results[0].journal if entry.row != record]
+        row.reason = f"Linked to “{service}”."
 
     def _mark_gone(self, row: PlanRow) -> None:
         record = SourceRecord.objects.of(self.source).filter(source_id=row.source_id).select_related("service").first()
@@ -171,7 +210,7 @@ class _PlanApplier:
         row.journal = [Changed(record, {"gone_on": record.gone_on}).to_json()]
         record.gone_on = self.today
         record.save(update_fields=["gone_on"])
-        if row.choice == Choice.HIDE:
+        if row.choice == Choice.HIDE or self.plan.is_for_schools:
             service = record.service
             row.journal.append(Changed(service, {"status": service.status}).to_json())
             service.status = Status.INACTIVE

@@ -25,6 +25,7 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
+from localoffer.models.imports import SCHOOLS_SOURCE
 from search.lib import dates
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches
@@ -109,7 +110,7 @@ def is_empty(plan: ImportPlan) -> bool:
 def has_many_missing(plan: ImportPlan) -> bool:
     """Return whether so many listings are missing that the feed may be incomplete."""
     listed = SourceRecord.objects.of(plan.source.name).listed().count()
-    return bool(plan.gone) and plan.gone > MISSING_WARNING_RATIO * listed
+    return not plan.is_for_schools and bool(plan.gone) and plan.gone > MISSING_WARNING_RATIO * listed
 
 
 def plan_scheduled_imports(*, today: date) -> list[ImportPlan]:
@@ -118,7 +119,7 @@ def plan_scheduled_imports(*, today: date) -> list[ImportPlan]:
     under_review = waiting.filter(Q(is_in_hand=True) | Q(made_by__isnull=False))
     due = Source.objects.exclude(feed="").exclude(rhythm=Rhythm.BY_HAND).exclude(plans__in=under_review)
     plans = []
-    for source in due:
+    for source in due.exclude(name=SCHOOLS_SOURCE):
         days = 1 if source.rhythm == Rhythm.DAILY else 7
         if source.last_read_on and source.last_read_on > today - timedelta(days=days):
             continue
@@ -146,7 +147,7 @@ def compute_digest(value: Any) -> str:
 
 
 def build_plan_row(
-    result: ComparisonResult, plan: ImportPlan, duplicate_finder: DuplicateFinder, **values: Any
+    result: ComparisonResult, plan: ImportPlan, duplicate_finder: DuplicateFinder | None, **values: Any
 ) -> PlanRow | None:
     """Return the plan row for a compared listing, or None if nothing changed."""
     if not result.is_reportable:
@@ -158,7 +159,7 @@ def build_plan_row(
         service_id=result.listing.id,
         name=result.listing.name,
         differences=[difference.to_json() for difference in result.differences],
-        duplicates=duplicate_finder.find_duplicates(result.listing) if result.is_new else [],
+        duplicates=duplicate_finder.find_duplicates(result.listing) if duplicate_finder and result.is_new else [],
         is_guarded=any(difference.guard for difference in result.differences),
         **values,
     )

@@ -33,6 +33,8 @@ from localoffer.models import (
     PlanState,
     ProviderAccess,
     RowKind,
+    School,
+    SchoolImport,
     Service,
     ServiceAtLocation,
     ServiceTerm,
@@ -82,6 +84,9 @@ def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
     """
     begin_undo(plan=plan, by=by)
     update_in_batches(plan.rows.filter(outcome=Outcome.NOT_UNDONE), outcome=Outcome.DONE)
+    if hasattr(plan, "school_import"):
+        # Later imports counted this one's schools as unchanged.
+        SchoolImport.objects.filter(plan__gt=plan.pk).update(is_complete=False)
     undoer = _PlanUndoer(plan, by)
     while undoer.next_chunk():
         pass
@@ -145,7 +150,7 @@ class _PlanUndoer:
         places = list(ServiceAtLocation.history.filter(service_id__in=services).values_list("id", "service_id"))
         changed_at: dict[Any, datetime] = {}
         self._collect_change_times(changed_at, Service, "id", services)
-        parts: tuple[type[models.Model], ...] = (*PARTS.values(), ServiceTerm, ServiceAtLocation)
+        parts: tuple[type[models.Model], ...] = (*PARTS.values(), School, ServiceTerm, ServiceAtLocation)
         for model in parts:
             self._collect_change_times(changed_at, model, "service_id", services)
         service_by_place = dict(places)

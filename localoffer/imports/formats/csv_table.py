@@ -19,6 +19,7 @@ from localoffer.imports.formats.table.columns import (
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.services import build_services
 from localoffer.imports.formats.warnings import ignore, warn
+from localoffer.imports.schools.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import FIGURE, FOOTNOTE, TOTAL, UNIT, is_error_value, normalise_text
 from signpost.tables.headings import unique_headings
@@ -27,6 +28,9 @@ from signpost.tables.reader import OLD_EXCEL_SIGNATURE, ZIP_SIGNATURE, Table, op
 
 EXTENSIONS = (".csv", ".tsv", ".txt", ".xlsx")
 JSON_EXTENSIONS = (".json", ".ndjson", ".jsonl")
+SCHOOLS_FILE_MESSAGE = (
+    "This file is from Get Information About Schools. Use “Import schools” in the admin, or import_schools."
+)
 JSON_START = re.compile(rb'\s*(?:\[\s*)?\{\s*["}]|\s*\[\s*\]\s*$')
 OUTPOST_PRIVACY_HEADING = re.compile(r"visible|approved|mask|status", re.IGNORECASE)
 
@@ -104,6 +108,8 @@ def _expected(columns: Iterable[str]) -> set[str]:
 
 
 def _choose_mapping(headings: list[str], saved: Mapping[str, str]) -> dict[str, str]:
+    if not find_missing(headings):
+        raise UnreadableInputError(SCHOOLS_FILE_MESSAGE, code="schools_file")
     mapping = dict.fromkeys(headings, KEEP) | find_saved_mapping(headings, saved) if saved else guess_mapping(headings)
     if "name" not in mapping.values():
         raise UnmappedColumnsError(

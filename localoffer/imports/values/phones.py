@@ -123,7 +123,7 @@ def _validate(written: str) -> str | None:
     # Spreadsheets drop a leading zero or plus sign when they treat the cell as a number.
     national = "0" + (digits.removeprefix("44") if len(digits) == 12 else digits)
     if (len(national) == 11 or national == "08001111") and NATIONAL.fullmatch(national):
-        return _format(national)
+        return format_national(national)
     return None
 
 
@@ -134,11 +134,11 @@ def _complete(written: str, previous: str, *, is_suffix: bool) -> str | None:
     if not area or not NATIONAL.fullmatch(first) or SHORT_CODE.fullmatch(digits) or digits.startswith(("0", "+")):
         return None
     if len(digits) == len(first) - area.end() or (is_suffix and written.isdecimal() and len(digits) <= 4):
-        return _format(first[: -len(digits)] + digits)
+        return format_national(first[: -len(digits)] + digits)
     return None
 
 
-def _format(national: str) -> str:
+def format_national(national: str) -> str:
     """Space a national number as Ofcom does."""
     if national.startswith("02"):
         return f"{national[:3]} {national[3:7]} {national[7:]}"

@@ -86,6 +86,9 @@ class Batch:
                 # An editor may have linked it to an existing listing with another ID.
                 listing.id = record.service_id
                 result.previous_digests = record.said
+                if listing.school:
+                    # An extract with fewer columns does not withdraw the other values.
+                    self.digests[listing.source_id] = record.said | self.digests[listing.source_id]
                 if record.gone_on is not None:
                     result.differences.append(
                         Difference(

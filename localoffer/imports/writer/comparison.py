@@ -8,10 +8,12 @@ from uuid import UUID
 from django.db import models
 
 from localoffer.imports.diff import Difference, format_value
+from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.results import ComparisonResult
+from localoffer.imports.writer.school_facts import compare_school
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
 from localoffer.imports.writer.undo_log import Created, Removed
@@ -31,6 +33,7 @@ from localoffer.models.services.choices import PUBLIC_STATUSES
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
 CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"
+OWN_LISTING_GUARD = "You had this listing before the school was imported"
 
 
 class Comparison:
@@ -58,6 +61,8 @@ class Comparison:
             service = Service(id=listing.id)
         before = result.previous_digests or {}
         result.confirmed = _describe_local_confirmation(service, before)
+        if service.pk in self.stored.schools and service.pk != derive_uuid(self.source, "service", listing.source_id):
+            result.confirmed = result.confirmed or OWN_LISTING_GUARD
         changed = {name for name, digest in digests.items() if before.get(name) != digest}
         dropped = before.keys() - digests.keys()
 
@@ -132,8 +137,19 @@ class Comparison:
             wanted = [{"term_id": self.terms.ids[code]} for code in listing.terms or ()]
             stored_rows = self.stored.term_links.get(listing.id, [])
             self.changes.sync(ServiceTerm, ("service", service), stored_rows, wanted, under="terms", key="term_id")
-        if "places" in changed:
+        if listing.school and "school" in changed:
+            compare_school(service, listing.school, self.changes, self.terms)
+        if "places" in changed and listing.school and self.stored.venues.get(service.pk):
+            self._school_address(listing.places or [])
+        elif "places" in changed:
             self._places(service, listing.places or [])
+
+    def _school_address(self, places: list[PlaceRow]) -> None:
+        """Update the address that came from the register. Other venues, directions and times are local additions."""
+        for place in places:
+            if location := self.stored.locations.get(place.location_id):
+                under = f"places.{location.pk}.location."
+                self.changes.assign(location, place.location or {}, under=under, about="Venue: ")
 
     def _organisation(self, listing: Listing, changed: set[str], dropped: set[str]) -> Values:
         """Create or update the listing's organisation, and return the foreign key value to set."""

@@ -16,6 +16,7 @@ from localoffer.models import (
     Location,
     Organization,
     OrganizationIdentifier,
+    School,
     Service,
     ServiceAtLocation,
     ServiceTerm,
@@ -37,6 +38,8 @@ class StoredRows:
         self.organisations = Organization.objects.in_bulk(list(organisations))
         self.locations = Location.objects.in_bulk(list({place.location_id for place in places}))
         service_ids = list(self.services)
+        schools = School.objects.filter(service_id__in=[listing.id for listing in listings if listing.school])
+        self.schools = {school.service_id: school for school in schools}
         self.term_links = group_by(ServiceTerm.objects.filter(service_id__in=service_ids), "service_id")
         self.venues = group_by(
             ServiceAtLocation.objects.filter(service_id__in=service_ids).select_related("location"), "service_id"

@@ -43,6 +43,8 @@ AGE = [MinValueValidator(0), MaxValueValidator(150)]
 ABUSE_PATTERN = r"abus|violen|refuge([^e]|$)|forced marriage|hurts you|frightens you"
 IS_PUBLISHED_OR_HIDDEN = models.Q(status__in=PUBLIC_STATUSES, suspended_on__isnull=True)
 IS_PUBLISHED = IS_PUBLISHED_OR_HIDDEN & models.Q(hidden_on__isnull=True)
+# An imported school that nobody has checked or flagged, with no one to email. The next import keeps it up to date.
+IS_REGISTER_ONLY = models.Q(school__isnull=False, checked_on=None, flagged_on=None, organization=None, email="")
 
 
 def get_organization_masking_prefetches(path: str = "") -> list[models.Prefetch]:
@@ -105,6 +107,10 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
 
     def not_over(self, today: date) -> "ServiceQuerySet":
         return self.filter(~is_over(today))
+
+    def subject_to_review(self, today: date) -> "ServiceQuerySet":
+        """Return the listings that people are expected to check regularly."""
+        return self.published_or_hidden().not_over(today).exclude(IS_REGISTER_ONLY)
 
     def of_kind(self, kind: str) -> "ServiceQuerySet":
         return self.filter(kind=kind)

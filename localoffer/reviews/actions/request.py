@@ -144,7 +144,7 @@ def get_due_recipients(held: Rules, today: date) -> Iterator[Recipient]:
 
 def _get_reviewable_listings(today: date) -> ServiceQuerySet:
     """Return listings that a provider can confirm. Flags and pending change requests need an editor first."""
-    running = Service.objects.published_or_hidden().not_over(today)
+    running = Service.objects.subject_to_review(today)
     return running.filter(flagged_on__isnull=True).exclude(pk__in=Service.objects.with_pending_change().values("pk"))
 
 
@@ -156,7 +156,7 @@ def get_daily_quota(days: SendingDays, held: Rules, today: date) -> int:
     """Return how many recipients to email each day, so that all are asked between due and overdue."""
     window = min((held.of(kind).days_to_overdue - held.of(kind).days_to_due for kind in held.by_kind), default=182)
     sending = days.between(today, today + timedelta(days=window))
-    running = Service.objects.published_or_hidden().not_over(today)
+    running = Service.objects.subject_to_review(today)
     recipients = running.exclude(organization=None).values("organization").distinct().count()
     recipients += running.filter(organization=None).count()
     return max(1, ceil(recipients / max(1, sending)))

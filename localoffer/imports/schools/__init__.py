@@ -1,0 +1,1 @@
+"""Import schools from Get Information About Schools (GIAS). Start with `actions.plan_school_import`."""
