@@ -12,6 +12,7 @@ from localoffer.print_packs import views as print_pack_views
 from localoffer.providers import views as provider_views
 from localoffer.reports import views as report_views
 from localoffer.reviews import views as review_views
+from localoffer.schools import views as school_views
 from localoffer.search import views as search_views
 from localoffer.shortlist import views as shortlist_views
 from localoffer.taxonomy import views as taxonomy_views
@@ -32,6 +33,9 @@ urlpatterns = [
     path("whats-on/", whats_on_views.whats_on, name="whats-on"),
     path("whats-on/map.json", map_views.whats_on_map, name="whats-on-map"),
     path("whats-on/calendar.ics", whats_on_views.whats_on_calendar, name="whats-on-calendar"),
+    path("schools/", school_views.schools, name="schools"),
+    path("schools/map.json", map_views.schools_map, name="schools-map"),
+    path("schools.json", school_views.schools_json, name="schools-json"),
     path("my-list/", shortlist_views.my_list, name="my-list"),
     path("my-list/add/", shortlist_views.add, name="my-list-add"),
     path("my-list/remove/", shortlist_views.remove, name="my-list-remove"),

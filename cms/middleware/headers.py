@@ -14,8 +14,8 @@ from django.http.response import HttpResponseBase
 from localoffer.shortlist import cookie
 
 # The views with "Use my location", and those with "Show on a map".
-LOCATION_VIEWS = frozenset({"localoffer:search", "localoffer:whats-on"})
-MAP_VIEWS = LOCATION_VIEWS | {"localoffer:service"}
+LOCATION_VIEWS = frozenset({"localoffer:schools", "localoffer:search", "localoffer:whats-on"})
+MAP_VIEWS = LOCATION_VIEWS | {"localoffer:service", "sufficiency:index"}
 
 # Even "self" is denied, so that an injected script cannot use these features.
 PERMISSIONS_POLICY = ", ".join(
@@ -69,8 +69,8 @@ class ContentSecurityPolicyMiddleware(CSPMiddleware):
             return parts
         if request.path.startswith("/admin/"):
             parts.update = ADMIN_POLICY
-        elif _get_view_name(request) in MAP_VIEWS:
-            parts.update = {"img-src": [_get_tile_source()]}
+        if _get_view_name(request) in MAP_VIEWS:
+            parts.update = {**(parts.update or {}), "img-src": [_get_tile_source()]}
         return parts
 
 

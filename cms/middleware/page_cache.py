@@ -27,6 +27,7 @@ CACHED_VIEWS = frozenset(
         "localoffer:annual-report",
         "localoffer:annual-reports",
         "localoffer:coverage",
+        "localoffer:schools",
         "localoffer:service",
         "localoffer:short-breaks-statement",
         "localoffer:whats-on",

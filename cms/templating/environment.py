@@ -25,6 +25,7 @@ from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
+from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shortlist.cookie import MyList, my_list
@@ -134,6 +135,7 @@ def environment(**options: Any) -> Environment:
         "guides_by_topic": browse.group_guides_by_topic,
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
+        "has_schools": has_schools,
         "section_links": topic_selectors.get_section_links,
         "young_people_services": young_people.get_services,
         "young_people_topics": young_people.get_topics,

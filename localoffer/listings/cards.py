@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from localoffer.lib.formatting import format_age_range, format_price
 from localoffer.listings.facets import FULL_PRICE, SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import needs_no_reassurance
 from localoffer.models import (
@@ -71,6 +72,8 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "organisation": service.organization.name if service.organization else "",
         "contact": format_contact(service, service.places.all()),
     }
+    if school := present_school(service):
+        fields |= {"school_type": school.type_name, "specialism": school.specialism}
     return {name: str(text) for name, text in fields.items() if text}
 
 

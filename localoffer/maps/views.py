@@ -9,12 +9,15 @@ from uuid import UUID
 from django.conf import settings
 from django.http import HttpRequest, JsonResponse
 from django.shortcuts import get_object_or_404
+from django.template.defaultfilters import pluralize
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.sessions import find_slots
 from localoffer.maps.markers import Marker, build_markers
 from localoffer.models import Location, Reach, Service
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
+from localoffer.schools.filters import parse_filters
+from localoffer.schools.selectors import find_schools
 from localoffer.whats_on.filters import parse_selection
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
@@ -33,7 +36,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
     query = read_parameters(parameters).request
     response = execute_search(query, relevant_only=True)
     hits = list(iter_full_matches(response))
-    services = _load_services(_parse_listing_ids(hit.id for hit in hits))
+    services = load_services(_parse_listing_ids(hit.id for hit in hits))
     # A helpline's head office is not somewhere to visit.
     markers = build_markers(
         (service for service in services if service.reach == Reach.PLACE),
@@ -41,7 +44,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
         miles=query.radius,
         venues=_find_accessible_venues(services, query.access_needs) if query.access_needs else None,
     )
-    return _respond(markers, considered=len(hits), is_limited=response.result.total > MAX_LISTINGS)
+    return map_response(markers, considered=len(hits), is_limited=response.result.total > MAX_LISTINGS)
 
 
 @require_safe
@@ -52,16 +55,27 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
     for slot in find_slots(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):
         venues[slot.service_id].update(location.pk for location in slot.locations)
-    services = _load_services(islice(venues, MAX_LISTINGS))
+    services = load_services(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)
-    return _respond(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
+    return map_response(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
+
+
+@require_safe
+@request_cache_scope()
+def schools_map(request: HttpRequest) -> JsonResponse:
+    filters = parse_filters(request.GET)
+    schools, query = find_schools(filters).schools, filters.search.request
+    services = load_services(school.id for school in schools[:MAX_LISTINGS])
+    markers = build_markers(services, near=query.near, miles=query.miles)
+    # "3 places" would read as vacancies.
+    return map_response(markers, considered=len(services), is_limited=len(schools) > MAX_LISTINGS, noun="location")
 
 
 @require_safe
 @request_cache_scope()
 def service_map(request: HttpRequest, slug: str) -> JsonResponse:
     service = get_object_or_404(Service.objects.published().with_secrets(), slug=slug)
-    return _respond(build_markers([service]), considered=1)
+    return map_response(build_markers([service]), considered=1)
 
 
 def _find_accessible_venues(services: Iterable[Service], needs: Iterable[AccessNeed]) -> dict[UUID, set[UUID]]:
@@ -81,15 +95,17 @@ def _parse_listing_ids(document_ids: Iterable[str]) -> list[UUID]:
     return ids
 
 
-def _load_services(ids: Iterable[UUID]) -> list[Service]:
+def load_services(ids: Iterable[UUID]) -> list[Service]:
     return list(Service.objects.published().filter(pk__in=list(ids)).with_secrets().order_by("name"))
 
 
-def _respond(markers: Sequence[Marker], *, considered: int, is_limited: bool = False) -> JsonResponse:
+def map_response(
+    markers: Sequence[Marker], *, considered: int, is_limited: bool = False, noun: str = "place"
+) -> JsonResponse:
     shown = len({listing["url"] for marker in markers for listing in marker.listings})
-    summary = [f"The map shows {len(markers)} {'place' if len(markers) == 1 else 'places'}."]
+    summary = [f"The map shows {len(markers)} {noun}{pluralize(len(markers))}."]
     if not markers:
-        summary = ["There are no places to show on a map."]
+        summary = [f"There are no {noun}s to show on a map."]
     elif missing := considered - shown:
         summary.append(f"{missing} {'result has' if missing == 1 else 'results have'} no address that we can show.")
     if is_limited:

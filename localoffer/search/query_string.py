@@ -4,9 +4,11 @@ All state is in the URL, so every search can be linked to.
 """
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urlencode
 
+from django.http import QueryDict
 from django.urls import reverse
 
 from search.areas.directory import INWARD
@@ -77,6 +79,14 @@ class QueryString:
 @cache_per_request
 def _search_path() -> str:
     return reverse("localoffer:search")
+
+
+def select_parameters(parameters: QueryDict, names: Sequence[str]) -> QueryDict:
+    subset = QueryDict(mutable=True)
+    for name in names:
+        if name in parameters:
+            subset.setlist(name, parameters.getlist(name))
+    return subset
 
 
 def without_postcodes(text: str) -> str:

@@ -9,6 +9,7 @@ from localoffer.listings.cards import build_card
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
+from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
 from localoffer.models import GuidePage, Kind, Location, Service, ServiceSlug
@@ -28,6 +29,7 @@ class SavedListing:
     href: str
     kind: str
     kind_name: str
+    school: SchoolFacts | None
     is_about_danger: bool
     is_closed: bool
     notice: str
@@ -78,6 +80,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         href=service.get_absolute_url(),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
+        school=present_school(service),
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
         notice=service.alert,

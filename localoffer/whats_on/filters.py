@@ -9,7 +9,7 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from localoffer.listings.sessions import DAYS_IN_WEEK, SessionFilters, get_weekend_dates
-from localoffer.search.query_string import QueryString, without_postcodes
+from localoffer.search.query_string import QueryString, select_parameters, without_postcodes
 from search.parser.dates.school_holidays import named_break
 from search.pipeline.parameters import Problem, SearchParameters, read_parameters
 from search.registry import SchoolBreak
@@ -81,7 +81,7 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
     """Parse `when` (a named range's code) or `from` and `to`, then SEARCH_PARAMETERS and `page`."""
     problems: list[Problem] = []
     span = _parse_custom_range(parameters, today, problems) or _parse_named_range(parameters, today, breaks, problems)
-    asked = read_parameters(_only(SEARCH_PARAMETERS, parameters))
+    asked = read_parameters(select_parameters(parameters, SEARCH_PARAMETERS))
     # Sessions can be filtered only by codes and a single age.
     problems += [
         Problem(hard_filter.filter, f"You cannot filter What's on by “{hard_filter.name}”, so we left it out.")
@@ -113,14 +113,6 @@ def get_named_ranges(today: date, breaks: Sequence[SchoolBreak]) -> Iterator[Dat
         if (holiday := named_break(code.replace("-", " "), breaks, today))
     ]
     yield from sorted(holidays, key=lambda span: span.first)
-
-
-def _only(names: Sequence[str], parameters: QueryDict) -> QueryDict:
-    subset = QueryDict(mutable=True)
-    for name in names:
-        if name in parameters:
-            subset.setlist(name, parameters.getlist(name))
-    return subset
 
 
 def _parse_named_range(

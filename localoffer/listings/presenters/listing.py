@@ -18,6 +18,7 @@ from localoffer.listings.presenters.places import Place, get_access_features, pr
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
 from localoffer.listings.presenters.schedules import Session, Time, present_sessions, present_times
+from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
 from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
@@ -65,6 +66,7 @@ class PublicListing:
     also_called: tuple[str, ...]
     kind: str
     kind_name: str
+    school: SchoolFacts | None
     photo: AbstractImage | None
     photo_alt: str
     logo: AbstractImage | None
@@ -149,6 +151,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         also_called=_other_names(service),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
+        school=present_school(service),
         photo=service.photo,
         photo_alt=service.photo_alt,
         logo=service.logo,

@@ -1,0 +1,1 @@
+"""The schools finder, and the count of specialist places."""

@@ -1,0 +1,56 @@
+"""An imported school's page and cards."""
+
+import pytest
+
+import search.indexing.actions
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
+from tests.factories.schools import make_school
+from tests.localoffer.support.council import page, text
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.mark.parametrize(
+    ("facts", "shown", "not_shown"),
+    [
+        ({}, "school admissions", "Specialist"),
+        ({"phase": "nursery"}, "contact the nursery", "school admissions"),
+        (
+            {"type": "mainstream_with_base", "base": "sen_unit", "specialist_places": 12, "capacity": 682},
+            "12 pupils when it is full. This is not the number of vacancies",
+            "682",
+        ),
+        ({"type": "special"}, "The council decides", "when it is full"),
+        ({"type": "special", "is_independent": True}, "charge fees", "SEN information report"),
+        (
+            {"type": "alternative_provision", "base": "sen_unit", "specialist_places": 20},
+            "arranges a place",
+            "SEN unit",
+        ),
+        ({"type": "college"}, "Contact the college", "SEN information report"),
+    ],
+)
+def test_page_suits_the_type_of_school(client, facts, shown, not_shown):
+    content = text(page(client, make_school(**facts).get_absolute_url()).main)
+
+    assert shown in content
+    assert "Department for Education" in content
+    assert not [words for words in (not_shown, "not checked", "Cost", "When") if words in content]
+
+
+def test_report_is_linked_once(client):
+    school = make_school()
+    school.answers.create(question=SEN_REPORT_QUESTION, answer="https://example.org/report")
+    school.save()
+
+    assert len(page(client, school.get_absolute_url()).select('a[href="https://example.org/report"]')) == 1
+
+
+def test_search_and_my_list_show_the_base(client, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    school = make_school(type="mainstream_with_base", base="both", needs=["ASD"])
+    search.indexing.actions.rebuild()
+
+    for soup in (page(client, q=school.name), page(client, "/local-offer/my-list/", ids=school.pk)):
+        assert "Base for: autism" in text(soup.main)
+        assert "not checked" not in text(soup.main)
