@@ -15,6 +15,7 @@ from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
 from cms.downloads import admin as download_admin
+from cms.integrations.sufficiency import admin as sufficiency_admin
 from cms.media import permissions as media_permissions
 from cms.media import views as media_views
 from cms.media.forms import DOCUMENT_LINK_RULE
@@ -40,6 +41,8 @@ hooks.register("register_admin_urls", download_admin.admin_urls)
 hooks.register("register_page_header_buttons", download_admin.header_buttons)
 hooks.register("register_admin_urls", word_admin.admin_urls)
 hooks.register("register_page_header_buttons", word_admin.page_header_buttons)
+hooks.register("register_admin_urls", sufficiency_admin.admin_urls)
+hooks.register("register_reports_menu_item", sufficiency_admin.menu_item)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.
 hooks.register("before_serve_document", media_views.serve_cleaned_document, order=1000)

@@ -11,19 +11,21 @@ const govuk = join(here, "node_modules", "govuk-frontend");
 
 mkdirSync(out, { recursive: true });
 
-const { css } = sass.compile(join(here, "scss", "site.scss"), {
-  loadPaths: [join(here, "node_modules")],
-  style: "compressed",
-  charset: false, // a byte order mark after our licence comment would break the first rule
-  quietDeps: true,
-});
-if (css.includes("@font-face") || css.includes("GDS Transport") || css.includes("crest")) {
-  throw new Error("The stylesheet contains a font or crest that only GOV.UK may use.");
+for (const name of ["site", "admin-map"]) {
+  const { css } = sass.compile(join(here, "scss", `${name}.scss`), {
+    loadPaths: [join(here, "node_modules")],
+    style: "compressed",
+    charset: false, // a byte order mark after our licence comment would break the first rule
+    quietDeps: true,
+  });
+  if (css.includes("@font-face") || css.includes("GDS Transport") || css.includes("crest")) {
+    throw new Error("The stylesheet contains a font or crest that only GOV.UK may use.");
+  }
+  writeFileSync(
+    join(out, `${name}.css`),
+    '@charset "UTF-8";\n/*! Contains govuk-frontend, (c) Crown copyright, MIT licence: see LICENCE-govuk-frontend.txt */\n' + css + "\n",
+  );
 }
-writeFileSync(
-  join(out, "site.css"),
-  '@charset "UTF-8";\n/*! Contains govuk-frontend, (c) Crown copyright, MIT licence: see LICENCE-govuk-frontend.txt */\n' + css + "\n",
-);
 
 // The source map is not shipped, so remove its URL.
 const script = readFileSync(join(govuk, "dist", "govuk", "govuk-frontend.min.js"), "utf8");

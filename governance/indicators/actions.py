@@ -180,7 +180,9 @@ def save_figure(*, indicator: Indicator, period: Period, value: Decimal, by: Act
         return add_reading(indicator=indicator, area=council, period=period, value=value, by=by)
 
 
-def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor) -> Reading:
+def add_reading(
+    *, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor, source: str = ""
+) -> Reading:
     with chain.write_transaction():
         raise_if_errors(
             validate_reporter(indicator, by)
@@ -195,7 +197,7 @@ def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Deci
             period=period.label,
             period_start=period.start,
             value=value,
-            release=LOCAL_RELEASE,
+            release=f"{LOCAL_RELEASE} from {source}" if source else LOCAL_RELEASE,
             published_on=timezone.localdate(),
         )
         why = f"{reading}: {_describe(value, '', indicator)}"

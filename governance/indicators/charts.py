@@ -181,6 +181,31 @@ def draw(panels: tuple[Panel, ...], image_format: Format, *, wide: bool = False)
     return _replace_inline_styles(output.getvalue()) if image_format == "svg" else output.getvalue()
 
 
+@lru_cache(maxsize=8)
+def draw_bars(names: tuple[str, str], rows: tuple[tuple[str, tuple[int, int]], ...], *, wide: bool = False) -> bytes:
+    """Draw a labelled pair of bars for each row, as SVG. The second bar is hatched as well as another colour."""
+    import matplotlib as mpl  # noqa: PLC0415
+    from matplotlib.figure import Figure  # noqa: PLC0415
+
+    layout = WIDE if wide else NARROW
+    output = io.BytesIO()
+    with _lock, mpl.rc_context(RC_PARAMS):
+        figure = Figure(figsize=(layout.width_inches, 0.6 + 0.7 * len(rows)), layout="constrained")
+        axes = figure.subplots()
+        for index, name in enumerate(names):
+            positions = [row + 0.4 * index - 0.2 for row in range(len(rows))]
+            style: dict[str, Any] = {"color": LINE_STYLES[index]["color"], "hatch": "//" * index, "edgecolor": "white"}
+            bars = axes.barh(positions, [values[index] for _, values in rows], height=0.4, label=name, **style)
+            axes.bar_label(bars, fmt="{:,.0f}", padding=4)
+        axes.set_yticks(range(len(rows)), [layout.wrap(label, 2) for label, _ in rows])
+        axes.tick_params(length=0, labelbottom=False)
+        axes.margins(x=0.2)
+        axes.invert_yaxis()
+        figure.legend(loc="outside upper left", frameon=False, ncols=2)
+        figure.savefig(output, format="svg", metadata={"Date": None})
+    return _replace_inline_styles(output.getvalue())
+
+
 def _measure_height(panel: Panel, layout: Layout) -> float:
     columns = layout.legend_columns
     legend = sum(len(layout.wrap(trace.label, columns).splitlines()) for trace in panel.traces)

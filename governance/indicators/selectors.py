@@ -69,14 +69,18 @@ def load_series(
     return found
 
 
-def periods_due(indicator: Indicator, starts_on: date, ends_on: date) -> list[Period]:
-    """Return the indicator's periods that end between two dates and have no figure for the council, oldest first.
-
-    A yearly indicator keeps to the kind of year that it has, or else uses academic years.
-    """
-    line = get_series(indicator, public=False).council
+def get_cycle(indicator: Indicator) -> str:
+    """Return the frequency. A yearly indicator keeps to the kind of period that it has, or else uses academic years."""
+    if indicator.frequency:
+        return indicator.frequency
     last = indicator.readings.last()
-    cycle = indicator.frequency or (Period(last.period_start, last.period).kind if last else "academic years")
+    return Period(last.period_start, last.period).kind if last else "academic years"
+
+
+def periods_due(indicator: Indicator, starts_on: date, ends_on: date) -> list[Period]:
+    """Return the indicator's periods that end between two dates and have no figure for the council, oldest first."""
+    line = get_series(indicator, public=False).council
+    cycle = get_cycle(indicator)
     if cycle == PART_YEARS:
         return []
     known = line.known if line else {}
@@ -144,5 +148,5 @@ def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:
         format_value(value, unit, symbol),
         reading.release,
         revised_from="" if reading.previous_value is None else format_value(previous, unit, previous_symbol),
-        is_local=bool(indicator.import_column) and reading.release == LOCAL_RELEASE,
+        is_local=bool(indicator.import_column) and reading.release.startswith(LOCAL_RELEASE),
     )

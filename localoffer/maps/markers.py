@@ -31,15 +31,18 @@ def build_markers(
     near: Near | None = None,
     miles: float | None = None,
     venues: Mapping[UUID, Collection[UUID]] | None = None,
+    notes: Mapping[UUID, str] | None = None,
 ) -> list[Marker]:
     """Return a marker for each point. `services` must be loaded `with_secrets()`.
 
     `near` and `miles` leave out venues beyond a radius. `venues` limits each service, by ID, to these locations.
+    `notes` has text to follow each service's name.
     """
     markers: dict[Point, Marker] = {}
     for service in services:
         mask = get_text_masker(service)
-        listing = {"title": mask(service.name), "url": service.get_absolute_url()}
+        note = f" ({notes[service.pk]})" if notes else ""
+        listing = {"title": mask(service.name) + note, "url": service.get_absolute_url()}
         for location, point in _iter_public_venues(service):
             if venues is not None and location.pk not in venues[service.pk]:
                 continue

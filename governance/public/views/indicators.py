@@ -85,6 +85,6 @@ def _get_indicator(slug: str) -> Indicator:
 def _describe_source(indicator: Indicator) -> str:
     if indicator.is_invented and "invented" not in indicator.source.lower():
         return f"{indicator.source} (invented example data)".strip()
-    if indicator.import_column and indicator.readings.filter(release=LOCAL_RELEASE).exists():
+    if indicator.import_column and indicator.readings.filter(release__startswith=LOCAL_RELEASE).exists():
         return f"{indicator.source} (with local figures entered by the council)".strip()
     return indicator.source

@@ -1,0 +1,1 @@
+"""The report on specialist places, and recording their total as an indicator reading."""

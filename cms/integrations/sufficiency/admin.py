@@ -1,0 +1,136 @@
+"""The Specialist places report, with its chart, map and download."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.urls import URLResolver, include, path, reverse
+from django.views.decorators.http import require_safe
+from wagtail.admin.auth import user_passes_test
+from wagtail.admin.menu import MenuItem
+
+from cms.integrations.sufficiency import actions
+from governance.admin.base import action_view, can_view_governance, get_blocking_errors, get_current_person, run_action
+from governance.indicators.charts import draw_bars
+from governance.indicators.selectors import load_series
+from governance.lib.csv_export import to_csv
+from governance.models import Person
+from localoffer.maps.markers import build_markers
+from localoffer.maps.views import load_services, map_response
+from localoffer.models import School, SchoolImport
+from localoffer.schools import sufficiency
+
+CSV_COLUMNS = ("URN", "School", "Provision", "Phase", "Needs", "Specialist places", "Pupils in specialist places")
+
+
+def can_view(user: Any) -> bool:
+    return can_view_governance(user) or user.has_perm("localoffer.change_service")
+
+
+class SufficiencyMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return can_view(request.user)
+
+
+def menu_item() -> MenuItem:
+    return SufficiencyMenuItem(actions.TITLE, reverse("sufficiency:index"), icon_name="table", order=1)
+
+
+def admin_urls() -> list[URLResolver]:
+    patterns = [
+        path("", index, name="index"),
+        path("chart.svg", chart, name="chart"),
+        path("map.json", markers, name="map"),
+        path("schools.csv", download, name="csv"),
+        path("record/", record, name="record"),
+    ]
+    return [path("reports/specialist-places/", include((patterns, "sufficiency")))]
+
+
+@user_passes_test(can_view)
+@require_safe
+def index(request: HttpRequest) -> HttpResponse:
+    school_import, schools = SchoolImport.objects.current(), _list_schools()
+    total = sufficiency.add_up(schools)
+    context = {
+        "header_title": actions.TITLE,
+        "header_icon": "table",
+        "breadcrumbs_items": [
+            {"label": "Home", "url": reverse("wagtailadmin_home")},
+            {"label": actions.TITLE, "url": ""},
+        ],
+        "school_import": school_import,
+        "total": total,
+        "rows": [*sufficiency.add_up_by_provision(schools), total],
+        "needs": sufficiency.count_by_need(schools),
+        "missing": [school for school in schools if None in (school.specialist_places, school.specialist_pupils)],
+    }
+    if school_import and can_view_governance(request.user):
+        proposal = actions.propose_reading(school_import)
+        indicator = proposal.indicator
+        context |= {
+            "proposal": proposal,
+            "latest": load_series([indicator], public=False)[indicator.pk].latest if indicator.pk else None,
+            "errors": get_blocking_errors(actions.validate_reading, by=get_current_person(request), proposal=proposal),
+        }
+    return render(request, "wagtailadmin/sufficiency/index.html", context)
+
+
+@user_passes_test(can_view)
+@require_safe
+def chart(request: HttpRequest) -> HttpResponse:
+    rows = tuple(
+        (row.label, (row.compared_places, row.pupils))
+        for row in sufficiency.add_up_by_provision(_list_schools())
+        if row.compared_places is not None and row.pupils is not None
+    )
+    if not rows:
+        raise Http404
+    svg = draw_bars(("Places", "Pupils"), rows, wide="wide" in request.GET)
+    return HttpResponse(svg, content_type="image/svg+xml")
+
+
+@user_passes_test(can_view)
+@require_safe
+def markers(request: HttpRequest) -> JsonResponse:
+    notes = {school.service_id: _describe_figures(school) for school in _list_schools()}
+    return map_response(build_markers(load_services(notes), notes=notes), considered=len(notes), noun="location")
+
+
+@user_passes_test(can_view)
+@require_safe
+def download(request: HttpRequest) -> HttpResponse:
+    rows = (
+        (
+            school.urn,
+            school.service.name,
+            provision.label,
+            school.get_phase_display(),
+            ", ".join(school.needs),
+            school.specialist_places,
+            school.specialist_pupils,
+        )
+        for school in _list_schools()
+        if (provision := sufficiency.classify_provision(school))
+    )
+    headers = {"Content-Disposition": 'attachment; filename="specialist-places.csv"'}
+    return HttpResponse(to_csv(CSV_COLUMNS, rows), "text/csv; charset=utf-8", headers=headers)
+
+
+@action_view
+def record(request: HttpRequest, by: Person) -> HttpResponse:
+    school_import, shown = SchoolImport.objects.current(), request.POST.get("shown", "")
+    reading = school_import and run_action(
+        request, "Reading added.", lambda: actions.record_places(school_import=school_import, shown=shown, by=by)
+    )
+    return redirect("indicators_admin:detail", reading.indicator_id) if reading else redirect("sufficiency:index")
+
+
+def _list_schools() -> list[School]:
+    school_import = SchoolImport.objects.current()
+    return sufficiency.list_specialist_schools(school_import.authority) if school_import else []
+
+
+def _describe_figures(school: School) -> str:
+    figures = {"specialist places": school.specialist_places, "pupils": school.specialist_pupils}
+    return ", ".join(f"{name}: {'not known' if number is None else number}" for name, number in figures.items())
