@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from localoffer.models import SchoolBase, SchoolNeed, SchoolPhase, SchoolType, Service
 
 TYPE_DESCRIPTIONS: dict[str, str] = {
-    SchoolType.MAINSTREAM: "For all children, with extra support for those who need it.",
+    SchoolType.MAINSTREAM: "Teaches children with and without special educational needs.",
     SchoolType.MAINSTREAM_WITH_BASE: "Has a unit or resourced provision, with specialist staff for certain needs.",
     SchoolType.SPECIAL: "Only for children with special educational needs, usually with an EHC plan.",
     SchoolType.ALTERNATIVE_PROVISION: "For children who cannot go to their usual school, such as after illness or exclusion.",

@@ -7,14 +7,14 @@ import pytest
 from cms.integrations.sufficiency.actions import record_places
 from cms.models import SiteSettings
 from governance.exceptions import ActionError
-from governance.models import Indicator, LedgerEntry, Post, Reading
-from localoffer.models import ImportPlan, PlanState, SchoolImport, Service, Source, Status
+from governance.models import Indicator, LedgerEntry, Reading
+from localoffer.models import ImportPlan, Location, PlanState, SchoolImport, Service, Source, Status
 from localoffer.schools import sufficiency
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.schools import make_school
 from tests.governance.indicators.tables import BY, load, row
-from tests.governance.support import officers
+from tests.governance.support import approval_rounds, officers
 from tests.localoffer.support.editors import form_of, signed_in
 
 REPORT = "/admin/reports/specialist-places/"
@@ -57,6 +57,7 @@ def test_needs_count_schools():
 
 def test_editor_reads_the_report_but_cannot_record():
     editor = signed_in("Editor")
+    Location.objects.update(latitude=52.4, longitude=-1.5)
 
     response = editor.get(REPORT)
     editor.post(f"{REPORT}record/", {"shown": SHOWN})
@@ -70,7 +71,7 @@ def test_editor_reads_the_report_but_cannot_record():
 
 
 def test_pressing_the_button_twice_adds_one_dated_reading():
-    officer = officers.signed_in(making.council_officer(Post.SCRUTINY_OFFICER))
+    officer = officers.signed_in(approval_rounds.boards().lead)
     form = form_of(officer, REPORT)
 
     for _ in range(2):
@@ -84,7 +85,7 @@ def test_pressing_the_button_twice_adds_one_dated_reading():
 
 
 def test_an_existing_indicator_keeps_its_type_of_year(school_import):
-    indicator, _ = load(row(2024, 140), title="Specialist Places")
+    indicator, _ = load(row(2024, 140), slug="specialist-places")
 
     reading = record_places(school_import=school_import, shown="162 places for 2026", by=BY)
 

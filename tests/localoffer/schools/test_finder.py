@@ -6,6 +6,7 @@ import pytest
 from django.http import QueryDict
 
 from localoffer.models import Location, Service
+from search.models import Postcode
 from tests.factories.schools import make_school
 from tests.localoffer.support.council import page, text, titles
 
@@ -16,6 +17,8 @@ FINDER, JSON, MAP = "/local-offer/schools/", "/local-offer/schools.json", "/loca
 
 @pytest.fixture
 def schools():
+    Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
+    Postcode.objects.create(code="CV47AL", latitude=52.38, longitude=-1.56)
     make_school("Ash", postcode="CV4 7AL", type="mainstream_with_base", base="sen_unit", needs=["ASD"])
     make_school("Birch", postcode="CV6 1AA", type="mainstream_with_base", needs=["ASD", "HI"], urn=1, capacity=400, specialist_places=12)  # fmt: skip
     make_school("Cedar", postcode="", type="special", ages=(3, 19), phase="all_through", needs=["SLD"])
@@ -61,7 +64,7 @@ def test_json_counts_only_specialist_places(client, schools):
 def test_schools_left_out_for_a_missing_fact_are_counted(client, schools):
     assert "1 school " in text(page(client, FINDER, need="autism").select_one("#without-needs"))
     assert not page(client, FINDER, need="autism", phase="primary").select("#without-needs")
-    assert "1 school " in text(page(client, FINDER, near="CV6", miles=5).select_one("#without-location"))
+    assert "1 school " in text(page(client, FINDER, near="CV6 1AA", miles=5).select_one("#without-location"))
 
 
 @pytest.mark.parametrize("query", ["type=grammar", "age=old", "age=5-9", "near=Zzyzx", "miles=2", "need=not-autism"])
