@@ -47,8 +47,10 @@ def listing(value: Establishment) -> Listing:
     key = derive_uuid(SCHOOLS_SOURCE, "service", value["id"])
     ages = _read_ages(row)
     facts = _read_facts(row, ages)
-    values = {"name": name, "kind": Kind.SETTING.value, "description": _describe(row, facts)} | ages
+    values = {"name": name, "kind": Kind.SETTING.value} | ages
     result = Listing(id=key, source_id=value["id"], values=values, school=facts)
+    if "Town" in value and ages:
+        values["description"] = _describe(row, facts)
     if "SchoolWebsite" in value:
         values["url"] = row.url("SchoolWebsite") or ""
     if "TelephoneNum" in value:

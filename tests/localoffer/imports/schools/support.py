@@ -1,0 +1,43 @@
+"""Build and import files in the GIAS layout."""
+
+import csv
+import io
+from pathlib import Path
+from zipfile import ZipFile
+
+from localoffer.imports.actions.apply import apply
+from localoffer.imports.schools.actions import plan_school_import
+from localoffer.imports.schools.extract import read_extract
+from localoffer.models import Service
+
+SAMPLE = Path(__file__).with_name("establishments.csv")
+ROWS = {int(row["URN"]): row for row in csv.DictReader(SAMPLE.read_text().splitlines())}
+OPEN = {"EstablishmentStatus (code)": "1", "EstablishmentStatus (name)": "Open"}
+CLOSED = {"EstablishmentStatus (code)": "2", "EstablishmentStatus (name)": "Closed"}
+PRIMARY, WITH_BASE, PREDECESSOR, ACADEMY = ROWS[103679], ROWS[103681], ROWS[103765], ROWS[150498]
+
+
+def as_csv(*rows, encoding="utf-8"):
+    writer = csv.DictWriter(text := io.StringIO(), rows[0])
+    writer.writeheader()
+    writer.writerows(rows)
+    return text.getvalue().encode(encoding)
+
+
+def as_zip(**tables):
+    with ZipFile(file := io.BytesIO(), "w") as archive:
+        for name, content in tables.items():
+            archive.writestr(f"{name}.csv", content)
+    return file.getvalue()
+
+
+def preview(content, authorities=(), **options):
+    return plan_school_import(extract=read_extract([("schools.csv", io.BytesIO(content))], authorities), **options)
+
+
+def import_rows(*rows, **options):
+    return apply(plan=preview(as_csv(*rows), **options), by=None)
+
+
+def listing_of(row):
+    return Service.objects.get(school__urn=row["URN"])
