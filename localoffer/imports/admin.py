@@ -116,7 +116,7 @@ class BasePlanView(BaseImportView, SingleObjectMixin):
         return ImportPlan.objects.select_related("source", "made_by", "applied_by", "undone_by")
 
     def get_page_title(self) -> str:
-        return f"Import from {self.object.source}"
+        return "Schools import" if self.object.is_for_schools else f"Import from {self.object.source}"
 
     def get_page_subtitle(self) -> str:
         return self.object.get_state_display()
@@ -174,7 +174,7 @@ class PlanView(BasePlanView, TemplateView):
             waits=self.object.state == PlanState.WAITING,
             is_done=is_done,
             is_in_queue=tasks.is_in_queue(self.object),
-            has_no_changes=is_done and is_empty(self.object),
+            has_no_changes=is_done and is_empty(self.object) and not self.object.is_for_schools,
             can_ask_again=is_done and skipped.exists(),
             is_left=rows.filter(outcome=Outcome.NOT_UNDONE).exists(),
             misses_much=self.object.state == PlanState.WAITING and has_many_missing(self.object),
@@ -275,7 +275,8 @@ class ApplyView(PlanActionView):
             (of_kind[RowKind.GONE, Choice.TAKE], gone),
             (of_kind[RowKind.GONE, Choice.HIDE], "will be hidden from families"),
         ]
-        return [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
+        lines = [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
+        return lines or ["No listings will change."]
 
     def perform_action(self) -> HttpResponse:
         if tasks.should_queue_changes(self.object):

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from localoffer.imports.types import Listing
 from localoffer.match_keys import phone_keys, postcode_key, url_key
-from localoffer.models import Contact, Phone, Service, ServiceAtLocation, SourceRecord
+from localoffer.models import Contact, Phone, School, Service, ServiceAtLocation, SourceRecord
 from search.backends.duplicates import short_name
 
 # Minimum Jaccard similarity between the words of two names.
@@ -26,6 +26,7 @@ class DuplicateFinder:
         self.by_match_key: dict[tuple[str, str], set[UUID]] = defaultdict(set)
         self.by_name: dict[frozenset[str], set[UUID]] = defaultdict(set)
         self.postcodes: set[UUID] = set()
+        self.schools: set[UUID] = set()
         self.prepared: dict[str, list[dict[str, Any]]] = {}
 
     def prepare(self, listings: list[Listing]) -> None:
@@ -40,6 +41,7 @@ class DuplicateFinder:
         own = SourceRecord.objects.of(self.source).values("service_id")
         services = Service.objects.exclude(pk__in=own)
         self.names = names = dict(services.values_list("pk", "name"))
+        self.schools = set(School.objects.values_list("service_id", flat=True))
         for pk, name in names.items():
             self.by_name[short_name(name)].add(pk)
         for pk, url in services.exclude(url="").values_list("pk", "url").iterator():
@@ -81,6 +83,8 @@ class DuplicateFinder:
                 # The same name at different postcodes may be two branches of one organisation.
                 elsewhere = bool(match_keys["postcode"]) and pk in self.postcodes and not common
                 matches += [] if elsewhere else [(len(common) + 2, pk, ["name", *common])]
+            elif pk in self.schools and name_words > other_words:
+                continue  # a club or service that is named after its school
             elif common and len(name_words & other_words) / len(name_words | other_words) >= MIN_NAME_SIMILARITY:
                 matches.append((len(common), pk, ["similar name", *common]))
         matches.sort(key=lambda match: (-match[0], names[match[1]]))

@@ -1,5 +1,6 @@
 """The GIAS columns that are read, and the meaning of their codes. No other column is ever stored."""
 
+import re
 from collections.abc import Iterable
 
 from localoffer.models import SchoolType
@@ -77,8 +78,8 @@ def find_missing(headings: Iterable[str], names: Iterable[str] = REQUIRED) -> li
 
 def parse_number(text: str) -> int | None:
     """Read a whole number, allowing for a spreadsheet's formatting. Return None for anything else."""
-    whole, _, fraction = text.replace(",", "").partition(".")
-    return int(whole) if whole.isdecimal() and len(whole) < 10 and fraction in ("", "0", "00") else None
+    match = re.fullmatch(r"(\d{1,9}|\d{1,3},\d{3})(?:[.,]00?)?", text)
+    return int(match[1].replace(",", "")) if match else None
 
 
 def get_status(row: Establishment) -> str | None:

@@ -113,10 +113,7 @@ class SchoolMatcher:
 
 
 def match_existing_listings(additions: list[PlanRow]) -> None:
-    """Set each row's possible duplicates. One with the same name and postcode is linked, and a doubtful one skipped.
-
-    The general duplicate check would mistake a school's breakfast club for the school.
-    """
+    """Set each row's possible duplicates. One with the same name and postcode is linked, and a doubtful one skipped."""
     _find_duplicates(additions)
     linked = set()
     # Linking to a draft would keep the school from families without anyone noticing.
@@ -133,6 +130,7 @@ def match_existing_listings(additions: list[PlanRow]) -> None:
 
 
 def _find_duplicates(additions: list[PlanRow]) -> None:
+    """Unlike `DuplicateFinder`, ignore a shared phone or website: a school's clubs and sister schools use them too."""
     by_name, by_postcode = defaultdict(list), defaultdict(list)
     listings = Service.objects.filter(school=None, kind__in=(Kind.SETTING, Kind.CHILDCARE, Kind.SERVICE))
     for pk, name, kind, postcode in listings.values_list("pk", "name", "kind", "places__location__postal_code"):

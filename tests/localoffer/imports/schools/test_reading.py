@@ -48,7 +48,7 @@ def test_types_and_specialist_places():
 
 @pytest.mark.parametrize(
     ("base", "provision", "unit", "places"),
-    [("Resourced provision and SEN unit", "12", "8", 20), ("SEN unit", "8", "8", 8), ("SEN unit", "", "0", None)],
+    [("Resourced provision and SEN unit", "12", "8", 20), ("SEN unit", "8", "8,0", 8), ("SEN unit", "", "0", None)],
 )
 def test_places_in_a_base(base, provision, unit, places):
     import_rows(

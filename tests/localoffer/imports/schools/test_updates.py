@@ -7,6 +7,7 @@ import pytest
 from cms.models import User
 from localoffer.admin.todo import LISTINGS, count_listing_tasks
 from localoffer.imports.actions.apply import apply
+from localoffer.imports.actions.plan import create_plan, populate_plan
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.schools import extract
 from localoffer.imports.sections import summarize_schools
@@ -20,6 +21,7 @@ from localoffer.models import (
     Service,
     ServiceAtLocation,
     ServiceTerm,
+    Source,
     Status,
     Term,
 )
@@ -158,6 +160,14 @@ def test_a_doubtful_match_waits_for_an_editor(name, values, choice):
     add_listing(name, **values)
     assert import_rows(WITH_BASE, is_complete=True).rows.get().choice == choice
     assert SchoolImport.objects.current().is_complete == (choice == Choice.TAKE)
+
+
+def test_another_sources_club_is_not_a_duplicate_of_its_school():
+    import_rows(WITH_BASE)
+    names = ["Aldermoor Farm Primary", "Aldermoor Farm Primary School breakfast club"]
+    feed = [{"id": name, "name": name, "url": WITH_BASE["SchoolWebsite"]} for name in names]
+    plan = populate_plan(create_plan(source=Source.objects.create(name="Clubs")), feed)
+    assert [bool(row.duplicates) for row in plan.rows.all()] == [True, False]
 
 
 def test_skipped_facts_are_offered_again():
