@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
-from typing import Any
 
 from django.utils.text import slugify
 
@@ -136,20 +135,18 @@ def _find_duplicates(additions: list[PlanRow]) -> None:
     for pk, name, kind, postcode in listings.values_list("pk", "name", "kind", "places__location__postal_code"):
         key = postcode_key(postcode or "")
         if kind == Kind.SETTING or not key:
-            by_name[_name_key(name)].append((str(pk), name))
+            by_name[_name_key(name)].append((pk, name))
         if key:
-            by_postcode[key].append((str(pk), name, kind))
+            by_postcode[key].append((pk, name, kind))
     for row in additions:
         words = _name_key(row.name)
-        found: dict[str, dict[str, Any]] = {
-            pk: {"id": pk, "name": name, "signs": ["name"]} for pk, name in by_name[words]
-        }
+        found = {pk: {"id": str(pk), "name": name, "signs": ["name"]} for pk, name in by_name[words]}
         for pk, name, kind in by_postcode[postcode_key((row.row or {}).get("Postcode", ""))]:
             other = _name_key(name)
             if other == words:
-                found[pk] = {"id": pk, "name": name, "signs": ["name", "postcode"]}
+                found[pk] = {"id": str(pk), "name": name, "signs": ["name", "postcode"]}
             elif other ^ words <= PHASE_WORDS or (kind == Kind.SETTING and other & words):
-                found[pk] = {"id": pk, "name": name, "signs": ["similar name", "postcode"]}
+                found[pk] = {"id": str(pk), "name": name, "signs": ["similar name", "postcode"]}
         row.duplicates = list(found.values())
 
 
