@@ -122,7 +122,7 @@ MIDDLEWARE = [
     "cms.middleware.headers.HeadersMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
-    "signpost.reserved_urls.RedirectMiddleware",
+    "cms.redirects.middleware.RedirectMiddleware",
     "signpost.reserved_urls.ReservedUrlErrorMiddleware",
     "cms.middleware.demo_marker.DemoMarkerMiddleware",
     "cms.middleware.busy_database.BusyDatabaseMiddleware",

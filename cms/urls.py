@@ -24,6 +24,7 @@ urlpatterns = [
     re_path(r"^admin/password_reset/", RedirectView.as_view(pattern_name="account_reset_password")),
     path("admin/reports/", include(workflow_reports)),
     path("admin/reports/", include(site_history)),
+    path("admin/redirects/", include("cms.redirects.admin")),
     path("admin/images/<int:image_id>/preview/<str:filter_spec>/", media_views.preview_image),
     path("admin/", include(wagtailadmin_urls)),
     path("account/", include("cms.accounts.urls")),

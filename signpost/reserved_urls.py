@@ -18,7 +18,6 @@ from django.shortcuts import redirect
 from django.utils.deprecation import MiddlewareMixin
 from wagtail import hooks
 from wagtail.admin.forms import WagtailAdminPageForm
-from wagtail.contrib.redirects import middleware
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.log_actions import LogActionRegistry
 from wagtail.models import Page, Revision, Site
@@ -56,7 +55,7 @@ def register() -> None:
     pre_save.connect(_validate_page_url)
     hooks.register("before_serve_page", _refuse_to_serve, order=-100)
     hooks.register("register_log_actions", _register_log_action)
-    # Wagtail's redirect form cannot be replaced, but the admin and both importers run the model field's validators.
+    # The form in Wagtail's import_redirects command cannot be replaced, but it runs the model field's validators.
     Redirect._meta.get_field("old_path").validators.append(_validate_redirect_path)
 
 
@@ -92,13 +91,6 @@ class OrdinaryPageMixin:
 
     def get_sitemap_urls(self: Page, request: HttpRequest | None = None) -> list[dict[str, Any]]:
         return [] if _reserved_path(self.url_path) else Page.get_sitemap_urls(self, request)
-
-
-class RedirectMiddleware(middleware.RedirectMiddleware):
-    """Wagtail's redirects, except that a 404 at a reserved URL stays a 404."""
-
-    def process_response(self, request: HttpRequest, response: HttpResponse) -> HttpResponse:
-        return response if is_reserved(request.path_info) else super().process_response(request, response)
 
 
 class ReservedUrlErrorMiddleware(MiddlewareMixin):

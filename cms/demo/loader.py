@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts, area, pages, translations, word, word_template
+from cms.demo import accounts, area, pages, redirects, translations, word, word_template
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     consultations,
@@ -142,6 +142,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     reports.load(today())
     report("pages")
     pages.load()
+    redirects.load()
     word.load()
     translations.load()
 

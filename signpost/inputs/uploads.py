@@ -15,7 +15,7 @@ from .limits import format_size
 # Wagtail has no size setting for these uploads, so the limit applies to the whole request.
 VIEW_LIMITS = {
     "wagtailadmin_account": limits.MAX_IMAGE_BYTES,
-    "wagtailredirects:start_import": limits.MAX_REDIRECTS_UPLOAD_BYTES,
+    "import_redirects": limits.MAX_REDIRECTS_UPLOAD_BYTES,
 }
 
 

@@ -167,6 +167,12 @@ def test_every_column_is_still_a_model_field(upgraded):
     assert stored - fields == set()
 
 
+def test_editors_and_administrators_gain_redirects(upgraded):
+    groups = Group.objects.filter(permissions__codename="add_redirect")
+
+    assert {group.name for group in groups} == {"Editor", "Administrator"}
+
+
 def test_the_ledger_verifies(upgraded):
     call_command("ledger", "verify", stdout=(output := io.StringIO()))
 

@@ -1,0 +1,1 @@
+"""Keep an old site's links working, with Wagtail's redirects."""

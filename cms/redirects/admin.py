@@ -1,0 +1,89 @@
+"""Admin views that replace Wagtail's for adding, editing and importing redirects."""
+
+from collections.abc import Iterable
+from itertools import islice
+from typing import IO
+
+from django import forms
+from django.template.defaultfilters import pluralize
+from django.urls import path, reverse
+from django.views.decorators.cache import never_cache
+from wagtail.admin.auth import permission_required, require_admin_access
+from wagtail.contrib.redirects import views
+from wagtail.contrib.redirects.models import Redirect
+from wagtail.log_actions import log
+
+from cms.redirects.forms import RedirectForm, UploadForm
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.import_view import ImportResult, ImportView
+from signpost.inputs.limits import MAX_REDIRECT_ROWS
+from signpost.tables.reader import Row, open_table
+from signpost.transactions import batch_transaction, batched
+
+
+class RedirectsImportView(ImportView):
+    """Wagtail's importer rejects paths as destinations, and fails partway through a file with a blank line."""
+
+    page_title = "Import redirects"
+    form_class = UploadForm
+    intro = (
+        "Upload a CSV file or Excel workbook with the column headings “From” and “To”. "
+        "Each cell is a full URL, or a path that starts with a slash."
+    )
+
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        index = {"url": reverse("wagtailredirects:index"), "label": "Redirects"}
+        return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
+
+    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+        redirects: dict[str, Redirect] = {}
+        for row in self._read_rows(file):
+            form = RedirectForm({"old_path": row.get("from"), "redirect_link": row.get("to"), "is_permanent": True})
+            if form.is_valid() and form.instance.old_path not in redirects:
+                redirects[form.instance.old_path] = form.instance
+            else:
+                reason = next((errors[0] for errors in form.errors.values()), "An earlier row has the same old URL.")
+                self.warnings.append(
+                    f"Row {row.number} (“{row.get('from')}” to “{row.get('to')}”) is skipped. {reason}"
+                )
+        if not dry_run:
+            _save(redirects.values())
+        return ImportResult(
+            f"{len(redirects):,} new redirect{pluralize(redirects)}, {len(self.warnings):,} skipped",
+            reverse("wagtailredirects:index"),
+            [f"{redirect.old_path} to {redirect.link}" for redirect in redirects.values()],
+        )
+
+    def _read_rows(self, file: IO[bytes]) -> list[Row]:
+        with open_table(
+            file, expected=("from", "to"), on_bad_row=lambda _, error: self.warnings.append(error)
+        ) as table:
+            if not {"from", "to"} <= set(table.columns):
+                message = "Give the column of old URLs the heading “From”, and the new ones the heading “To”."
+                raise UnreadableInputError(message, code="missing_columns")
+            rows = list(islice(table, MAX_REDIRECT_ROWS + 1))
+        if len(rows) > MAX_REDIRECT_ROWS:
+            raise UnreadableInputError(
+                f"The file has more than {MAX_REDIRECT_ROWS:,} rows. Split it.", code="too_many_rows"
+            )
+        return rows
+
+
+def _save(redirects: Iterable[Redirect]) -> None:
+    for batch in batched(redirects, 200):
+        with batch_transaction():
+            for redirect in Redirect.objects.bulk_create(batch):
+                log(redirect, "wagtail.create")
+
+
+_import_view = permission_required("wagtailredirects.add_redirect")(RedirectsImportView.as_view())
+
+# Included before Wagtail's patterns, to override the same URLs.
+urlpatterns = [
+    path(route, never_cache(require_admin_access(view)), name=name)
+    for route, view, name in (
+        ("add/", views.CreateView.as_view(form_class=RedirectForm), None),
+        ("<int:redirect_id>/", views.EditView.as_view(form_class=RedirectForm), None),
+        ("import/", _import_view, "import_redirects"),
+    )
+]

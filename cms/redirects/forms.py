@@ -1,0 +1,55 @@
+"""Forms for one redirect, and for a file of them."""
+
+import re
+from typing import Any
+
+from django import forms
+from django.conf import settings
+from django.core.validators import URLValidator
+from django.utils.encoding import iri_to_uri
+from wagtail.contrib.redirects import forms as wagtail_forms
+from wagtail.contrib.redirects.models import Redirect
+
+
+class PathOrUrlField(forms.CharField):
+    def validate(self, value: str) -> None:
+        super().validate(value)
+        if value and not re.fullmatch(r"/(?![/\\])[^\t\r\n]*", value):
+            message = "Enter a path that starts with / or a URL that starts with https://."
+            URLValidator(schemes=["http", "https"], message=message)(iri_to_uri(value))
+
+
+class RedirectForm(wagtail_forms.RedirectForm):
+    """Needs a destination, and accepts a path as one, because listings are not in the page chooser."""
+
+    old_path = PathOrUrlField(
+        label="Redirect from", max_length=255, help_text="The old URL or its path, such as /Services/View.aspx?id=12"
+    )
+    redirect_link = PathOrUrlField(
+        label="Or redirect to a path or URL",
+        max_length=255,
+        required=False,
+        help_text="For example, /local-offer/whats-on/",
+    )
+
+    class Meta(wagtail_forms.RedirectForm.Meta):
+        # Without redirect_link, whose model field rejects a path.
+        fields = ("old_path", "site", "is_permanent", "redirect_page")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial["redirect_link"] = self.instance.redirect_link
+
+    def clean_redirect_link(self) -> str:
+        link: str = self.cleaned_data["redirect_link"]
+        if bool(link) == bool(self.cleaned_data.get("redirect_page")):
+            raise forms.ValidationError("Give one destination: a page, a path or a URL.", "one_destination")
+        old_path = Redirect.normalise_path(self.cleaned_data.get("old_path", ""))
+        if link.startswith(("/", f"{settings.SITE_URL}/")) and Redirect.normalise_path(link) == old_path:
+            raise forms.ValidationError("The old and new URLs are the same, so no redirect is needed.", "same_url")
+        self.instance.redirect_link = link
+        return link
+
+
+class UploadForm(forms.Form):
+    file = forms.FileField(error_messages={"required": "Select a file."})

@@ -1,0 +1,103 @@
+"""Adding, importing and following redirects from an old site."""
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import ModelLogEntry
+
+from cms.redirects.forms import RedirectForm
+from signpost.inputs.limits import MAX_REDIRECT_ROWS
+from tests.localoffer.support.editors import form_of, signed_in
+
+pytestmark = pytest.mark.usefixtures("home")
+
+IMPORT = "/admin/redirects/import/"
+
+
+@pytest.mark.parametrize(("role", "allowed"), [("Editor", True), ("Administrator", True), ("Moderator", False)])
+def test_roles_that_manage_redirects(role, allowed):
+    staff = signed_in(role)
+
+    staff.post("/admin/redirects/add/", {"old_path": "/old.aspx", "redirect_link": "/local-offer/"})
+
+    assert Redirect.objects.exists() is allowed
+    assert ("/admin/redirects/" in staff.get("/admin/").text) is allowed
+    assert (staff.get(IMPORT).status_code == 200) is allowed
+
+
+def test_editing_keeps_a_path_as_the_destination():
+    editor, url = signed_in("Editor"), f"/admin/redirects/{Redirect.add_redirect('/old', '/new/').pk}/"
+
+    editor.post(url, form_of(editor, url) | {"old_path": "/older"})
+
+    assert Redirect.objects.values_list("old_path", "redirect_link").get() == ("/older", "/new/")
+
+
+@pytest.mark.parametrize(
+    ("link", "code"), [("", "one_destination"), ("/old/", "same_url"), ("Swimming", "invalid"), ("//a", "invalid")]
+)
+def test_a_useless_destination_is_rejected(link, code):
+    assert RedirectForm({"old_path": "/old", "redirect_link": link}).has_error("redirect_link", code)
+
+
+@pytest.mark.parametrize(
+    ("old", "visited"),
+    [
+        ("https://old.example.org/Services/View.aspx?id=12&cat=3", "/services/view.aspx?cat=3&ID=12&utm_source=a"),
+        ("/local-offer/education/", "/local-offer/education"),
+        ("/local-offer/services/123", "/local-offer/services/123/?a=1"),
+        ("/media/7/Café guide.pdf", "/media/7/Caf%C3%A9%20guide.pdf"),
+        ("/find.php?q=short+breaks", "/find.php?q=short%20breaks"),
+        ("/view.do;part=2", "/view.do;part=2"),
+        ("/?page_id=12", "/?page_id=12"),
+    ],
+)
+def test_an_old_url_redirects_at_once_with_the_page_cache(client, settings, old, visited):
+    settings.PAGE_CACHE = True
+    client.get(visited)
+    Redirect.add_redirect(old, "/new/")
+
+    response = client.get(visited)
+
+    assert (response.status_code, response.get("Location")) == (301, "/new/")
+
+
+def test_the_closest_redirect_wins(client):
+    for query in ("?id=aB", "?id=Ab", ""):
+        Redirect.add_redirect(f"/service.page{query}", f"/new/{query}")
+
+    assert client.get("/service.page?id=aB&channel=1")["Location"] == "/new/?id=aB"
+    assert client.get("/service.page?id=aBc")["Location"] == "/new/"
+
+
+def test_a_redirect_neither_hides_a_page_nor_loops(client):
+    Redirect.add_redirect("/", "/new/")
+    Redirect.add_redirect("/Gone", "/gone/")
+
+    assert client.get("/?utm_source=a").status_code == 200
+    assert client.get("/Gone", follow=True).status_code == 404
+
+
+def test_import_previews_then_adds_the_valid_rows():
+    editor = signed_in("Editor")
+    Redirect.add_redirect("/known", "/kept/")
+    text = (
+        "From,To\nhttps://old.example.org/café.aspx?id=1,/a/\n\n/café.aspx?id=1,/b/\n/known,/c/\n/plan/,/d/\n/short\n"
+    )
+
+    preview = editor.post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode("cp1252"))}).context
+    assert (len(preview["view"].warnings), Redirect.objects.count()) == (4, 1)
+    editor.post(preview["view"].action_url, {"confirm": preview["choices"]})
+
+    assert dict(Redirect.objects.values_list("old_path", "redirect_link")) == {
+        "/known": "/kept/",
+        "/café.aspx?id=1": "/a/",
+    }
+    assert ModelLogEntry.objects.get(label="/café.aspx?id=1").user.email == "editor@example.org"
+
+
+@pytest.mark.parametrize(
+    "text", ["/a,/b\n", "From,To\n" + "/a,/b\n" * (MAX_REDIRECT_ROWS + 1)], ids=["headings", "length"]
+)
+def test_an_unsuitable_file_is_rejected(text):
+    assert signed_in("Editor").post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode())}).status_code == 422
