@@ -9,12 +9,12 @@ from wagtail.log_actions import LogActionRegistry
 
 from localoffer.admin import dashboard
 from localoffer.admin.bulk_actions import BULK_ACTIONS
-from localoffer.admin.menu import DirectoryViewSetGroup
-from localoffer.admin.viewsets import (
+from localoffer.admin.choosers import (
     LocationChooserViewSet,
     OrganizationChooserViewSet,
     ServiceChooserViewSet,
 )
+from localoffer.admin.menu import DirectoryViewSetGroup
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView

@@ -1,20 +1,14 @@
-"""Viewsets and choosers for organisations, venues, guides and other directory data."""
+"""Viewsets for organisations, venues, guides and other directory data."""
 
 from typing import Any
-from uuid import UUID
 
-from django import forms
-from django.db.models import QuerySet
-from django.http import Http404, HttpRequest
+from django.http import HttpRequest
 from wagtail.admin import menu
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.forms.choosers import BaseFilterForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
 from wagtail.admin.views import generic
-from wagtail.admin.views.generic.chooser import ChooseResultsView, ChooseView, ChosenMultipleView, ChosenView
-from wagtail.admin.viewsets.chooser import ChooserViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
@@ -26,7 +20,7 @@ from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import ListViewSet
-from localoffer.models import BankHoliday, GuidePage, Location, Organization, Service, ServiceAtLocation
+from localoffer.models import BankHoliday, GuidePage, Location, Organization, ServiceAtLocation
 
 
 class ServiceAtLocationViewSet(ListViewSet):
@@ -161,70 +155,3 @@ class BankHolidayViewSet(ModelViewSet):
     menu_label = "Bank holidays"
     list_display = ["name", "on"]
     form_fields = ["name", "on"]
-
-
-class _NameFilterForm(BaseFilterForm):
-    """A chooser's search box. Wagtail adds one only for models in its own search index."""
-
-    q = forms.CharField(label="Search by name", required=False, widget=forms.TextInput({"placeholder": "Search"}))
-
-    def filter(self, objects: QuerySet[Any]) -> QuerySet[Any]:
-        self.search_query = self.cleaned_data["q"]
-        self.is_searching = bool(self.search_query)
-        return objects.filter(name__icontains=self.search_query)
-
-
-class _Choose(ChooseView):
-    filter_form_class = _NameFilterForm
-
-
-class _ChooseResults(ChooseResultsView):
-    filter_form_class = _NameFilterForm
-
-
-class _Chosen(ChosenView):
-    def get_object(self, pk: str) -> Any:
-        return super().get_object(_parse_uuid(pk))
-
-
-class _ChosenMultiple(ChosenMultipleView):
-    def get_objects(self, pks: list[str]) -> Any:
-        return super().get_objects([_parse_uuid(pk) for pk in pks])
-
-
-def _parse_uuid(value: str) -> UUID:
-    """Parse a UUID, or raise Http404."""
-    try:
-        return UUID(value)
-    except ValueError as error:
-        raise Http404 from error
-
-
-class DirectoryChooserViewSet(ChooserViewSet):
-    """Base chooser for models with a UUID primary key."""
-
-    choose_view_class = _Choose
-    choose_results_view_class = _ChooseResults
-    chosen_view_class = _Chosen
-    chosen_multiple_view_class = _ChosenMultiple
-
-
-class OrganizationChooserViewSet(DirectoryChooserViewSet):
-    model = Organization
-    icon = "group"
-    choose_one_text = "Choose an organisation"
-    choose_another_text = "Choose another organisation"
-
-
-class LocationChooserViewSet(DirectoryChooserViewSet):
-    model = Location
-    icon = "site"
-    choose_one_text = "Choose a venue"
-    choose_another_text = "Choose another venue"
-
-
-class ServiceChooserViewSet(DirectoryChooserViewSet):
-    model = Service
-    icon = "list-ul"
-    choose_one_text = "Choose a listing"
-    choose_another_text = "Choose another listing"
