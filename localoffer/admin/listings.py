@@ -20,6 +20,8 @@ from localoffer.admin import todo
 from localoffer.admin.bulk_actions import get_bulk_action_buttons
 from localoffer.admin.privacy_warnings import PrivacyWarningMixin, ProvenancePanel
 from localoffer.admin.publishing import PublishingMixin
+from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
+from localoffer.admin.sessions.preview import preview_session
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.admin.versions import VERSIONS, VersionsView
 from localoffer.admin_base.forms import ListingForm
@@ -32,17 +34,6 @@ from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
 from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView
 from search.lib import dates
 
-TIMES = [
-    FieldPanel("description"),
-    FieldRowPanel([FieldPanel("freq"), FieldPanel("interval")]),
-    FieldRowPanel([FieldPanel("byday"), FieldPanel("bymonthday")]),
-    FieldRowPanel([FieldPanel("opens_at"), FieldPanel("closes_at")]),
-    FieldRowPanel([FieldPanel("valid_from"), FieldPanel("valid_to")]),
-    FieldRowPanel([FieldPanel("dtstart"), FieldPanel("season")]),
-    FieldPanel("except_dates"),
-    FieldRowPanel([FieldPanel("schedule_link"), FieldPanel("attending_type")]),
-    FieldPanel("notes"),
-]
 PRICES = [
     FieldRowPanel([FieldPanel("option"), FieldPanel("payer")]),
     FieldRowPanel([FieldPanel("amount"), FieldPanel("amount_description")]),
@@ -63,7 +54,7 @@ PHONES = [
     ),
 ]
 PARTS = [
-    InlinePanel("schedules", panels=TIMES, heading="Opening times", label="Opening time"),
+    SessionsPanel("schedules", panels=[SessionPanel()], heading="Sessions and opening times", label="Session"),
     InlinePanel("cost_options", panels=PRICES, heading="Prices", label="Price"),
     InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="Contact"),
     InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="Phone number"),
@@ -302,6 +293,7 @@ class ServiceViewSet(ListViewSet):
             *super().get_urlpatterns(),
             path("confirm/<uuid:pk>/", self._construct_listing_view(ConfirmView), name="confirm"),
             path("preview/<uuid:pk>/", self._construct_listing_view(ServicePreviewView), name="preview"),
+            path("preview-session/", preview_session, name="preview_session"),
             path("flag/<uuid:pk>/", self._construct_listing_view(FlagView), name="flag"),
             path("versions/<uuid:pk>/", self._construct_listing_view(VersionsView), name="versions"),
             path("suspend/<uuid:pk>/", self._construct_listing_view(SuspendView), name="suspend"),

@@ -104,6 +104,9 @@ class Schedule(Part):
         return self.description or self.byday or "A time"
 
     def clean(self) -> None:
+        pattern = ("freq", "interval", "byday", "bymonthday", "dtstart", "valid_from", "valid_to", "opens_at")
+        if self.pk and Schedule.objects.filter(pk=self.pk, **{name: getattr(self, name) for name in pattern}).exists():
+            return  # an imported pattern stays as it is until someone edits it
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
             raise ValidationError(
                 {

@@ -169,3 +169,25 @@ def test_editor_fixes_broken_link(editor: Page) -> None:
     service.refresh_from_db()
     assert service.url == "https://example.org/found-again"
     assert get_broken_links(service) == []
+
+
+def test_add_a_session_and_a_new_venue(editor: Page) -> None:
+    editor.goto("/admin/service/new/")
+    editor.locator("#id_name").fill("Saturday drumming")
+    editor.get_by_role("tab", name="Times").click()
+    editor.get_by_role("button", name="Add session").click()
+    editor.get_by_role("checkbox", name="Saturday").check()
+    editor.get_by_role("checkbox", name="Second", exact=True).check()
+    editor.get_by_label("Starts at").fill("10am")
+    expect(editor.locator(".session__preview li")).to_contain_text(["Saturday"] * 5)
+
+    editor.get_by_role("button", name="Add venue").click()
+    editor.get_by_role("button", name="Choose a venue").click()
+    editor.get_by_role("tab", name="Create venue").click()
+    editor.get_by_role("tabpanel", name="Create venue").get_by_label("Name").fill("Drum Hall")
+    editor.get_by_role("button", name="Create venue").click()
+    editor.locator(".modal").wait_for(state="detached")
+    follow(editor.get_by_role("button", name="Save draft"))
+
+    service = Service.objects.get(name="Saturday drumming")
+    assert (service.schedules.get().byday, service.places.get().location.name) == ("2SA", "Drum Hall")

@@ -1,6 +1,6 @@
 """Finding, editing and confirming listings in the admin."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode
 
@@ -376,30 +376,6 @@ def test_editor_adds_a_schedule_for_one_venue(editor: Client, sunbeams: Service)
 
     assert response.status_code == 302, response.context["form"].errors
     assert place.schedules.get().byday == "SU"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("given", "expected"),
-    [
-        ({"byday": "SU"}, ("WEEKLY", None)),
-        ({"byday": "2SA"}, ("MONTHLY", None)),
-        ({"byday": "Saturdays"}, ("WEEKLY", None)),
-        ({"valid_from": "2027-01-10"}, ("", date(2027, 1, 10))),
-        ({"valid_from": "2027-01-10", "description": "Most days"}, ("", None)),
-    ],
-)
-def test_schedule_frequency_and_end_date_are_inferred(
-    editor: Client, sunbeams: Service, given: dict[str, str], expected: tuple[str, date | None]
-) -> None:
-    place = sunbeams.places.get()
-    url = reverse("serviceatlocation:edit", args=[place.pk])
-    time = {"opens_at": "14:00", "interval": "1", "season": "all_year", "ORDER": "1"} | given
-    values = form_of(editor, url) | {"schedules-TOTAL_FORMS": "1"}
-
-    editor.post(url, values | {f"schedules-0-{name}": value for name, value in time.items()})
-
-    assert place.schedules.values_list("freq", "valid_to").get() == expected
 
 
 def test_unreadable_schedule_days_are_rejected(editor: Client, sunbeams: Service) -> None:

@@ -1,0 +1,166 @@
+"""The editor's form for one schedule: the provider's questions, and more options for unusual patterns."""
+
+from datetime import time
+from itertools import product
+from typing import Any
+
+from django import forms
+from wagtail.admin.forms import WagtailAdminModelForm
+
+from localoffer.models import Frequency, Schedule
+from localoffer.models.fields import LinesFormField
+from localoffer.providers.editable_fields.schedules import TIMES, WEEKS
+from localoffer.providers.form_fields import DayField
+from localoffer.schedules.descriptions import describe_pattern
+from localoffer.schedules.occurrences import DAYS
+
+PROVIDER_FIELDS = TIMES.get_row_inputs(None)
+MORE_OPTIONS = [
+    "interval", "dtstart", "bymonthday", "valid_from", "valid_to", "except_dates",
+    "description", "notes", "schedule_link", "attending_type",
+]  # fmt: skip
+
+
+class SessionForm(WagtailAdminModelForm):
+    """Checks and rewrites only the answers that changed, because an import can store more than the form can show."""
+
+    byday = PROVIDER_FIELDS["byday"]
+    weeks = forms.MultipleChoiceField(
+        label="Which weeks of the month?",
+        help_text="Leave blank for every week.",
+        choices=[(code, name.capitalize()) for code, name in WEEKS.items()],
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+    day = PROVIDER_FIELDS["day"]
+    opens_at = PROVIDER_FIELDS["opens"]
+    closes_at = PROVIDER_FIELDS["closes"]
+    overnight = PROVIDER_FIELDS["overnight"]
+    season = PROVIDER_FIELDS["season"]
+
+    dtstart = DayField(
+        label="Date of the first session", help_text="Needed if it skips weeks or months.", required=False
+    )
+    valid_from = DayField(label="Runs from", required=False)
+    valid_to = DayField(label="Runs until", required=False)
+    except_dates = LinesFormField(
+        label="Cancelled dates",
+        help_text="One per line.",
+        clean_line=lambda line: DayField().clean(line).isoformat(),
+        required=False,
+    )
+
+    class Meta(WagtailAdminModelForm.Meta):
+        model = Schedule
+        fields = ["byday", "weeks", "day", "opens_at", "closes_at", "overnight", "season", *MORE_OPTIONS]
+        labels = {"interval": "Every how many weeks or months?", "schedule_link": "Link to a timetable"}
+        help_texts = {"interval": "Enter 2 for a fortnightly session.", "bymonthday": "For example, 1, 15"}
+
+    class Media:
+        js = ["localoffer/session-preview.js"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        schedule = self.instance
+        self.stored_frequency = schedule.freq
+        self.initial["byday"], self.initial["weeks"] = _split_days(schedule)
+        self.initial["overnight"] = _is_overnight(schedule.opens_at, schedule.closes_at)
+        if schedule.is_one_off:
+            self.initial |= {"day": schedule.valid_from, "valid_from": None, "valid_to": None}
+        elif not self.initial["byday"] and (pattern := describe_pattern(schedule) or schedule.byday):
+            self.fields["byday"].help_text = f"Saved as “{pattern}”. Leave the days blank to keep this."
+        for name in ("opens_at", "closes_at"):
+            self.fields[name].widget.format = "%H:%M"
+            if at := getattr(schedule, name):
+                self.initial[name] = at.replace(second=0)
+
+    @property
+    def more_options(self) -> list[forms.BoundField]:
+        return [self[name] for name in MORE_OPTIONS]
+
+    @property
+    def has_option_errors(self) -> bool:
+        return any(field.errors for field in self.more_options)
+
+    def clean(self) -> None:
+        days, self.cleaned_data["byday"] = self.cleaned_data.get("byday", []), self.instance.byday
+        if self.errors:
+            return
+        self._keep_unchanged_values()
+        if self._any_changed("byday", "weeks", "day", "bymonthday", "valid_from", "valid_to") or not self.instance.pk:
+            self._validate_days(days)
+        self._set_days(days)
+        if self._any_changed("opens_at", "closes_at", "overnight"):
+            self._validate_times()
+
+    def save(self, commit: bool = True) -> Any:
+        if self.is_valid() and (self.instance.byday, self.instance.bymonthday) != self.submitted_days:
+            # ConcurrentEditForm kept someone else's days, which need their frequency.
+            self.instance.freq = self.stored_frequency
+        return super().save(commit)
+
+    def _any_changed(self, *names: str) -> bool:
+        return any(name in self.changed_data for name in names)
+
+    def _keep_unchanged_values(self) -> None:
+        """Restore the seconds and line endings that are lost in the browser, which would count as an edit."""
+        for name in ("opens_at", "closes_at"):
+            if name not in self.changed_data:
+                self.cleaned_data[name] = getattr(self.instance, name)
+        for name in ("description", "notes"):
+            stored = getattr(self.instance, name)
+            if self.cleaned_data[name].splitlines() == stored.strip().splitlines():
+                self.cleaned_data[name] = stored
+
+    def _validate_days(self, days: list[str]) -> None:
+        values = self.cleaned_data
+        if values["day"] and days:
+            raise _error("day", "Select days of the week or enter one date, not both.", "conflicting_days")
+        if values["day"] and (values["valid_from"] or values["valid_to"]):
+            field = "valid_from" if values["valid_from"] else "valid_to"
+            raise _error(field, "Leave this blank for a session on one day only.", "conflicting_days")
+        if days and values["bymonthday"] and self._any_changed("byday", "bymonthday"):
+            raise _error("bymonthday", "Use days of the week or days of the month, not both.", "conflicting_days")
+        keeps_days = self.instance.byday and not self._any_changed("byday", "day")
+        alternatives = ("day", "bymonthday", "valid_from", "dtstart", "description", "notes", "schedule_link")
+        if not days and (values["weeks"] or not (keeps_days or any(values[name] for name in alternatives))):
+            raise _error("byday", "Select the days it runs, or enter one date.", "required")
+
+    def _set_days(self, days: list[str]) -> None:
+        values = self.cleaned_data
+        if values["day"]:
+            values["valid_from"] = values["valid_to"] = values["day"]
+        if self._any_changed("byday", "weeks", "day"):
+            values["byday"] = ",".join(_day_codes(days, values["weeks"]))
+        if self._any_changed("byday", "weeks", "day", "bymonthday"):
+            self.instance.freq = ""  # Schedule.clean() works it out again
+        self.submitted_days = (values["byday"], values["bymonthday"])
+
+    def _validate_times(self) -> None:
+        values = self.cleaned_data
+        if values["closes_at"] and not values["opens_at"]:
+            raise _error("opens_at", "Enter a start time.", "required")
+        if _is_overnight(values["opens_at"], values["closes_at"]) and not values["overnight"]:
+            message = "Enter a time after the start, or tick that it ends the next morning."
+            raise _error("closes_at", message, "end_before_start")
+
+
+def _error(field: str, message: str, code: str) -> forms.ValidationError:
+    return forms.ValidationError({field: forms.ValidationError(message, code=code)})
+
+
+def _is_overnight(opens: time | None, closes: time | None) -> bool:
+    return bool(opens and closes and closes <= opens)
+
+
+def _day_codes(days: list[str], weeks: list[str]) -> list[str]:
+    return [week + day for week, day in product(weeks or [""], days)]
+
+
+def _split_days(schedule: Schedule) -> tuple[list[str], list[str]]:
+    """Return the days and weeks to tick, or none if the boxes cannot express the schedule."""
+    codes = set(schedule.byday.upper().replace(",", " ").split())
+    days = [day for day in DAYS if any(code[-2:] == day for code in codes)]
+    weeks = [week for week in WEEKS if any(code[:-2] == week for code in codes)]
+    is_exact = set(_day_codes(days, weeks)) == codes and bool(weeks) == (schedule.freq == Frequency.MONTHLY)
+    return (days, weeks) if is_exact and not schedule.is_one_off else ([], [])
