@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from django.db.models import TextChoices
 
-from localoffer.models import School, SchoolNeed, SchoolType
-from localoffer.models.services.choices import PUBLIC_STATUSES
+from localoffer.models import School, SchoolNeed, SchoolType, Service
+from localoffer.models.imports import SCHOOLS_SOURCE
 
 
 class Provision(TextChoices):
@@ -54,8 +54,8 @@ def classify_provision(school: School) -> Provision | None:
 
 
 def list_specialist_schools(authority: str) -> list[School]:
-    """Return the council's open schools with specialist provision. Suspending a listing does not close the school."""
-    schools = School.objects.filter(authority=authority, service__status__in=PUBLIC_STATUSES)
+    """Return the council's open schools with specialist provision. Only the register says that a school has closed."""
+    schools = School.objects.filter(authority=authority).exclude(service__in=Service.objects.gone_from(SCHOOLS_SOURCE))
     return list(filter(classify_provision, schools.select_related("service").order_by("service__name")))
 
 

@@ -52,7 +52,7 @@ def admin_urls() -> list[URLResolver]:
 def index(request: HttpRequest) -> HttpResponse:
     school_import, schools = SchoolImport.objects.current(), _list_schools()
     total = sufficiency.add_up(schools)
-    context = {
+    context: dict[str, Any] = {
         "header_title": actions.TITLE,
         "header_icon": "table",
         "breadcrumbs_items": [

@@ -95,3 +95,21 @@ def test_urgent_panel_is_short(live_demonstration, phone, query):
     phone.goto(f"{live_demonstration}{SEARCH}?q={query}")
 
     assert phone.locator(".urgent").bounding_box()["height"] < 560
+
+
+def test_parent_finds_the_nearest_primary_school_with_an_autism_base(live_demonstration, phone):
+    phone.goto(live_demonstration + "/local-offer/topics/schools/")
+    phone.get_by_role("link", name="Find a school or college").click()
+    phone.get_by_label("Mainstream school with a specialist base").check()
+    phone.get_by_label("Stage").select_option("Primary")
+    phone.get_by_label("Need", exact=True).select_option("Autism")
+    phone.get_by_label("Postcode or place").fill("CV6")
+    phone.get_by_role("button", name="Find schools").click()
+
+    nearest = phone.locator(".card__title a").first
+    expect(nearest).to_be_in_viewport()
+    phone.get_by_role("button", name="Show on a map").click()
+    expect(phone.locator(".leaflet-tile-loaded").first).to_be_visible()
+    nearest.click()
+    expect(phone.get_by_role("heading", name="Specialist base")).to_be_visible()
+    checks.assert_accessible(phone)

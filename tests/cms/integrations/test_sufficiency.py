@@ -9,6 +9,7 @@ from cms.models import SiteSettings
 from governance.exceptions import ActionError
 from governance.models import Indicator, LedgerEntry, Reading
 from localoffer.models import ImportPlan, Location, PlanState, SchoolImport, Service, Source, Status
+from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.schools import sufficiency
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -31,9 +32,11 @@ def school_import(db):
     make_school("Mainstream", capacity=400)
     make_school("Neighbour", authority="937", type="special", specialist_places=70)
     closed = make_school("Closed", type="special", specialist_places=80)
-    Service.objects.filter(pk=closed.pk).update(status=Status.DEFUNCT)
+    day = date(2026, 10, 20)
+    closed.sources.create(source=SCHOOLS_SOURCE, source_id="1", first_seen=day, last_seen=day, gone_on=day)
+    Service.objects.filter(name="Birch").update(status=Status.INACTIVE)
     plan = ImportPlan.objects.create(source=Source.objects.create(name="Schools"), state=PlanState.APPLIED)
-    return SchoolImport.objects.create(plan=plan, authority="331", as_of=date(2026, 10, 20), is_complete=True)
+    return SchoolImport.objects.create(plan=plan, authority="331", as_of=day, is_complete=True)
 
 
 def test_pupils_are_compared_with_the_places_of_the_same_schools():
@@ -65,7 +68,7 @@ def test_editor_reads_the_report_but_cannot_record():
     assert "Cedar (no figure for places)" in response.text
     assert "tile.openstreetmap.org" in response["Content-Security-Policy"]
     assert "<svg" in editor.get(f"{REPORT}chart.svg").text
-    assert "Birch (specialist places: 50, pupils: not known)" in editor.get(f"{REPORT}map.json").text
+    assert "Cedar (specialist places: not known, pupils: 30)" in editor.get(f"{REPORT}map.json").text
     assert ",'=Ash," in editor.get(f"{REPORT}schools.csv").text
     assert not Reading.objects.exists()
 
