@@ -10,11 +10,13 @@ from django.db.models import Q
 
 from localoffer.listings.cards import build_card
 from localoffer.listings.loading import load_with_parts
-from localoffer.models import Service
+from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
+from localoffer.models.services.school import NEED_TERMS
 from localoffer.privacy.masking import masked
 from localoffer.schools.filters import PHASE_AGES, SchoolFilters
+from search import registry
 from search.documents import Point
 from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
@@ -62,7 +64,7 @@ def find_schools(filters: SchoolFilters) -> Matches:
     near, radius = filters.search.request.near, filters.search.request.miles
     candidates = _filter_by_age_and_type(filters)
     ids = set(candidates.values_list("pk", flat=True))
-    with_need = set(candidates.about("need", filters.needs).values_list("pk", flat=True)) if filters.needs else ids
+    with_need = _find_with_need(candidates, filters) if filters.needs else ids
     schools = [school for school in _load_schools(dates.today()) if school.id in ids]
     without_location = 0
     if near:
@@ -91,6 +93,17 @@ def _filter_by_age_and_type(filters: SchoolFilters) -> ServiceQuerySet:
     if (age := filters.search.request.age) is not None:
         schools = schools.for_age(age)
     return schools.filter(school__type__in=filters.types) if filters.types else schools
+
+
+def _find_with_need(schools: ServiceQuerySet, filters: SchoolFilters) -> set[UUID]:
+    """Match the listing's needs. If a base was asked for, leave out those that the register gives to other needs."""
+    ids = set(schools.about("need", filters.needs).values_list("pk", flat=True))
+    if SchoolType.MAINSTREAM_WITH_BASE not in filters.types:
+        return ids
+    terms = (term for term in registry.vocabulary("need") if {term.code, term.parent} & {*filters.needs})
+    wanted = {code for term in terms for code in (term.code, *term.formerly)}
+    bases = schools.filter(school__type=SchoolType.MAINSTREAM_WITH_BASE).values_list("pk", "school__needs")
+    return ids - {pk for pk, needs in bases if needs and wanted.isdisjoint(map(NEED_TERMS.get, needs))}
 
 
 def _add_distance(school: SchoolResult, origin: Point) -> SchoolResult:

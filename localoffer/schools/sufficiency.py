@@ -48,7 +48,7 @@ def classify_provision(school: School) -> Provision | None:
         return Provision.INDEPENDENT if school.is_independent else Provision.SPECIAL
     if school.type == SchoolType.ALTERNATIVE_PROVISION:
         return Provision.ALTERNATIVE_PROVISION
-    if school.type == SchoolType.COLLEGE and "special" in school.establishment_type.lower():
+    if school.is_specialist_college:
         return Provision.COLLEGE
     return Provision(school.base) if school.base else None
 

@@ -9,7 +9,7 @@ TYPE_DESCRIPTIONS: dict[str, str] = {
     SchoolType.MAINSTREAM_WITH_BASE: "Has a unit or resourced provision, with specialist staff for certain needs.",
     SchoolType.SPECIAL: "Only for children with special educational needs, usually with an EHC plan.",
     SchoolType.ALTERNATIVE_PROVISION: "For children who cannot go to their usual school, such as after illness or exclusion.",
-    SchoolType.COLLEGE: "Courses and training from age 16, including specialist colleges.",
+    SchoolType.COLLEGE: "Courses and training from age 16.",
 }
 BASE_DESCRIPTIONS: dict[str, str] = {
     SchoolBase.RESOURCED_PROVISION: "Resourced provision: pupils spend most of their time in mainstream classes, with specialist support.",
@@ -26,6 +26,7 @@ class SchoolFacts:
     type_description: str
     noun: str
     is_independent: bool
+    is_specialist_college: bool
     bases: tuple[str, ...]
     needs: tuple[str, ...]
     places: int | None
@@ -44,7 +45,7 @@ def present_school(service: Service) -> SchoolFacts | None:
     if school is None:
         return None
     noun = "nursery" if school.phase == SchoolPhase.NURSERY else "school"
-    name = school.get_type_display().replace("school", noun)
+    name = "Specialist college" if school.is_specialist_college else school.get_type_display().replace("school", noun)
     # The register also calls some pupil referral units and special schools "SEN units".
     base = school.base if school.type == SchoolType.MAINSTREAM_WITH_BASE else ""
     return SchoolFacts(
@@ -53,8 +54,10 @@ def present_school(service: Service) -> SchoolFacts | None:
         type_description=TYPE_DESCRIPTIONS[school.type],
         noun="college" if school.type == SchoolType.COLLEGE else noun,
         is_independent=school.is_independent,
+        is_specialist_college=school.is_specialist_college,
         bases=tuple(text for code, text in BASE_DESCRIPTIONS.items() if base in (code, SchoolBase.BOTH)),
         needs=tuple(str(label) for code, label in SchoolNeed.choices if code in school.needs),
         places=school.specialist_places,
-        pupils=school.pupils,
+        # Beside the capacity of the whole school, the number of pupils would suggest a number of vacancies.
+        pupils=school.pupils if base or not school.specialist_places else None,
     )

@@ -91,3 +91,7 @@ class School(Tracked):
 
     def __str__(self) -> str:
         return f"URN {self.urn}"
+
+    @property
+    def is_specialist_college(self) -> bool:
+        return self.type == SchoolType.COLLEGE and self.establishment_type.startswith("Special")

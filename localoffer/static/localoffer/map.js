@@ -82,7 +82,7 @@ function createMap(tiles) {
     showCoverageOnHover: false,
     iconCreateFunction(cluster) {
       const count = cluster.getChildCount();
-      return icon("map__cluster", 40, String(count), `${count} places. Zoom in`);
+      return icon("map__cluster", 40, String(count), `${count} locations. Zoom in`);
     },
   }).addTo(map);
   // Zooming in removes the cluster, which would drop the focus.

@@ -27,6 +27,8 @@ pytestmark = pytest.mark.django_db
             "arranges a place",
             "SEN unit",
         ),
+        ({"type": "special", "specialist_places": 40, "pupils": 37}, "40 pupils", "37"),
+        ({"type": "college", "establishment_type": "Special post 16 institution"}, "The council decides", "to apply"),
         ({"type": "college"}, "Contact the college", "SEN information report"),
     ],
 )

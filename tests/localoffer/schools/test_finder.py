@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.http import QueryDict
 
-from localoffer.models import Location, Service
+from localoffer.models import Location, School, Service
 from search.models import Postcode
 from tests.factories.schools import make_school
 from tests.localoffer.support.council import page, text, titles
@@ -59,6 +59,13 @@ def test_json_counts_only_specialist_places(client, schools):
         "places": 12,
         "url": "/local-offer/services/birch/",
     }
+
+
+def test_a_base_must_be_for_the_need(client, schools):
+    School.objects.filter(service__name="Ash").update(needs=["HI"])
+
+    assert titles(page(client, FINDER, need="autism")) == ["Ash", "Birch"]
+    assert titles(page(client, FINDER, need="autism", type="mainstream_with_base")) == ["Birch"]
 
 
 def test_schools_left_out_for_a_missing_fact_are_counted(client, schools):
