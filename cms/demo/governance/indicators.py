@@ -103,7 +103,7 @@ def _load_yearly() -> None:
         "Academic year",
         slug="specialist-demand",
         title="Demand for specialist places",
-        definition="Children and young people who need a place in a special school or enhanced resource centre.",
+        definition="Children and young people who need a specialist place.",
         projection_years=3,
     )
     _invent(
@@ -111,7 +111,7 @@ def _load_yearly() -> None:
         "Academic year",
         slug="specialist-places",
         title="Specialist places",
-        definition="Publicly funded places in local special schools and enhanced resource centres, compared with demand.",
+        definition="Places in local special schools, specialist bases, alternative provision and specialist colleges.",
         compare_with=demand,
     )
     _invent(
