@@ -112,7 +112,8 @@ def set_up_review_rules() -> None:
 def set_up_change_rules() -> None:
     """Create the default change rule for each provider-editable field that has none."""
     for field in FIELDS:
-        ChangeRule.objects.get_or_create(code=field.code, defaults={"name": field.label, **field.rule})
+        if field.code != "photo":  # a photo always needs review
+            ChangeRule.objects.get_or_create(code=field.code, defaults={"name": field.label, **field.rule})
 
 
 def set_up_pages() -> None:

@@ -9,6 +9,7 @@ from localoffer.guides import views as guide_views
 from localoffer.listings import views as listing_views
 from localoffer.maps import views as map_views
 from localoffer.print_packs import views as print_pack_views
+from localoffer.providers import claim_views
 from localoffer.providers import views as provider_views
 from localoffer.reports import views as report_views
 from localoffer.reviews import views as review_views
@@ -62,9 +63,9 @@ urlpatterns = [
     path("providers/sign-in/<str:token>/", provider_views.sign_in, name="provider-link"),
     path("providers/sign-out/", provider_views.sign_out, name="provider-sign-out"),
     path("providers/terms/", provider_views.terms, name="provider-terms"),
-    path("providers/new/", provider_views.propose, name="propose-listing"),
-    path("providers/claim/sent/", provider_views.claim_sent, name="claim-sent"),
-    path("providers/claim/<slug:slug>/", provider_views.claim, name="claim-listing"),
+    path("providers/new/", claim_views.propose, name="propose-listing"),
+    path("providers/claim/sent/", claim_views.claim_sent, name="claim-sent"),
+    path("providers/claim/<slug:slug>/", claim_views.claim, name="claim-listing"),
     path("providers/listings/<slug:slug>/", provider_views.listing, name="provider-listing"),
     path("providers/listings/<slug:slug>/confirm/", provider_views.still_right, name="provider-confirm"),
     path("providers/listings/<slug:slug>/dates/", provider_views.cancel, name="provider-dates"),

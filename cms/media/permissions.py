@@ -1,6 +1,7 @@
 """Access control for Wagtail images, by the same rules as for documents (governance/documents/attachments.py).
 
-An image is public only while a published ordinary page, a published listing or the site's header shows it.
+An image is public only while a published ordinary page, a published listing or the site's header shows it. A
+provider's photo is neither public nor in the image library until it is approved.
 """
 
 from collections.abc import Collection
@@ -13,12 +14,14 @@ from wagtail.images.api.admin.views import ImagesAdminAPIViewSet
 
 from cms.models import SiteSettings
 from governance.documents import attachments
-from localoffer.models import Service
+from localoffer.models import PendingPhoto, Service
 from localoffer.providers.auth import get_provider
 from signpost.caching.lookups import cache_until_changed
 
 
 def is_public_image(pk: int) -> bool:
+    if pk in _get_pending_ids():
+        return False
     return pk in attachments.get_ids_on_public_pages(get_image_model()) or pk in _get_ids_outside_pages()
 
 
@@ -28,6 +31,8 @@ def can_open_image(pk: int, request: HttpRequest) -> bool:
         return True
     provider = get_provider(request)
     if provider and pk in _get_listing_image_ids(provider.listings()):  # to preview an unpublished listing
+        return True
+    if provider and provider.pending_photos.filter(pk=pk).exists():
         return True
     return attachments.is_shown(get_image_model()(pk=pk), request)
 
@@ -44,6 +49,11 @@ def _get_ids_outside_pages() -> frozenset[int]:
     return _get_listing_image_ids(Service.objects.published()).union(logos)
 
 
+@cache_until_changed
+def _get_pending_ids() -> frozenset[int]:
+    return frozenset(PendingPhoto.objects.values_list("pk", flat=True))
+
+
 def _get_listing_image_ids(listings: QuerySet) -> frozenset[int]:
     pairs = listings.exclude(photo=None, logo=None).order_by().values_list("photo", "logo")
     return frozenset(pk for pair in pairs for pk in pair if pk)
@@ -51,7 +61,7 @@ def _get_listing_image_ids(listings: QuerySet) -> frozenset[int]:
 
 class ImagePolicy(attachments.FilePolicy):
     def get_hidden_ids(self, user: Any) -> Collection[int]:
-        return get_hidden_image_ids(user)
+        return get_hidden_image_ids(user) | _get_pending_ids()
 
 
 def get_image_policy() -> ImagePolicy:

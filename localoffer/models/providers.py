@@ -1,10 +1,13 @@
 """Provider accounts, listing claims and change requests."""
 
+import json
 import uuid
 from datetime import datetime
+from hashlib import sha256
 
 from django.db import models
 from django.utils import timezone
+from wagtail.images import get_image_model_string
 
 from localoffer.models.base import History, Tracked
 from localoffer.models.organisations import Organization
@@ -172,6 +175,10 @@ class Claim(models.Model):
     email = models.EmailField("email address")
     role = models.CharField("role", max_length=200)
     proof = models.TextField("supporting evidence", blank=True)
+    # Set if the sender was signed in, which proves that the email address is theirs.
+    provider = models.ForeignKey(Provider, on_delete=models.SET_NULL, null=True, blank=True, related_name="claims")
+    # The rest of a new listing, with the same keys and values as a change request.
+    details = models.JSONField(default=dict, blank=True)
     received_on = models.DateField("received")
     state = models.CharField("status", max_length=10, choices=ClaimState, default=ClaimState.WAITING)
     reason = models.TextField("why", blank=True)
@@ -187,6 +194,25 @@ class Claim(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def version(self) -> str:
+        """A digest of everything publishable that can change when a proposal is sent again."""
+        content = [self.kind, self.description, self.organisation_name, self.role, self.details]
+        return sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
+
+
+class PendingPhoto(models.Model):
+    """Mark an image as a provider's upload that no moderator has approved."""
+
+    image = models.OneToOneField(get_image_model_string(), on_delete=models.CASCADE, primary_key=True, related_name="+")
+    provider = models.ForeignKey(Provider, on_delete=models.SET_NULL, null=True, related_name="pending_photos")
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return str(self.image)
 
 
 class ChangeRule(Tracked):
@@ -222,11 +248,11 @@ class RowState(models.TextChoices):
 
     DRAFT = "draft", "Not sent yet"
     WAITING = "waiting", "Waiting for the council"
-    AT_ONCE = "at_once", "Families see it"
-    TAKEN = "taken", "Accepted: families see it"
-    AMENDED = "amended", "Accepted with other words"
+    AT_ONCE = "at_once", "No approval needed"
+    TAKEN = "taken", "Accepted"
+    AMENDED = "amended", "Accepted with edits"
     REFUSED = "refused", "Not accepted"
-    WITHDRAWN = "withdrawn", "Taken back by you"
+    WITHDRAWN = "withdrawn", "Withdrawn"
 
 
 class PatchQuerySet(models.QuerySet["Patch"]):

@@ -38,8 +38,8 @@ def send_link(email: str) -> None:
     link = SignInLink.objects.create(provider=provider, sent_at=now, expires_at=now + LINK_LIFETIME)
     notify(
         provider.email,
-        "Your sign-in link",
-        "Use this link to sign in and manage your listings. It works once and expires in 1 hour. If "
+        "Your Local Offer sign-in link",
+        "Use this link to sign in and manage your listings. The link works once and expires in 1 hour. If "
         "you did not ask to sign in, you can ignore this email.",
         reverse("localoffer:provider-link", args=[make_token(link)]),
     )

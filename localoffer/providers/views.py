@@ -1,4 +1,4 @@
-"""Provider views: sign in, claim a listing and keep it up to date."""
+"""Provider views: sign in and keep a listing up to date."""
 
 from collections.abc import Callable
 from functools import partial, wraps
@@ -16,26 +16,21 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from localoffer.exceptions import ActionError
-from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
-from localoffer.lib import antispam
 from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
-from localoffer.privacy.masking import get_text_masker
 from localoffer.providers import auth, editable_fields, quick_updates
-from localoffer.providers.actions import changes, claims
+from localoffer.providers.actions import changes
 from localoffer.providers.diff import Piece, diff_words
 from localoffer.providers.forms.change import PageForm, get_page_fields
-from localoffer.providers.forms.claim import ClaimForm, EmailForm, ProposeForm
+from localoffer.providers.forms.claim import EmailForm
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.actions.confirm import has_own_access, validate_confirmation
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
-from search.crisis import detection as crisis_detection
 from search.lib import dates
-from signpost import throttling
 
 PAGES = dict(editable_fields.PAGES)
 Params = ParamSpec("Params")
@@ -100,6 +95,7 @@ def landing_page(request: HttpRequest) -> HttpResponse:
     drafts = set(provider.patches.filter(sent_at=None).values_list("service", flat=True))
     listings = provider.listings().select_related("organization").order_by("organization__name", "name", "pk")
     context = {"provider": provider, "listings": listings, "waiting": waiting, "drafts": drafts, "today": dates.today()}
+    context["claims"] = provider.claims.waiting().filter(is_new=True)
     return render(request, "localoffer/providers/listings.html", context)
 
 
@@ -163,59 +159,6 @@ def terms(request: HttpRequest, provider: Provider) -> HttpResponse:
     return render(request, "localoffer/providers/terms.html", {"provider": provider, "problem": error})
 
 
-# Claims
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@never_cache
-@same_origin_on_post
-def claim(request: HttpRequest, slug: str) -> HttpResponse:
-    service = get_object_or_404(Service.objects.published().with_secrets(), slug=slug)
-    provider = auth.get_provider(request)
-    if provider and provider.listings().filter(pk=service.pk).exists():
-        return redirect("localoffer:provider-listing", slug=slug)
-    form = ClaimForm(request.POST or None, network=_network(request), email=provider.email if provider else "")
-    return _handle_claim_form(request, form, service)
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@never_cache
-@same_origin_on_post
-def propose(request: HttpRequest) -> HttpResponse:
-    provider = auth.get_provider(request)
-    form = ProposeForm(
-        request.POST or None,
-        network=_network(request),
-        email=provider.email if provider else "",
-        organizations=provider.organisations() if provider else (),
-    )
-    return _handle_claim_form(request, form, None)
-
-
-def _handle_claim_form(request: HttpRequest, form: ClaimForm, service: Service | None) -> HttpResponse:
-    """Save or redisplay a claim for `service` (fetched `with_secrets`), which is None for a new listing."""
-    if form.is_bound and form.is_valid():
-        antispam.record_submission(form.network)
-        claim = claims.submit_claim(service=service, **form.claim)
-        source = f"Claim for a listing: {claim.name}" if service else f"Proposal for a new listing: {claim.name}"
-        concern = screen_submission(text=form.free_text, source=source, contact=claim.email)
-        return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
-    name = get_text_masker(service)(service.name) if service else ""
-    context = {"form": form, "name": name, "seal": antispam.create_form_token()}
-    return render(request, "localoffer/providers/claim.html", context)
-
-
-@require_safe
-@never_cache
-def claim_sent(request: HttpRequest) -> HttpResponse:
-    urgent = crisis_detection.help_now() if HELP_NOW in request.GET else None
-    return render(request, "localoffer/providers/claim_sent.html", {"urgent": urgent})
-
-
-def _network(request: HttpRequest) -> str:
-    return throttling.network_of(request.META.get("REMOTE_ADDR", ""))
-
-
 # Quick updates
 
 
@@ -233,6 +176,8 @@ def listing(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse
     context = {
         "service": service,
         "rows": rows,
+        "heading_of": editable_fields.get_row_heading,
+        "has_topic": bool(editable_fields.read(current, "topic")),
         "draft": changes.get_draft(service=service, provider=provider),
         "broken_links": get_broken_links(service),
         "done": request.GET.get("done", ""),
@@ -345,8 +290,8 @@ def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpRes
 def _get_publication_notice(service: Service, provider: Provider, codes: tuple[str, ...]) -> str:
     """Say whether changes to these fields are published immediately."""
     if changes.is_published_immediately(service=service, provider=provider, codes=codes):
-        return "This will be published straight away."
-    return "The council may review this before it is published."
+        return "Your update will be published straight away."
+    return "The council may review your update before it is published."
 
 
 def _check_is_active(service: Service) -> None:
@@ -396,17 +341,19 @@ def change_page(request: HttpRequest, provider: Provider, slug: str, page: str) 
     service = editable_fields.load_listing(find(provider, slug).pk)
     draft = changes.get_draft(service=service, provider=provider)
     draft_values = {row.key: (row.based_on, row.proposed) for row in draft.rows.all()} if draft else {}
-    form = PageForm(page, service, draft_values, request.POST if request.method == "POST" else None)
+    form = PageForm(page, service, draft_values, request if request.method == "POST" else None)
     if form.is_bound and form.is_valid():
         changes.save_draft_page(service=service, provider=provider, page=form.page())
         name = "provider-preview" if "preview" in request.POST else "provider-change"
         return redirect(f"localoffer:{name}", slug=slug)
     sent = [
-        (row.label, editable_fields.format_value(row.key, row.proposed))
+        (editable_fields.get_row_heading(row), editable_fields.format_value(row.key, row.proposed))
         for row in _get_pending_rows(service)
         if row.key in form.seen
     ]
     context = {"service": service, "form": form, "page": page, "title": PAGES[page], "sent": sent}
+    if not form.is_bound:
+        context["photo"] = editable_fields.get_image(form.start.get("photo"))
     return render(request, "localoffer/providers/change_page.html", context)
 
 
@@ -435,6 +382,7 @@ def check(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
         "opened": timezone.now().isoformat(),
         "lines": changes.compare_draft(draft, service),
         "problem": error,
+        "heading_of": editable_fields.get_row_heading,
         "is_new": not service.is_public,
     }
     return render(request, "localoffer/providers/check.html", context)

@@ -1,6 +1,7 @@
 """Read the public guides and listings of a topic page, and the links to the browse pages."""
 
 from dataclasses import dataclass
+from datetime import date, timedelta
 from urllib.parse import urlencode
 from uuid import UUID
 
@@ -23,6 +24,7 @@ from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS
 from localoffer.privacy.masking import get_text_masker
 from localoffer.search.query_string import QueryString
 from search import registry
+from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import SearchResponse, execute_search
@@ -31,6 +33,7 @@ from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
 
 MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 6
+MAX_NEW_SERVICES, NEW_FOR = 5, timedelta(days=30)
 SECTIONS = {
     "topics": TopicIndexPage,
     "guides": GuideIndexPage,
@@ -58,6 +61,7 @@ class TopicContent:
     key_services: list[Entry]
     other_guides: list[Entry]
     other_services: list[Entry]
+    new_services: list[Entry]
     search_url: str
 
 
@@ -97,12 +101,14 @@ def get_topic_content(page: TopicPage) -> TopicContent:
     guides, services = get_key_guides(page), get_key_services(page) or []
     filters = page.get_search_filters()
     if not filters:
-        return TopicContent(guides, services, [], [], "")
+        return TopicContent(guides, services, [], [], [], "")
+    new = [entry for entry in _get_new_services(tuple(filters), dates.today()) if entry not in services]
     return TopicContent(
         guides,
         services,
         _search(filters, GUIDE_KINDS, without=guides)[:MAX_OTHER_GUIDES],
-        _search(filters, get_service_kinds(), without=services)[:MAX_OTHER_SERVICES],
+        _search(filters, get_service_kinds(), without=services + new)[:MAX_OTHER_SERVICES],
+        new,
         QueryString(tuple(filters)).href,
     )
 
@@ -117,6 +123,16 @@ def get_key_services(page: TopicPage | GuidePage) -> list[Entry] | None:
     """Return the public listings among those that the editor chose, or None if the editor chose none."""
     chosen = tuple(dict.fromkeys(link.service_id for link in page.key_services.all()))
     return _get_public_services(chosen) if chosen else None
+
+
+@cache_until_changed
+def _get_new_services(filters: tuple[tuple[str, str], ...], today: date) -> list[Entry]:
+    """Return the listings that providers have just added, if the page filters only by category."""
+    listings = Service.objects.published().filter(claims__is_new=True, claims__decided_on__gte=today - NEW_FOR)
+    for facet, code in filters:
+        listings = listings.about(facet, [code]) if facet in ("topic", "need") else listings.none()
+    newest = listings.not_over(today).order_by("-claims__decided_on", "-claims__pk")
+    return _get_public_services(tuple(newest.values_list("pk", flat=True)[:MAX_NEW_SERVICES]))
 
 
 @cache_until_changed

@@ -18,7 +18,7 @@ from localoffer.listings.provenance import get_manually_edited_fields
 from localoffer.models import Kind, Location, Organization, Provider, ProviderAccess, Service, Status
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
-from tests.localoffer.providers.test_providers import review_changes, sign_in_as, submit_form_page
+from tests.localoffer.providers.support import review_changes, sign_in_as, submit_form_page
 from tests.localoffer.support import oruk_feed
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of

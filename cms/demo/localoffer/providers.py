@@ -1,11 +1,13 @@
-"""An invented provider with a pending change request and a quick update, and another person's claim."""
+"""An invented provider with a new listing and a change to review, a quick update, and another person's claim."""
 
 from datetime import date
 
+from cms.demo.images import illustration
 from cms.models import User
 from localoffer.models import OfferSettings, Provider, ProviderAccess, Service
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes, claims
+from localoffer.providers.photos import store_photo
 
 EMAIL = "provider@example.org"
 # One provider manages the organisations behind both listings.
@@ -38,6 +40,7 @@ def load(day: date) -> None:
         proof="Our number is on the listing. Call it and ask for me.",
         service=Service.objects.get(name=CLAIMED),
     )
+    _propose_listing(provider, listings[1])
     settings = OfferSettings.load()
     settings.providers_owner = User.objects.get(email="moderator@example.org")
     settings.save()
@@ -55,3 +58,26 @@ def _propose(service: Service, provider: Provider) -> None:
     draft = changes.get_draft(service=service, provider=provider)
     assert draft is not None
     changes.submit_draft(patch=draft, role="Manager")
+
+
+def _propose_listing(provider: Provider, sibling: Service) -> None:
+    """Propose a club with a photo, run by the same organisation as `sibling`."""
+    picture = illustration("music")
+    with picture.open_file() as file:
+        photo = store_photo(file, provider=provider, network="demo")
+    claims.submit_claim(
+        email=provider.email,
+        provider=provider,
+        role="Manager",
+        organization=sibling.organization,
+        organisation_name=str(sibling.organization or ""),
+        name="Junk drumming club",
+        kind="activity",
+        description="Autistic children make drums from buckets and tins, then play together. We lend ear defenders.",
+        details={
+            "topic": ["things-to-do"],
+            "need": ["autism"],
+            "photo": {"id": photo, "alt": picture.description},
+            "email": "drums@example.org",
+        },
+    )

@@ -8,6 +8,7 @@ from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_im
 from localoffer.print_packs.selectors import erase_expired_addresses
 from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
 from localoffer.providers.auth import delete_expired_links
+from localoffer.providers.photos import delete_unused_photos
 from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
@@ -39,6 +40,7 @@ class Command(QuickStartCommand):
             f"{delete_expired_links()} sign-in links deleted, {erase_expired_claims(today=today)} old claims erased"
         )
         self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
+        self.stdout.write(f"{delete_unused_photos()} unapproved photos deleted")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())

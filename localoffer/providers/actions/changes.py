@@ -15,7 +15,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from localoffer.emails import notify, notify_staff
+from localoffer.emails import notify_staff
 from localoffer.exceptions import ActionError
 from localoffer.listings.provenance import BY_PROVIDER
 from localoffer.models import (
@@ -30,13 +30,12 @@ from localoffer.models import (
     Status,
     Way,
 )
-from localoffer.providers import editable_fields
+from localoffer.providers import editable_fields, emails
 from localoffer.providers.actions.trust import is_trusted
 from localoffer.providers.diff import Piece, diff_words
 from localoffer.providers.editable_fields import DeletedRowError, Value
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
 
-DECIDED_STATES = (RowState.TAKEN, RowState.AMENDED, RowState.REFUSED)
 # Providers can switch between these statuses themselves. First publication needs review.
 OPEN_OR_CLOSED = (Status.ACTIVE, Status.TEMPORARILY_CLOSED)
 
@@ -231,7 +230,7 @@ def decide(*, patch: Patch, choices: Mapping[int, RowDecision], by: AbstractBase
     if len(choices) == len(rows):
         request.closed_at = now
         request.save(update_fields=["closed_at"])
-        _notify_provider(request)
+        emails.send_changes_reviewed(request)
     return request
 
 
@@ -372,9 +371,8 @@ def _write(service: Service, values: Mapping[str, Value], *, by: Any, reason: st
 
 def _request_publication(patch: Patch) -> None:
     """Add a status row, so that a moderator decides whether to publish the listing."""
-    label = editable_fields.get_field("status").label
     values = {"based_on": Status.INACTIVE.value, "proposed": Status.ACTIVE.value}
-    PatchRow.objects.create(patch=patch, key="status", label=label, **values)
+    PatchRow.objects.create(patch=patch, key="status", label="Publish this listing", **values)
 
 
 def _notify_staff(patch: Patch) -> None:
@@ -384,25 +382,4 @@ def _notify_staff(patch: Patch) -> None:
         "A change request needs review",
         "A provider has asked to change a listing. Accept or reject the changes here:",
         reverse("changes:detail", args=[patch.pk]),
-    )
-
-
-def _notify_provider(patch: Patch) -> None:
-    decided = patch.in_state(*DECIDED_STATES)
-    if patch.provider is None or not decided:
-        return
-    lines = [f"- {row.label}: {row.get_state_display().lower()}. {row.reason}".strip() for row in decided]
-    notify(
-        patch.provider.email,
-        f"Your changes to {patch.service.name}",
-        "\n".join(
-            [
-                "We have reviewed your changes:",
-                "",
-                *lines,
-                "",
-                "If the rest of the listing is correct, you can confirm it here:",
-            ]
-        ),
-        reverse("localoffer:provider-listing", args=[patch.service.slug]),
     )

@@ -1,20 +1,31 @@
 """Submit and review claims to manage a listing or add a new one.
 
-A claim publishes nothing. An accepted provider then makes changes through change requests.
+Nothing is published until a moderator accepts it. An accepted provider then makes changes through change requests.
 """
 
+from collections.abc import Mapping
 from datetime import date, timedelta
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.urls import reverse
 
-from localoffer.emails import notify, notify_staff
+from localoffer.emails import notify_staff
 from localoffer.exceptions import ActionError
-from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
-from localoffer.privacy.masking import get_text_masker
-from localoffer.providers import editable_fields
+from localoffer.models import (
+    Claim,
+    ClaimState,
+    OfferSettings,
+    Organization,
+    PendingPhoto,
+    Provider,
+    ProviderAccess,
+    Service,
+    Status,
+)
+from localoffer.providers import editable_fields, emails
 from localoffer.providers.actions import changes
+from localoffer.providers.editable_fields import Value
 from search.lib import dates
 
 RETENTION_PERIOD = timedelta(days=365)
@@ -33,10 +44,13 @@ def submit_claim(
     description: str = "",
     organisation_name: str = "",
     organization: Organization | None = None,
+    provider: Provider | None = None,
+    details: Mapping[str, Value] | None = None,
 ) -> Claim:
     """Record a claim to `service`, or a proposal for a new listing if that is None.
 
-    A repeat of a pending claim updates it, appending any new free text.
+    `provider` is the sender, if signed in. `details` are a new listing's other values, by editable field key.
+    A repeat of a pending claim updates it. New free text is appended, but a full proposal replaces the description.
     """
     email = email.strip().lower()
     fields = {
@@ -46,11 +60,13 @@ def submit_claim(
         "organization": service.organization if service else organization,
         "role": role,
         "proof": proof,
+        "provider": provider,
+        "details": dict(details or {}),
     }
     waiting = Claim.objects.waiting().filter(email=email, service=service, name=service.name if service else name)
-    if existing := waiting.select_for_update(of=("self",)).first():
+    if existing := waiting.filter(provider=provider).select_for_update(of=("self",)).first():
         fields |= {
-            "description": _merge_text(existing.description, description),
+            "description": description if details else _merge_text(existing.description, description),
             "proof": _merge_text(existing.proof, proof),
         }
         for field, value in fields.items():
@@ -83,18 +99,26 @@ def accept(
     only_this: bool | str = False,
     organization: Organization | None = None,
     reason: str = "",
+    publish: bool = False,
+    edits: Mapping[str, Value] | None = None,
+    version: str | None = None,
 ) -> ProviderAccess:
     """Give the claimant access to the organisation's listings, or `only_this` one. Raises ActionError.
 
-    For a proposal, create an unpublished listing with the description as the provider's draft. It belongs to
-    `organization`, or to a new organisation that the provider manages.
+    For a proposal, create the listing with the moderator's `edits`, and either `publish` it or leave it as the
+    provider's draft. It belongs to `organization`, or to a new organisation that the provider manages. `version` is
+    the `Claim.version` that the moderator read.
     """
     locked = _lock_pending_claim(claim)
+    if version not in (None, locked.version):
+        raise ActionError("The provider has changed this since you opened it. Check it again.", code="claim_changed")
     provider, _ = Provider.objects.get_or_create(email=locked.email, defaults={"joined_on": dates.today()})
     if locked.is_new:
         locked.organization = organization or locked.organization
         if locked.organization is None:
             locked.organization, only_this = _create_organization(locked, by), False
+        elif locked.organization in provider.organisations():
+            only_this = False  # a second grant would outlive the end of the first
         locked.service = _create_listing(locked, by)
     service = locked.service
     if service is None:
@@ -109,27 +133,9 @@ def accept(
         ended_on=None,
         defaults={"role": locked.role, "given_on": dates.today(), "given_by": by.pk},
     )
-    if locked.is_new and locked.description:
-        original = editable_fields.read(editable_fields.load_listing(service.pk), "description")
-        changes.save_draft_page(
-            service=service, provider=provider, page=[("description", original, locked.description)]
-        )
+    edited = _fill_listing(locked, service, provider, edits or {}, publish=publish, by=by) if locked.is_new else []
     _decide(locked, ClaimState.ACCEPTED, reason, by)
-    notify(
-        locked.email,
-        f"You can now manage {locked.name}",
-        "\n\n".join(
-            filter(
-                None,
-                (
-                    f"We have accepted your request to manage “{locked.name}”.",
-                    reason.strip(),
-                    "Enter this email address on the page below and we will send you a sign-in link.",
-                ),
-            )
-        ),
-        reverse("localoffer:providers"),
-    )
+    emails.send_claim_accepted(locked, Service.objects.get(pk=service.pk), edited)
     return access
 
 
@@ -140,26 +146,12 @@ def reject(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
     if not reason.strip():
         raise ActionError("Enter a reason. We will email it to the provider.", code="reason_required")
     _decide(locked, ClaimState.REFUSED, reason, by)
-    name = _public_name(locked)
-    notify(
-        locked.email,
-        f"Your request to manage {name}",
-        f"We could not accept your request to manage “{name}”.\n\n{reason.strip()}\n\nYou can apply again "
-        "or contact us:",
-        "/contact/",
-    )
+    emails.send_claim_rejected(locked)
 
 
 def _merge_text(before: str, new: str) -> str:
     """Join two texts, unless one contains the other."""
     return max(before, new, key=len) if new in before or before in new else f"{before}\n\n{new}"
-
-
-def _public_name(claim: Claim) -> str:
-    """Return the listing's masked name. A rejected claimant must not see confidential details."""
-    if claim.service_id is None:
-        return claim.name
-    return get_text_masker(Service.objects.with_secrets().get(pk=claim.service_id))(claim.name)
 
 
 @transaction.atomic
@@ -175,7 +167,9 @@ def end_access(*, access: ProviderAccess, by: AbstractBaseUser) -> None:
 def erase_expired_claims(*, today: date) -> int:
     """Erase personal data from claims decided over a year ago, and return the count."""
     old = Claim.objects.filter(decided_on__lt=today - RETENTION_PERIOD).exclude(role=ERASED)
-    return old.update(email="erased@invalid.invalid", role=ERASED, proof="", description="", reason="")
+    return old.update(
+        email="erased@invalid.invalid", role=ERASED, proof="", description="", reason="", details={}, provider=None
+    )
 
 
 @transaction.atomic
@@ -212,8 +206,32 @@ def _create_organization(claim: Claim, by: AbstractBaseUser) -> Organization:
 
 
 def _create_listing(claim: Claim, by: AbstractBaseUser) -> Service:
-    """Create the listing unpublished. Publication needs an accepted change request."""
     service = Service(name=claim.name, kind=claim.kind, organization=claim.organization, status=Status.INACTIVE)
     service._history_user, service._change_reason = by, "Proposed by a provider"
     service.save()
     return service
+
+
+def _fill_listing(
+    claim: Claim,
+    service: Service,
+    provider: Provider,
+    edits: Mapping[str, Value],
+    *,
+    publish: bool,
+    by: AbstractBaseUser,
+) -> list[str]:
+    """Publish a proposal's values, or save them as a draft. Return the keys of those that the moderator changed."""
+    listing = editable_fields.load_listing(service.pk)
+    proposed = {"description": claim.description, **claim.details}
+    values = proposed | dict(edits)
+    if publish:
+        editable_fields.save_values(
+            listing, values | {"status": Status.ACTIVE.value}, by=by, reason="Proposal accepted"
+        )
+        changes.confirm_as_provider(service=listing, role=claim.role)
+    else:
+        page = [(key, editable_fields.read(listing, key), value) for key, value in values.items()]
+        changes.save_draft_page(service=listing, provider=provider, page=page)
+        PendingPhoto.objects.filter(image=editable_fields.get_image(values.get("photo"))).update(provider=provider)
+    return [key for key in proposed if values[key] != proposed[key]]

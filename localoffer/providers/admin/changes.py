@@ -24,7 +24,7 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet
 from localoffer.exceptions import ActionError
-from localoffer.models import ChangeRule, Patch, PatchRow, RowState
+from localoffer.models import ChangeRule, Patch, PatchRow, RowState, Status
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from localoffer.providers.admin.links import url_for_listing
@@ -95,6 +95,10 @@ class ReviewRow:
     form: RowForm | None = None
     amend: FieldForm | None = None
 
+    @property
+    def photo(self) -> Any:
+        return editable_fields.get_image(self.row.proposed) if self.row.key == "photo" else None
+
 
 class ChangeRequestMixin(BaseAdminView, SingleObjectMixin):
     """Base for views of one submitted change request."""
@@ -131,6 +135,11 @@ class ChangeView(ChangeRequestMixin, TemplateView):
         self.service = editable_fields.load_listing(self.object.service_id)
         self.problem = ""
 
+    @cached_property
+    def is_first_publication(self) -> bool:
+        """Whether the listing has never been published, so that it is normally accepted as a whole."""
+        return not self.service.history.exclude(status=Status.INACTIVE).exists()
+
     def shown(self, data: Any = None) -> list[ReviewRow]:
         rows = []
         for row in self.object.rows.all():
@@ -155,7 +164,9 @@ class ChangeView(ChangeRequestMixin, TemplateView):
         return rows
 
     def _form(self, row: PatchRow, live: Any, data: Any) -> RowForm:
-        form = RowForm(data, prefix=f"row-{row.pk}", initial={"live": live, "act": LATER})
+        is_uncontested = self.is_first_publication and editable_fields.values_equal(live, row.based_on)
+        initial = {"live": live, "act": ACCEPT if is_uncontested else LATER}
+        form = RowForm(data, prefix=f"row-{row.pk}", initial=initial)
         if not _can_be_amended(row):
             form.fields["act"].choices = [act for act in DECISION_CHOICES if act[0] != AMEND]  # type: ignore[attr-defined]
         return form
@@ -260,8 +271,8 @@ class ChangeView(ChangeRequestMixin, TemplateView):
 
 
 def _can_be_amended(row: PatchRow) -> bool:
-    """Return whether the value can be edited. Deletions and quick updates cannot."""
-    return row.proposed is not None and bool(editable_fields.get_field(row.key).page)
+    """Return whether the value can be edited. Deletions, photos and quick updates cannot."""
+    return row.proposed is not None and row.key != "photo" and bool(editable_fields.get_field(row.key).page)
 
 
 class ChangePreviewView(ChangeRequestMixin, View):

@@ -14,59 +14,18 @@ from django.views.generic import DetailView, FormView
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
 from wagtail.admin.views import generic
-from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
-from localoffer.models import Claim, ClaimState
+from localoffer.models import Claim, ClaimState, Service
+from localoffer.providers import editable_fields
 from localoffer.providers.actions import claims
+from localoffer.providers.admin.claim_forms import AcceptForm, AcceptNewForm, RejectForm
 from localoffer.providers.admin.links import url_for_listing
-
-
-class AcceptForm(forms.Form):
-    """Choose the access to grant for an existing listing."""
-
-    only_this = forms.TypedChoiceField(
-        label="Access",
-        choices=[("", "All the organisation’s listings"), ("yes", "This listing only")],
-        coerce=bool,
-        required=False,
-        widget=forms.RadioSelect,
-    )
-    reason = forms.CharField(
-        label="Message to the provider", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
-    )
-
-
-class AcceptNewForm(WagtailAdminModelForm):
-    """Choose the organisation for a new listing. By default, this grants no access to its other listings."""
-
-    only_this = forms.TypedChoiceField(
-        label="Access",
-        choices=[("yes", "This listing only"), ("", "All the organisation’s listings")],
-        coerce=bool,
-        required=False,
-        initial="yes",
-        widget=forms.RadioSelect,
-    )
-    reason = AcceptForm.base_fields["reason"]
-
-    class Meta:
-        model = Claim
-        fields = ["organization"]
-
-
-class RejectForm(forms.Form):
-    reason = forms.CharField(
-        label="Reason",
-        max_length=2_000,
-        widget=AdminAutoHeightTextInput,
-        help_text="We will email this to the provider.",
-    )
+from localoffer.providers.forms.claim import DETAIL_LABELS
 
 
 class ClaimFilterSet(WagtailFilterSet):
@@ -109,13 +68,32 @@ class ClaimMixin(BaseAdminView, SingleObjectMixin):
         others = owner.services.order_by("name") if owner else ()
         claimed = self.object.service
         listing_url = url_for_listing(claimed, self.request.user) if claimed else ""
-        return super().get_context_data(owner=owner, others=others, listing_url=listing_url, **kwargs)
+        details = self.object.details
+        return super().get_context_data(
+            owner=owner,
+            others=others,
+            listing_url=listing_url,
+            details=[
+                (label, editable_fields.format_value(key, details[key]))
+                for key, label in DETAIL_LABELS.items()
+                if key in details
+            ],
+            photo=editable_fields.get_image(details.get("photo")),
+            is_duplicate=not claimed and Service.objects.filter(name__iexact=self.object.name).exists(),
+            **kwargs,
+        )
 
 
 class ClaimView(ClaimMixin, DetailView):
     """Show a claim, its evidence and the listings it would give access to."""
 
     template_name = "localoffer/admin/providers/claim.html"
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        claim = self.get_object()
+        if claim.is_new and claim.state == ClaimState.WAITING:  # review and publish on one page
+            return redirect(self.act_url_name, claim.pk, "accept")
+        return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         is_pending = self.object.state == ClaimState.WAITING
@@ -149,18 +127,25 @@ class ClaimActionView(ClaimMixin, FormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         label = "Accept claim" if self.kwargs["act"] == "accept" else "Reject claim"
         back = reverse(self.detail_url_name, args=(self.object.pk,))
+        if self.get_form_class() is AcceptNewForm:
+            kwargs["reject_url"] = reverse(self.act_url_name, args=(self.object.pk, "refuse"))
         return super().get_context_data(label=label, back_url=back, **kwargs)
 
     def form_valid(self, form: Any) -> HttpResponse:
         if not self.request.user.is_authenticated:
             raise PermissionDenied
         action: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.reject
+        arguments = form.arguments if isinstance(form, AcceptNewForm) else form.cleaned_data
         try:
-            action(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
+            action(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **arguments)
         except ActionError as error:
+            if error.code == "claim_changed":
+                messages.warning(self.request, str(error))
+                return redirect(self.request.path)
             form.add_error(None, forms.ValidationError(str(error), code=error.code))
             return self.form_invalid(form)
-        messages.success(self.request, "Decision saved. We have emailed the provider.")
+        outcome = "Listing published" if arguments.get("publish") else "Decision saved"
+        messages.success(self.request, f"{outcome}. We have emailed the provider.")
         return redirect(reverse(self.index_url_name))
 
 

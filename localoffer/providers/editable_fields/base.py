@@ -60,7 +60,7 @@ class Field:
 
     def changes(self, service: Service) -> Iterator[Change]:
         """Yield a Change for each instance of this field on `service`."""
-        raise NotImplementedError
+        yield Change(self, self.code, self.label)
 
     def get_label(self, key: str, value: Value) -> str:
         return self.label

@@ -42,11 +42,7 @@ class PhonesField(RelatedField):
     def validate(self, value: dict[str, Any]) -> None:
         if sum(char.isdigit() for char in value["number"]) < 3:
             raise ValidationError(
-                {
-                    "number": ValidationError(
-                        "Enter the phone number in digits, or tick the box to remove it.", code="invalid_phone"
-                    )
-                }
+                {"number": ValidationError("Enter the phone number in digits.", code="invalid_phone")}
             )
 
     def format(self, value: Value) -> str:

@@ -22,7 +22,7 @@ class RelatedField(Field):
         for part in self.parts(service):
             key = f"{self.code}-{part.pk}"
             yield Change(self, key, self.get_listing_label(service, key, self.serialize(part)))
-        yield Change(self, f"{self.code}-{NEW}", f"Add another {self.noun}")
+        yield Change(self, f"{self.code}-{NEW}", f"Add {'another' if self.parts(service) else 'a'} {self.noun}")
 
     noun = ""
 

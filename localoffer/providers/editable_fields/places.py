@@ -10,6 +10,7 @@ from localoffer.lib import clusters
 from localoffer.models import AccessFact, Answer, Location, LocationType, Service, ServiceAtLocation, Term
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, get_postcode_error
 from localoffer.providers.editable_fields.base import (
+    NEW,
     Change,
     DeletedRowError,
     Field,
@@ -18,6 +19,7 @@ from localoffer.providers.editable_fields.base import (
     clean_text,
     place_label,
 )
+from localoffer.providers.editable_fields.categories import build_term_checkboxes, get_terms
 from localoffer.providers.editable_fields.contacts import PHONES
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.editable_fields.prices import PRICES
@@ -28,7 +30,8 @@ class VenuesField(RelatedField):
     """The listing's venues.
 
     Changing the postcode, or editing a venue shared with another listing, creates a new Location and leaves the old
-    one as it is. Accessibility details are copied if the postcode is the same.
+    one as it is. Accessibility details are copied if the postcode is the same. A new venue comes with its
+    accessibility features, so that both are reviewed together.
     """
 
     model, relation, noun, at_places = ServiceAtLocation, "places", "place", False
@@ -57,6 +60,9 @@ class VenuesField(RelatedField):
                 _copy_venue_details(location, original)
         location.name, location.address_1, location.city = value["name"], value["street"], value["town"]
         location.postal_code, location.mask_exact_address = value["postcode"], value["secret"]
+        for point in get_terms("access", value.get("access", ())):
+            fact = AccessFact(location=location, point=point, answer=Answer.YES)
+            clusters.parts(location, "accessibility").append(fact)
         part.location = location
 
     def describe_dependents(self, service: Service, key: str) -> list[str]:
@@ -80,12 +86,20 @@ class VenuesField(RelatedField):
             return
         part = self._get_target_row(service, key, value)
         self.deserialize(part, value)
+        for fact in clusters.parts(part.location, "accessibility"):  # these are saved with the location
+            fact._history_user, fact._change_reason = by, reason
         for record in (part.location, part):
             record._history_user, record._change_reason = by, reason
             record.save()
 
     def _new_row(self, service: Service, place: str) -> ServiceAtLocation:
         return ServiceAtLocation(service=service, location=Location(organization=service.organization))
+
+    def inputs(self, value: Value, key: str, service: Service) -> Input:
+        inputs = super().inputs(value, key, service)
+        if key == f"{self.code}-{NEW}":
+            inputs["access"] = build_term_checkboxes("access", "Accessibility", "Select only what you are sure of.")
+        return inputs
 
     def get_row_inputs(self, value: Value) -> Input:
         return {
@@ -101,6 +115,7 @@ class VenuesField(RelatedField):
     def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         fields = {name: clean_text(cleaned.get(name) or "") for name in ("name", "street", "town")}
         return fields | {
+            **({"access": cleaned["access"]} if cleaned.get("access") else {}),
             "postcode": format_postcode(cleaned.get("postcode") or ""),
             "secret": bool(cleaned.get("secret")),
         }
@@ -121,7 +136,9 @@ class VenuesField(RelatedField):
         if value is None:
             return ""
         text = ", ".join(filter(None, (value[name] for name in ("name", "street", "town", "postcode"))))
-        return f"{text} (address kept secret)" if value["secret"] else text
+        text += " (confidential address)" if value["secret"] else ""
+        features = ", ".join(term.public_name for term in get_terms("access", value.get("access", ())))
+        return f"{text}. Accessibility: {features}" if features else text
 
     def get_label(self, key: str, value: Value) -> str:
         return f"Place: {value['name'] or value['postcode']}" if value else "A new place"
@@ -226,7 +243,7 @@ class AccessibilityField(Field):
         return {
             "answer": forms.ChoiceField(label="Answer", choices=Answer.choices),
             "words": forms.CharField(
-                label="In your words", max_length=1_000, required=False, widget=forms.Textarea(attrs={"rows": 2})
+                label="Details (optional)", max_length=1_000, required=False, widget=forms.Textarea(attrs={"rows": 2})
             ),
         }
 

@@ -28,9 +28,11 @@ class PricesField(RelatedField):
         part.amount = None if value["amount"] is None else Decimal(value["amount"])
 
     def get_row_inputs(self, value: Value) -> Input:
-        payers = [("", "Nobody in particular"), *Payer.choices]
+        payers = [("", "Everyone"), *Payer.choices]
         return {
-            "option": forms.CharField(label="What is it for?", max_length=255, required=False),
+            "option": forms.CharField(
+                label="Name of this price", help_text="For example, members.", max_length=255, required=False
+            ),
             "amount": PoundsField(
                 label="Price in pounds",
                 help_text="Enter 0 if it is free.",
@@ -45,7 +47,9 @@ class PricesField(RelatedField):
                 max_length=255,
                 required=False,
             ),
-            "payer": forms.ChoiceField(label="Who pays it?", choices=payers, widget=forms.RadioSelect, required=False),
+            "payer": forms.ChoiceField(
+                label="Who is this price for?", choices=payers, widget=forms.RadioSelect, required=False
+            ),
         }
 
     def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
@@ -59,9 +63,7 @@ class PricesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if value["amount"] is None and not value["per"]:
-            raise ValidationError(
-                {"amount": ValidationError("Enter the price, or tick the box to remove it.", code="required")}
-            )
+            raise ValidationError({"amount": ValidationError("Enter the price, or 0 if it is free.", code="required")})
 
     def format(self, value: Value) -> str:
         if value is None:

@@ -5,8 +5,10 @@ from dataclasses import asdict
 from localoffer import listing_fields
 from localoffer.listing_fields import CLOSED, SAFETY
 from localoffer.providers.editable_fields.base import Field
+from localoffer.providers.editable_fields.categories import NEEDS, TOPICS
 from localoffer.providers.editable_fields.columns import AvailabilityColumn, Column
 from localoffer.providers.editable_fields.contacts import PHONES, ContactsField, LanguagesField
+from localoffer.providers.editable_fields.photo import PhotoField
 from localoffer.providers.editable_fields.places import AccessibilityField, VenuesField
 from localoffer.providers.editable_fields.prices import PRICES
 from localoffer.providers.editable_fields.questions import AnswersField
@@ -15,6 +17,8 @@ from localoffer.providers.editable_fields.schedules import TIMES, CancelledDates
 # (code, title) of each form page, in order.
 PAGES = (
     ("about", "About this service"),
+    ("topics", "Topics and needs"),
+    ("photo", "Photo"),
     ("for", "Who it is for"),
     ("asking", "Referrals and waiting times"),
     ("where", "Where it is"),
@@ -31,6 +35,9 @@ FIELDS: tuple[Field, ...] = (
     AccessibilityField("access", "access", "Accessibility", harm=SAFETY),
     *(Column(field.name, **asdict(field.question)) for field in listing_fields.FIELDS if field.question),
     LanguagesField("language", "for", "Languages", trusted=True),
+    TOPICS,
+    NEEDS,
+    PhotoField("photo", "photo", "Photo"),
     PRICES,
     PHONES,
     ContactsField("contact", "contact", "Who to ask for"),

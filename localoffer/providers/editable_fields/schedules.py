@@ -98,20 +98,14 @@ class SchedulesField(RelatedField):
         value |= {"opens": _format_time(cleaned.get("opens")), "closes": _format_time(cleaned.get("closes"))}
         if _is_overnight(value) and not cleaned.get("overnight"):
             message = (
-                "It must end later than it starts. If children stay the night, tick that it ends the next morning."
+                "The session must end later than it starts. For an overnight stay, tick that it ends the next morning."
             )
             raise ValidationError({"closes": ValidationError(message, code="end_before_start")})
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
     def validate(self, value: dict[str, Any]) -> None:
         if "byday" in value and not value["byday"]:
-            raise ValidationError(
-                {
-                    "byday": ValidationError(
-                        "Select the days it runs, or tick the box to remove this time.", code="required"
-                    )
-                }
-            )
+            raise ValidationError({"byday": ValidationError("Select the days that the session runs.", code="required")})
         if "day" in value and not value["day"]:
             raise ValidationError({"day": ValidationError("Enter the date.", code="required")})
         if "day" in value and "byday" in value:

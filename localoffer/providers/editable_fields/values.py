@@ -7,7 +7,7 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 
 from localoffer.lib import clusters
-from localoffer.models import Service
+from localoffer.models import PatchRow, Service
 from localoffer.providers.editable_fields.base import DeletedRowError, Value
 from localoffer.providers.editable_fields.columns import Column
 from localoffer.providers.editable_fields.registry import get_field
@@ -19,6 +19,14 @@ def get_row_label(service: Service, key: str, seen: Value, value: Value) -> str:
     label = field.get_listing_label(service, key, seen or value)
     dependents = field.describe_dependents(service, key) if value is None else []
     return (f"{label}, with {'; '.join(dependents)}" if dependents else label)[:300]
+
+
+def get_row_heading(row: PatchRow) -> str:
+    """Return a row's label without the value that it quotes, which could be mistaken for the accepted one."""
+    if row.proposed is None:
+        return f"{row.label} (removal)"
+    quoting = get_field(row.key).get_label(row.key, row.based_on or row.proposed)
+    return row.label.replace(quoting, quoting.partition(": ")[0], 1)
 
 
 def format_value(key: str, value: Value) -> str:

@@ -12,9 +12,22 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
+from django.http import HttpRequest
 
+from localoffer.listing_fields import BY_NAME
 from localoffer.models import Service
-from localoffer.providers.editable_fields import BY_CODE, FIELDS, Change, Value, get_validation_errors, preview
+from localoffer.providers import photos
+from localoffer.providers.auth import get_provider
+from localoffer.providers.editable_fields import (
+    FIELDS,
+    Change,
+    Value,
+    get_validation_errors,
+    preview,
+    sign_image_id,
+)
+from localoffer.providers.suggestions import suggest_categories
+from signpost import throttling
 
 # Plain English replacements for Django's error messages.
 ERROR_MESSAGES = {
@@ -54,6 +67,10 @@ class Entry:
         return self.change.label
 
 
+def get_network(request: HttpRequest) -> str:
+    return throttling.network_of(request.META.get("REMOTE_ADDR", ""))
+
+
 def input_name(key: str, name: str) -> str:
     return f"{key}-{name}" if name else key
 
@@ -73,7 +90,7 @@ class FieldForm(forms.Form):
     ) -> None:
         """`values` are the initial values. `seen` are the listing's original values, and default to `values`."""
         super().__init__(data, prefix=prefix)
-        self.changes = changes
+        self.changes, self.service = changes, service
         self.seen = dict(values if seen is None else seen)
         self.submitted: dict[str, Value] = {}
         self.names: dict[str, list[str]] = {}
@@ -135,26 +152,71 @@ def get_page_fields(page: str, service: Service) -> list[Change]:
     return [change for field in FIELDS if field.page == page for change in field.changes(service)]
 
 
-class PageForm(FieldForm):
-    """One page of the form. `draft` is the draft so far, mapping each key to (original value, new value)."""
+class UploadForm(FieldForm):
+    """A provider's form. It stores a photo at once, because a browser forgets the file if the form has an error."""
 
-    def __init__(self, page: str, service: Service, draft: Mapping[str, tuple[Value, Value]], data: Any = None) -> None:
-        changes = get_page_fields(page, service)
-        seen = {change.key: change.field.read(service, change.key) for change in changes}
-        seen |= {key: was for key, (was, _) in draft.items() if key in seen}
-        if data is not None:
-            seen |= _parse_seen(data, seen)
-        values = seen | {key: submitted for key, (_, submitted) in draft.items() if key in seen}
-        super().__init__(changes, service, values, data, seen=seen)
-        self.service = service
+    def __init__(
+        self,
+        changes: list[Change],
+        service: Service,
+        values: Mapping[str, Value],
+        post: HttpRequest | None,
+        **more: Any,
+    ) -> None:
+        super().__init__(changes, service, values, post.POST.copy() if post else None, **more)
+        self.photo_error: ValidationError | None = None
+        if "photo" in self.names:
+            if post:
+                self._store_photo(post)
+            if self["photo-stored"].value():
+                self["photo-file"].label = "Choose a different photo"
+                self["photo-file"].help_text = "We already have your photo. You do not need to choose it again."
+            else:
+                self.fields["photo-remove"].widget = forms.HiddenInput()
+
+    def _store_photo(self, post: HttpRequest) -> None:
+        if not (file := post.FILES.get(self.add_prefix("photo-file"))):
+            return
+        try:
+            pk = photos.store_photo(file, provider=get_provider(post), network=get_network(post))
+        except ValidationError as error:
+            self.photo_error = error
+        else:
+            data: Any = self.data
+            data[self.add_prefix("photo-stored")] = sign_image_id(pk)
+            data.pop(self.add_prefix("photo-remove"), None)  # that was meant for the old photo
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
-        columns = {key: value for key, value in self.submitted.items() if key in BY_CODE}
+        if self.photo_error:
+            self.errors.pop("photo-file", None)
+            self.add_error("photo-file", self.photo_error)
+        columns = {key: value for key, value in self.submitted.items() if key in BY_NAME}
         for name, reasons in get_validation_errors(preview(copy(self.service), columns)).items():
             if name in columns:
                 self.add_error(name, [prefix_with_label(self.fields[name], reason) for reason in reasons])
         return cleaned
+
+
+class PageForm(UploadForm):
+    """One page of the form. `draft` is the draft so far, mapping each key to (original value, new value)."""
+
+    def __init__(
+        self, page: str, service: Service, draft: Mapping[str, tuple[Value, Value]], post: HttpRequest | None = None
+    ) -> None:
+        changes = get_page_fields(page, service)
+        seen = {change.key: change.field.read(service, change.key) for change in changes}
+        seen |= {key: was for key, (was, _) in draft.items() if key in seen}
+        if post is not None:
+            seen |= _parse_seen(post.POST, seen)
+        values = seen | {key: submitted for key, (_, submitted) in draft.items() if key in seen}
+        self.has_suggestions = False
+        if values.get("topic") == []:
+            _, description = draft.get("description", (None, service.description))
+            suggested = suggest_categories(name=service.name, description=description, kind=service.kind)
+            missing = {key: codes for key, codes in suggested.items() if codes and not values[key]}
+            values, self.has_suggestions = values | missing, bool(missing)
+        super().__init__(changes, service, values, post, seen=seen)
 
     @property
     def seen_json(self) -> str:

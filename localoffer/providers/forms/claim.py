@@ -3,13 +3,31 @@
 from typing import Any
 
 from django import forms
+from django.http import HttpRequest
 
 from localoffer.lib.antispam import SpamProtectedForm
-from localoffer.models import Kind, Organization
+from localoffer.models import Kind, Organization, Provider, Service
+from localoffer.providers import editable_fields
+from localoffer.providers.forms.change import UploadForm
+from localoffer.providers.suggestions import suggest_categories
 from localoffer.reviews.forms import ROLES
 
 MAX_TEXT_LENGTH = 2_000
 BLANK_CHOICE = ("", "Choose one")  # so that the first option is not submitted by default
+# The editable fields that a proposal asks for, in order.
+DETAIL_LABELS = {
+    "topic": "Topics",
+    "need": "Needs",
+    "photo": "Photo",
+    "minimum_age": "Minimum age",
+    "maximum_age": "Maximum age",
+    "place-new": "Venue",
+    "schedule-new": "Days and times",
+    "price-new": "Price",
+    "email": "Email address for families",
+    "url": "Website",
+    "phone-new": "Phone",
+}
 
 
 class EmailForm(forms.Form):
@@ -36,51 +54,106 @@ class ClaimForm(SpamProtectedForm):
         help_text="This will be shown on your listing when you confirm the details.",
     )
     proof = forms.CharField(
-        label="How can we check that you run it?",
+        label="How can we check that you run it? (optional)",
         max_length=MAX_TEXT_LENGTH,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text="For example, your name is on its website, or we can call you on its number.",
     )
 
-    def __init__(self, data: Any = None, *, network: str = "", email: str = "") -> None:
-        super().__init__(data, initial={"email": email}, network=network)
-        if email:
-            self.fields["email"].disabled = True
+    def __init__(self, data: Any = None, *, network: str = "", provider: Provider | None = None) -> None:
+        super().__init__(data, network=network)
+        self.provider = provider
+        if provider:
+            del self.fields["email"]
 
     @property
     def claim(self) -> dict[str, Any]:
         """Keyword arguments for `submit_claim()`, once the form is valid."""
-        return {name: value for name, value in self.cleaned_data.items() if name not in ("website", "seal")}
+        answers = {name: value for name, value in self.cleaned_data.items() if name not in ("website", "seal")}
+        return answers | ({"provider": self.provider, "email": self.provider.email} if self.provider else {})
 
 
 class ProposeForm(ClaimForm):
-    """Propose a new listing. `organizations` are those of the signed-in provider."""
+    """The first step of proposing a new listing. A provider with listings is not asked who they are."""
 
     letters = ("name", "organisation_name", "description", "proof")
-    name = forms.CharField(label="What is it called?", max_length=255, error_messages={"required": "Enter the name"})
+    name = forms.CharField(
+        label="Name of the service or activity", max_length=255, error_messages={"required": "Enter the name"}
+    )
     kind = forms.ChoiceField(
         label="What type of service is it?",
         choices=[BLANK_CHOICE, *Kind.choices],
         error_messages={"required": "Select the type of service"},
     )
-    organisation_name = forms.CharField(label="Who runs it?", max_length=255, required=False)
+    organisation_name = forms.CharField(label="Organisation that runs it (optional)", max_length=255, required=False)
     description = forms.CharField(
         label="Description",
         max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="Describe it as you would to a parent on the phone. You can add the rest later.",
+        help_text="Describe it as you would to a parent on the phone. Say who it is for.",
         error_messages={"required": "Enter a description"},
     )
-    field_order = ["name", "kind", "organisation_name", "description", "email", "role", "proof"]
+    field_order = ["name", "kind", "description", "organization", "organisation_name", "email", "role", "proof"]
 
-    def __init__(self, data: Any = None, *, organizations: Any = (), **kwargs: Any) -> None:
+    def __init__(self, data: Any = None, **kwargs: Any) -> None:
         super().__init__(data, **kwargs)
-        self.organizations: list[Organization] = list(organizations)
+        self.access = self.provider.accesses.open().last() if self.provider else None
+        if self.provider is None or self.access is None:
+            return
+        del self.fields["role"], self.fields["proof"]
+        of_listings = Organization.objects.filter(pk__in=self.provider.listings().values("organization"))
+        if own := self.provider.organisations() | of_listings:
+            self.fields["organization"] = forms.TypedChoiceField(
+                label="Who runs it?",
+                choices=[*((str(each.pk), each.name) for each in own), ("other", "Another organisation")],
+                coerce={str(each.pk): each for each in own}.get,
+                initial=own[0].pk if len(own) == 1 else None,
+                widget=forms.RadioSelect,
+                error_messages={"required": "Select who runs it"},
+            )
+            self.fields["organisation_name"].label = "If another organisation runs it, enter its name"
+            self.order_fields(self.field_order)
+
+    def clean_organisation_name(self) -> str:
+        name: str = self.cleaned_data["organisation_name"]
+        chosen = self.cleaned_data.get("organization")
+        if chosen and name and name.casefold() != chosen.name.casefold():
+            raise forms.ValidationError("Select “Another organisation”, or delete this name", code="two_organisations")
+        return chosen.name if chosen else name
 
     @property
     def claim(self) -> dict[str, Any]:
-        """Add the provider's own organisation, if the name matches one."""
-        kwargs = super().claim
-        own = {organization.name.casefold(): organization for organization in self.organizations}
-        return kwargs | {"organization": own.get(kwargs["organisation_name"].strip().casefold())}
+        return super().claim | ({"role": self.access.role} if self.access else {})
+
+
+class DetailsForm(UploadForm):
+    """The second step of proposing a new listing: enough for a moderator to publish it."""
+
+    def __init__(self, proposal: ProposeForm, post: HttpRequest | None = None) -> None:
+        service = Service()
+        changes = [
+            editable_fields.Change(editable_fields.get_field(key), key, label) for key, label in DETAIL_LABELS.items()
+        ]
+        blank = {key: editable_fields.read(service, key) for key in DETAIL_LABELS}
+        suggested = suggest_categories(**{key: proposal.data.get(key, "") for key in ("name", "description", "kind")})
+        self.has_suggestions = post is None and any(suggested.values())
+        super().__init__(changes, service, blank | suggested, post, seen=blank, prefix="listing")
+        self.fields["phone-new-number"].help_text = "This number will be public, so do not give a private one."
+        self.fields["phone-new-for"].help_text = "For example, bookings."
+        if not (proposal.provider and proposal.provider.terms_accepted_on):
+            self.fields["terms"] = forms.BooleanField(
+                label="I agree to these terms", error_messages={"required": "Confirm that you agree to the terms."}
+            )
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean()
+        if not any(self[name].data for name in ("email", "url", "phone-new-number", "place-new-postcode")):
+            message = "Give families a way to find you: an email address, website, phone number or venue."
+            self.add_error("email", forms.ValidationError(message, code="contact_required"))
+        return cleaned
+
+    @property
+    def details(self) -> dict[str, editable_fields.Value]:
+        """The answers given, once the form is valid."""
+        return {key: value for key, value in self.submitted.items() if value != self.seen[key]}

@@ -1,27 +1,20 @@
 """Provider sign-in, quick updates, change requests, claims and versions."""
 
 import re
-from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
 from bs4 import BeautifulSoup
 from django.core import mail
 from django.core.exceptions import ValidationError
-from django.test import Client, override_settings
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-import search.indexing.actions
-from cms.accounts.groups import create_roles
-from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import User
 from localoffer import listing_fields, urls
-from localoffer.bootstrap import set_up_change_rules
 from localoffer.exceptions import ActionError
-from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.restore import list_revisions, preview, restore, version_at
 from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.presenters.listing import present_listing
@@ -59,125 +52,26 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schedules.occurrences import SchoolCalendar
 from search.lib import dates as date_utils
 from search.models import KnownPlace
-from tests import databases
 from tests.errors import raises_code
 from tests.localoffer.listings.test_suspend import fetch_text, get_public_urls
-from tests.localoffer.support import council as council_of
+from tests.localoffer.providers.support import (
+    SAME_ORIGIN,
+    form_of,
+    get_pending_rows,
+    review_changes,
+    send,
+    sign_in_as,
+    submit_changes,
+    submit_form_page,
+    url_for,
+)
 from tests.localoffer.support.council import TODAY, access_term, page, text
 from tests.localoffer.support.editors import form_of as admin_form
 from tests.localoffer.support.editors import signed_in as role
 from tests.localoffer.support.oruk_feed import FEED, get
 
 pytestmark = pytest.mark.usefixtures("council")
-SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 CONSENT: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "They, to Jo"}
-
-
-@pytest.fixture(scope="module")
-def module_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[None]:
-    """Import the listings and set up the change rules once for the module."""
-    with django_db_blocker.unblock(), databases.rolled_back():
-        with override_settings(DATA_DIR=tmp_path_factory.mktemp("listings"), TODAY=TODAY):
-            set_up_change_rules()
-            assert import_services(council_of.LISTINGS, source="test").refused == 0
-        yield
-
-
-@pytest.fixture
-def council(module_listings: None, db: None, settings: Any, tmp_path: Path) -> None:
-    """The shared listings and change rules, on a fixed date, without search data."""
-    settings.DATA_DIR = tmp_path
-    settings.TODAY = council_of.TODAY
-
-
-@pytest.fixture
-def search_index(council: None) -> None:
-    search.indexing.actions.rebuild()
-
-
-@pytest.fixture
-def swimming(council: None) -> Service:
-    result = Service.objects.get(name="Saturday swimming")
-    result.organization = Organization.objects.create(name="Quill Swimmers")
-    result.save()
-    return result
-
-
-@pytest.fixture
-def provider(swimming: Service) -> Provider:
-    created = Provider.objects.create(email="pat@quill.example", joined_on=TODAY, terms_accepted_on=TODAY)
-    ProviderAccess.objects.create(provider=created, organization=swimming.organization, role="Manager", given_on=TODAY)
-    return created
-
-
-@pytest.fixture
-def moderator(council: None) -> User:
-    return User.objects.create_user(email="keeper@example.org")
-
-
-@pytest.fixture
-def signed_in(client: Client, provider: Provider) -> Client:
-    return sign_in_as(client, provider)
-
-
-def sign_in_as(client: Client, provider: Provider) -> Client:
-    session = client.session
-    session[auth.SESSION_KEY] = provider.pk
-    session.save()
-    return client
-
-
-def url_for(name: str, *args: object) -> str:
-    return reverse(f"localoffer:{name}", args=args)
-
-
-def send(client: Client, where: str, **values: Any) -> Any:
-    return client.post(where, values, **SAME_ORIGIN)
-
-
-def form_of(client: Client, where: str) -> dict[str, Any]:
-    form = page(client, where).select_one("main form[method=post]")
-    assert form is not None
-    values: dict[str, Any] = {}
-    for item in form.select("input[name], textarea[name], select[name]"):
-        if item.get("type") in ("checkbox", "radio") and not item.has_attr("checked"):
-            continue
-        if item.name == "select":
-            chosen = item.select_one("option[selected]") or item.select_one("option")
-            values[str(item["name"])] = chosen["value"]  # type: ignore[index]
-        else:
-            value = item.text.removeprefix("\n") if item.name == "textarea" else item.get("value", "")
-            values.setdefault(str(item["name"]), []).append(value)
-    return values
-
-
-def submit_form_page(client: Client, service: Service, which: str, **values: Any) -> Any:
-    url = url_for("provider-change-page", service.slug, which)
-    return client.post(url, form_of(client, url) | values, **SAME_ORIGIN)
-
-
-def get_pending_rows(service: Service) -> dict[str, PatchRow]:
-    return {row.key: row for row in PatchRow.objects.filter(patch__service=service, state=RowState.WAITING)}
-
-
-def submit_changes(service: Service, provider: Provider, **values: Any) -> Patch:
-    """Draft and submit a change request."""
-    listing = editable_fields.load_listing(service.pk)
-    rows = [(key, editable_fields.read(listing, key), value) for key, value in values.items()]
-    changes.save_draft_page(service=listing, provider=provider, page=rows)
-    draft = changes.get_draft(service=listing, provider=provider)
-    assert draft is not None
-    return changes.submit_draft(patch=draft, role="Manager")
-
-
-def review_changes(patch: Patch, by: User, **other: RowDecision) -> Patch:
-    """Accept every pending row, except for the decisions given in `other`."""
-    listing = editable_fields.load_listing(patch.service_id)
-    rows = patch.in_state(RowState.WAITING)
-    choices = {
-        row.pk: other.get(row.key, RowDecision(RowState.TAKEN, editable_fields.read(listing, row.key))) for row in rows
-    }
-    return changes.decide(patch=patch, choices=choices, by=by)
 
 
 # Signing in
@@ -438,11 +332,11 @@ def test_enter_key_does_not_submit_availability(signed_in: Client, swimming: Ser
 
 @pytest.mark.parametrize(("name", "code"), [("provider-availability", "waiting_open"), ("provider-dates", "dates")])
 def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Service, name: str, code: str) -> None:
-    assert "This will be published straight away." in text(page(signed_in, url_for(name, swimming.slug)).main)
+    assert "Your update will be published straight away." in text(page(signed_in, url_for(name, swimming.slug)).main)
     ChangeRule.objects.filter(code=code).update(at_once=False)
     content = text(page(signed_in, url_for(name, swimming.slug)).main)
     assert "at once" not in content
-    assert "may review this before it is published" in content
+    assert "may review your update before it is published" in content
 
 
 def test_provider_can_confirm_a_listing(signed_in: Client, client: Client, swimming: Service) -> None:
@@ -515,7 +409,7 @@ def test_accessibility_page_links_to_adding_a_venue(signed_in: Client, swimming:
     way = page(signed_in, url_for("provider-change-page", swimming.slug, "access")).select_one("main form p a")
 
     assert way is not None
-    assert page(signed_in, str(way["href"])).find("h2", string="Add another place")
+    assert page(signed_in, str(way["href"])).find("h2", string="Add a place")
 
 
 def test_times_publish_immediately_and_text_awaits_review(signed_in: Client, client: Client, swimming: Service) -> None:
@@ -1285,7 +1179,7 @@ def test_suspended_listing_cannot_be_changed_and_hides_the_reason(
     suspend(service=swimming, reason="A disclosure about a quokka", by=moderator)
 
     shown = page(signed_in, url_for("providers")).main
-    assert "Families cannot see it now. Please call the council." in text(shown)
+    assert "Families cannot see this listing now. Please call the council." in text(shown)
     assert "quokka" not in text(page(signed_in, url_for("provider-listing", swimming.slug)).main)
     signed_in.post(url, typed, **SAME_ORIGIN)
     for name in ("provider-check", "provider-change", "provider-availability"):
@@ -1435,11 +1329,10 @@ def test_missing_owner_falls_back_to_all_permitted_users(
     [
         ("propose-listing", []),
         ("claim-listing", ["sleep-clinic"]),
-        ("provider-change-page", ["saturday-swimming", "about"]),
     ],
 )
-def test_crisis_numbers_appear_before_the_form(signed_in: Client, name: str, of: list[str]) -> None:
-    content = signed_in.get(url_for(name, *of)).content.decode()
+def test_crisis_numbers_appear_before_the_public_forms(client: Client, name: str, of: list[str]) -> None:
+    content = client.get(url_for(name, *of)).content.decode()
 
     form = content.index('<form method="post" novalidate>')
     assert content.index('href="tel:999"') < form
@@ -1540,13 +1433,6 @@ def test_new_listing_grants_no_access_to_the_organisations_others(moderator_clie
     kim = Provider.objects.get(email="kim@knots.example")
     assert [item.name for item in kim.listings()] == ["Knots"]
     assert Service.objects.get(name="Knots").organization == swimming.organization
-
-
-@pytest.fixture
-def moderator_client(council: None) -> Client:
-    create_strategies_page(create_home_page())
-    create_roles()
-    return role("Moderator")
 
 
 def get_soup(client: Client, where: str) -> BeautifulSoup:
@@ -1817,7 +1703,7 @@ def test_provider_sees_that_their_change_was_superseded(
         **{key: editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {"opens": "11:00"}},
     )
     own = url_for("provider-listing", swimming.slug)
-    assert "Families see it Before" in text(page(signed_in, own).main)
+    assert "No approval needed Before" in text(page(signed_in, own).main)
     Schedule.objects.filter(pk=now.pk).update(opens_at=time(9))
 
     content = text(page(signed_in, own).main)

@@ -103,10 +103,10 @@ def test_query_count_is_constant(client: Client, pool: Organization, django_asse
         assert "Club 4" in get_page_text(client)
 
 
-def test_crisis_numbers_appear_before_the_form(client: Client, pool: Organization) -> None:
+def test_crisis_numbers_follow_the_form(client: Client, pool: Organization) -> None:
     content = client.get(get_link_path()).content.decode()
 
-    assert content.index('href="tel:999"') < content.index('href="tel:08001111"') < content.index("/send/")
+    assert content.index("/send/") < content.index('href="tel:999"') < content.index('href="tel:08001111"')
 
 
 def test_confirm_all_confirms_every_listing(client: Client, pool: Organization) -> None:
