@@ -383,6 +383,7 @@ def check(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
         "lines": changes.compare_draft(draft, service),
         "problem": error,
         "heading_of": editable_fields.get_row_heading,
+        "image_of": editable_fields.get_image,
         "is_new": not service.is_public,
     }
     return render(request, "localoffer/providers/check.html", context)

@@ -102,7 +102,9 @@ def get_topic_content(page: TopicPage) -> TopicContent:
     filters = page.get_search_filters()
     if not filters:
         return TopicContent(guides, services, [], [], [], "")
-    new = [entry for entry in _get_new_services(tuple(filters), dates.today()) if entry not in services]
+    # Pages for one age group leave these out, because a new listing may be for any age.
+    recent = _get_new_services(tuple(filters), dates.today()) if type(page) is TopicPage else []
+    new = [entry for entry in recent if entry not in services]
     return TopicContent(
         guides,
         services,

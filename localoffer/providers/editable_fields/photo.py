@@ -91,4 +91,4 @@ class PhotoField(Field):
         return {"id": pk, "alt": alt}
 
     def format(self, value: Value) -> str:
-        return str(value["alt"]) if value else ""
+        return f"A photo described as “{value['alt']}”" if value and value["id"] else ""

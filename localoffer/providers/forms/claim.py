@@ -35,6 +35,7 @@ class EmailForm(forms.Form):
 
     email = forms.EmailField(
         label="Your email address",
+        help_text="We will not show this to families.",
         error_messages={
             "required": "Enter your email address",
             "invalid": "Enter an email address such as name@example.org",
@@ -148,8 +149,8 @@ class DetailsForm(UploadForm):
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
-        if not any(self[name].data for name in ("email", "url", "phone-new-number", "place-new-postcode")):
-            message = "Give families a way to find you: an email address, website, phone number or venue."
+        if not any(self[name].data for name in ("email", "url", "phone-new-number")):
+            message = "Give families a way to contact you: an email address, website or phone number."
             self.add_error("email", forms.ValidationError(message, code="contact_required"))
         return cleaned
 

@@ -42,6 +42,7 @@ DETAILS = {
     "listing-photo-agreed": "on",
     "listing-place-new-postcode": "CV1 5FB",
     "listing-place-new-access": ["step_free"],
+    "listing-email": "club@knots.example",
     "listing-terms": "on",
 }
 
@@ -131,7 +132,7 @@ def test_an_error_keeps_the_photo_and_the_answers(client: Client, name: str) -> 
     answer(shown, {name: (CLUB | DETAILS)[name]})
 
     details = Claim.objects.get().details
-    assert set(details) == {"topic", "photo", "place-new"}
+    assert set(details) == {"topic", "photo", "place-new", "email"}
     assert details["photo"] == {"id": Image.objects.get().pk, "alt": "A reef knot"}
 
 

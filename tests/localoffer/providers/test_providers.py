@@ -1710,7 +1710,7 @@ def test_provider_sees_that_their_change_was_superseded(
 
     assert "Changed again since" in content
     assert "Now: Saturday, 09:00 to 12:00" in content
-    assert "Families see it Before" not in content
+    assert "No approval needed Before" not in content
 
 
 def test_editor_can_preview_and_restore_a_version(editor: Client, swimming: Service) -> None:
