@@ -13,7 +13,12 @@ FACETS = (
 # Facets that only the query parser uses: whether a carer stays, whether an EHC plan is needed, the day and part of
 # day (`slots`), the `half_hours`, and whether it runs "fortnightly" or "monthly". The pipeline adds `focus` (see
 # `pipeline.browsing`) and `venues`. `access_partly` and `access_no` hold the access codes with those answers.
-HIDDEN_FACETS = ("carer", "plan", "slot", "hour", "rhythm", "focus", "venues", "access_partly", "access_no")
+# Only a school from the national register has the last two: its type, and the phases that it covers.
+SCHOOL, SCHOOL_PHASE = "school", "phase"
+HIDDEN_FACETS = (
+    "carer", "plan", "slot", "hour", "rhythm", "focus", "venues", "access_partly", "access_no", SCHOOL, SCHOOL_PHASE,
+)  # fmt: skip
+MAINSTREAM, WITH_BASE, SPECIAL = "mainstream", "mainstream_with_base", "special"
 # The `venues` codes: there are several, and their `access` codes differ.
 SEVERAL_VENUES, MIXED_ACCESS = "several", "mixed_access"
 # With an access code, this names the card field that says how that need is partly met.

@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, SCHEDULE_FACETS, Point
+from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, MAINSTREAM, SCHEDULE_FACETS, SCHOOL, Point
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 
@@ -205,7 +205,8 @@ class SearchRequest:
     - `cutoff`: leaves out the documents that are not worth showing.
     - `access_gaps`: for each access need, the IDs of documents that meet it only at a venue that does not match.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
-    - `page_ids`: the documents of `PAGE_KINDS` to include. They match every soft filter.
+    - `page_ids`: the documents of `PAGE_KINDS` to include, and the schools that the query names.
+      They match every soft filter.
     """
 
     words: str = ""
@@ -254,6 +255,14 @@ class SearchRequest:
         if preference.filter == "need" and (self.words or self.names_a_type):
             return "focus", (ALL_NEEDS,)
         return None
+
+    @property
+    def wants_mainstream_schools(self) -> bool:
+        return MAINSTREAM in codes_of((*self.preferences, *self.demands), SCHOOL)
+
+    @property
+    def wants_nurseries(self) -> bool:
+        return {*self.wanted_codes("kind")} == {"childcare", "setting"}
 
     @property
     def access_needs(self) -> tuple[AccessNeed, ...]:

@@ -32,8 +32,18 @@ from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
 from localoffer.search.all_needs import is_for_all_needs
+from localoffer.search.schools import get_school_codes, get_school_types
 from search import registry
-from search.documents import ALL_NEEDS, HORIZON_DAYS, MIXED_ACCESS, SEVERAL_VENUES, DocumentPlace, Point, SearchDocument
+from search.documents import (
+    ALL_NEEDS,
+    HORIZON_DAYS,
+    MIXED_ACCESS,
+    SCHOOL,
+    SEVERAL_VENUES,
+    DocumentPlace,
+    Point,
+    SearchDocument,
+)
 from search.lib import dates
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
@@ -75,6 +85,7 @@ def register() -> None:
         registry.register_vocabulary(facet, _fixed_loader(facet))
     for facet in STORED_FACETS:
         registry.register_vocabulary(facet, _stored_loader(facet))
+    registry.register_vocabulary(SCHOOL, get_school_types)
     registry.register_school_breaks(school_breaks)
     registry.register_source(
         registry.DocumentSource(SERVICE, service_documents, service_document, service_documents_of)
@@ -182,6 +193,8 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
     if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
         hidden_codes["focus"] -= {ALL_NEEDS}  # Its text says whom it is for.
+    if school := getattr(service, "school", None):
+        hidden_codes = get_school_codes(school, hidden_codes["focus"])
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)

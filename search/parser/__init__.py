@@ -13,6 +13,7 @@ from search.parser.dates.times import clock_times
 from search.parser.recognisers import keywords, location, time, topic
 from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
 from search.parser.recognisers.cost import find_costs
+from search.parser.recognisers.schools import read_schools
 from search.parser.recognisers.topic import MEANING
 from search.parser.recognisers.whats_on import HAPPENING, read_whats_on
 from search.parser.state import BUILT_IN_NAMES, ParserState
@@ -108,6 +109,7 @@ def _recognise(state: ParserState) -> None:
     topic.read_phrases(state, before_names=False)
     location.note_unknown_place(state)
     read_whats_on(state)
+    read_schools(state)
 
 
 def _read_costs(state: ParserState) -> None:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Mapping
 
+from search.documents import MAINSTREAM, SCHOOL, SCHOOL_PHASE, SPECIAL, WITH_BASE
 from search.lib.formatting import label_with_dates, negated_label, several_days
 from search.parser.tokens import Span, TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part
@@ -10,9 +11,14 @@ from search.query import Near, Preference
 
 CARER_NAMES = {"not_needed": "No parent needs to stay", "must_stay": "A parent stays"}
 PLAN_NAMES = {"not_needed": "No EHC plan needed"}
-BUILT_IN_NAMES: Mapping[str, Mapping[str, str]] = {"carer": CARER_NAMES, "plan": PLAN_NAMES}
+BUILT_IN_NAMES: Mapping[str, Mapping[str, str]] = {
+    "carer": CARER_NAMES,
+    "plan": PLAN_NAMES,
+    SCHOOL: {MAINSTREAM: "Mainstream schools", WITH_BASE: "Schools with a specialist base", SPECIAL: "Special schools"},
+    SCHOOL_PHASE: {"nursery": "Nursery", "primary": "Primary", "secondary": "Secondary"},
+}
 # Facets where one phrase is one filter to the user, however many codes it has: "club", "after school".
-SINGLE_PART_FACETS = frozenset({"kind", "time", "diagnosis"})
+SINGLE_PART_FACETS = frozenset({"kind", "time", "diagnosis", SCHOOL})
 MAX_SEPARATE_PARTS = 2
 MAX_PHRASE_WORDS = 7
 # A conjunction continues a negation: "not mornings or weekdays".

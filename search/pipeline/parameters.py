@@ -10,7 +10,7 @@ from django.http import QueryDict
 from search import geography, registry
 from search.areas.current import area
 from search.crisis import detection as crisis_detection
-from search.documents import CONJUNCTIVE_FACETS, FACETS
+from search.documents import CONJUNCTIVE_FACETS, FACETS, SCHOOL
 from search.geography import find_place
 from search.languages.detection import detect_language
 from search.languages.translation import apply_translation, translate_query
@@ -254,13 +254,15 @@ def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) ->
         verbatim=verbatim(text_query) if semantic_text else None,
         concepts=thesaurus.concepts(keywords),
         says_more_than_filters=_says_more_than_filters(text_query, facets, has_asides=bool(parsed.asides)),
-        names_a_type="kind" in facets,
+        names_a_type=not facets.isdisjoint({"kind", SCHOOL}),
         themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
     )
 
 
 def _nearest_first(request: SearchRequest, parts: Sequence[Part]) -> SearchRequest:
-    """Drop text scoring from a plain "things to do" request near a place, so that it sorts by distance."""
+    """Drop text scoring from a plain request for schools or things to do near a place, so that it sorts by distance."""
+    if any(part.filter == SCHOOL for part in parts):
+        return replace(request, hints="", asides=(), meant="", themes=(), verbatim=None)
     forms = [part for part in parts if part.preference and part.preference.codes == HAPPENING]
     if request.concepts or request.asides or not forms:
         return request
@@ -327,7 +329,7 @@ def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus) -
 def _parser_context(synonyms: thesaurus.Thesaurus) -> ParserContext:
     """Return a context that remembers its lookups, because removing a parsed filter means parsing the query again."""
     places_in = cache(geography.places_in)
-    terms = {facet: registry.vocabulary(facet) for facet in FACETS}
+    terms = {facet: registry.vocabulary(facet) for facet in (*FACETS, SCHOOL)}
     return ParserContext(
         today=dates.today(),
         time_of_day=dates.now().time(),
@@ -481,4 +483,4 @@ def _says_more_than_filters(text: str, facets: set[str], *, has_asides: bool) ->
     """True for "my 3 year old is not talking" and "dads group", but not "autism" or "free things to do"."""
     if {"need"} <= facets <= {"need", "age", "topic"}:
         return len(text.split()) > 2
-    return has_asides and facets.isdisjoint({"need", "topic", "access"})
+    return has_asides and facets.isdisjoint({"need", "topic", "access", SCHOOL})

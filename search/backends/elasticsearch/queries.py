@@ -28,7 +28,17 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.embedded.ordering import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.next_occurrence import windows
-from search.documents import CONJUNCTIVE_FACETS, FACETS, SCHEDULE_FACETS, SITE_KINDS, half_hours, slots
+from search.documents import (
+    CONJUNCTIVE_FACETS,
+    FACETS,
+    MAINSTREAM,
+    SCHEDULE_FACETS,
+    SCHOOL,
+    SCHOOL_PHASE,
+    SITE_KINDS,
+    half_hours,
+    slots,
+)
 from search.lib import analysis, dates
 from search.query import (
     BACKFILL_THRESHOLD,
@@ -155,7 +165,11 @@ class RequestQueries:
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         decisions = any_of("kind", ["decision"])
         pages = Q("terms", id=sorted(request.page_ids))
-        self.scope = or_(pages, not_(any_of("kind", SITE_KINDS if self.with_decisions else (*SITE_KINDS, "decision"))))
+        unwanted = any_of("kind", SITE_KINDS if self.with_decisions else (*SITE_KINDS, "decision"))
+        if not request.wants_mainstream_schools:
+            nurseries = any_of(SCHOOL_PHASE, ["nursery"]) if request.wants_nurseries else MatchNone()
+            unwanted = or_(unwanted, and_(any_of(SCHOOL, [MAINSTREAM]), not_(nurseries)))
+        self.scope = or_(pages, not_(unwanted))
         demanded = (_fit(demand, request.near).as_filter() for demand in request.demands)
         self.limits = and_(self.scope, *_limits(request), *demanded)
         self.having = {

@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 
 from search.backends.base import IndexedDocument, Lexicon, Title
 from search.backends.embedded import hits as embedded_hits
-from search.backends.embedded import site_pages, storage
+from search.backends.embedded import schools, site_pages, storage
 from search.backends.embedded.columns import Columns, count, rows_of, unpacked
 from search.backends.embedded.cutoff import Assessment
 from search.backends.embedded.evaluation import Evaluation, Matches, find_matches
@@ -155,9 +155,10 @@ class EmbeddedEngine:
 
     @_recover_from_corruption
     def find_pages(self, request: SearchRequest, concepts: Sequence[Concept]) -> frozenset[str]:
-        """Return the IDs of the site's other pages that are about the query. Either backend can then rank them."""
+        """Return the IDs of the other pages that the query is about and the schools that it names, for either backend."""
         with self._snapshot() as (db, columns):
-            return _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
+            pages = _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
+            return pages | schools.find_named(db, columns, request.corrected_question)
 
     @_recover_from_corruption
     def find_translations(self, language: str) -> frozenset[str]:

@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, rows_of, unpacked
 from search.backends.embedded.evaluation import Evaluation
 from search.backends.embedded.ordering import score_rows
+from search.documents import SCHOOL
 from search.query import BACKFILL_THRESHOLD, MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS, SearchRequest
 from search.semantic import embeddings
 
@@ -157,6 +158,8 @@ class Assessment:
             preference = fit.preference
             if preference.refused and preference.concepts:
                 allowed = allowed & fit.fits
+            elif preference.filter == SCHOOL:
+                allowed = allowed & self.columns.having("kind", ("setting", "guide"), all_of_them=False)
             # With many other words, the type is part of a story: "he gags on lumps and nursery are worried".
             elif (
                 preference.filter == "kind"

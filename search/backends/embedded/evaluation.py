@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
+from search.backends.embedded import schools
 from search.backends.embedded.boosts import (
     Fit,
     all_fitting,
@@ -59,7 +60,8 @@ class Evaluation:
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         self.scope = columns.alive if self.with_decisions else columns.alive & ~columns.decisions
         self.pages = _with_ids(db, columns, request.page_ids) if request.page_ids else columns.nobody
-        self.scope = self.scope & (self.pages | ~columns.having("kind", SITE_KINDS, all_of_them=False))
+        unwanted = columns.having("kind", SITE_KINDS, all_of_them=False) | schools.find_unwanted(columns, request)
+        self.scope = self.scope & (self.pages | ~unwanted)
 
         def fits_to(preferences: Sequence[Preference]) -> list[Fit]:
             return match_preferences(

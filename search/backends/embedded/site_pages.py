@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from search.backends.embedded.columns import Bits, Columns
 from search.backends.embedded.matching import ConceptMatcher
-from search.documents import CONSULTATION, DEFINITION, PAGE_KINDS, SITE_KINDS, STRATEGY, TRANSLATION
+from search.documents import CONSULTATION, DEFINITION, PAGE_KINDS, SCHOOL, SITE_KINDS, STRATEGY, TRANSLATION
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import Concept, SearchRequest, any_of, verbatim
@@ -60,7 +60,7 @@ def match_definitions(db: sqlite3.Connection, columns: Columns, concepts: Sequen
 
 
 def _directory(columns: Columns) -> Bits:
-    return ~(_of_kind(columns, *SITE_KINDS) | columns.decisions)
+    return ~(_of_kind(columns, *SITE_KINDS) | columns.decisions | columns.having_any(SCHOOL))
 
 
 def _of_kind(columns: Columns, *kinds: str) -> Bits:

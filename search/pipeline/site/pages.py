@@ -24,6 +24,7 @@ def place_pages(result: SearchResult, request: SearchRequest) -> SearchResult:
         return result
     words = set(analysis.query_terms(request.corrected_question))
     others = [hit for hit in result.hits if hit.kind not in PAGE_KINDS]
+    others.sort(key=lambda hit: hit.id not in request.page_ids or hit.only_fills)  # A school that is named leads.
     is_contested = not request.with_decisions and any(words <= _title_words(hit) for hit in others)
     named = [] if is_contested else [hit for hit in result.hits if hit.kind in PAGE_KINDS and _is_named(hit, words)]
     reserved = others[:RESERVED_PLACES] if any(hit.fits_all for hit in others) else []
