@@ -19,6 +19,10 @@ HIDDEN_FACETS = (
     "carer", "plan", "slot", "hour", "rhythm", "focus", "venues", "access_partly", "access_no", SCHOOL, SCHOOL_PHASE,
 )  # fmt: skip
 MAINSTREAM, WITH_BASE, SPECIAL = "mainstream", "mainstream_with_base", "special"
+# A school with none of these phases is a nursery school.
+LATER_PHASES = ("primary", "secondary", "post_16")
+# With a need code, this is the `focus` code of a school whose base is for that need.
+BASE_PREFIX = "base:"
 # The `venues` codes: there are several, and their `access` codes differ.
 SEVERAL_VENUES, MIXED_ACCESS = "several", "mixed_access"
 # With an access code, this names the card field that says how that need is partly met.

@@ -193,8 +193,8 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
     if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
         hidden_codes["focus"] -= {ALL_NEEDS}  # Its text says whom it is for.
-    if school := getattr(service, "school", None):
-        hidden_codes = get_school_codes(school, hidden_codes["focus"])
+    if hasattr(service, "school"):
+        hidden_codes = get_school_codes(service, hidden_codes["focus"])
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)

@@ -11,11 +11,13 @@ from django.utils.text import Truncator
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
 from localoffer.listings.related import INFORMATION_KINDS
+from localoffer.models import Kind
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.changes import DISTANCES, WiderRadius, find_wider_radius, suggest_changes, within
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
 from search import registry
 from search.crisis.detection import Contact, Urgent
+from search.documents import SCHOOL
 from search.lib import dates
 from search.lib.formatting import age_label
 from search.parser import Part
@@ -131,6 +133,7 @@ class Results:
     decisions: tuple[Card, ...]
     changes: tuple[SearchLink, ...]
     has_mentions: bool  # an exact search would add documents that only mention the words
+    is_about_schools: bool
     could_not_find: str  # signed token for the "could not find" form; contains no typed text
     question: QueryString
 
@@ -200,6 +203,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         has_mentions=bool(
             result.total and request.words == asked.query.lower() and request.cutoff and request.cutoff.relevant
         ),
+        is_about_schools=bool(request.wanted_codes(SCHOOL)) or request.wanted_codes("kind") == (Kind.SETTING,),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
         question=query_string,
     )

@@ -31,6 +31,7 @@ from search.pipeline.filters import (
     negated_codes,
     parse_hard_filters,
 )
+from search.pipeline.schools import narrow_to_schools
 from search.query import SORTS, Near, Preference, SearchRequest, any_of, verbatim
 from search.registry import Term
 from search.semantic import embeddings, example_phrases
@@ -177,7 +178,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     if is_translated:
         request = apply_translation(request, translation)
     return SearchParameters(
-        request=_nearest_first(request, parts) if near else request,
+        request=narrow_to_schools(_nearest_first(request, parts) if near else request),
         query=query,
         near=typed["near"],
         miles=typed["miles"],
@@ -260,9 +261,7 @@ def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) ->
 
 
 def _nearest_first(request: SearchRequest, parts: Sequence[Part]) -> SearchRequest:
-    """Drop text scoring from a plain request for schools or things to do near a place, so that it sorts by distance."""
-    if any(part.filter == SCHOOL for part in parts):
-        return replace(request, hints="", asides=(), meant="", themes=(), verbatim=None)
+    """Drop text scoring from a plain "things to do" request near a place, so that it sorts by distance."""
     forms = [part for part in parts if part.preference and part.preference.codes == HAPPENING]
     if request.concepts or request.asides or not forms:
         return request

@@ -31,6 +31,7 @@ from search.backends.next_occurrence import windows
 from search.documents import (
     CONJUNCTIVE_FACETS,
     FACETS,
+    LATER_PHASES,
     MAINSTREAM,
     SCHEDULE_FACETS,
     SCHOOL,
@@ -167,8 +168,8 @@ class RequestQueries:
         pages = Q("terms", id=sorted(request.page_ids))
         unwanted = any_of("kind", SITE_KINDS if self.with_decisions else (*SITE_KINDS, "decision"))
         if not request.wants_mainstream_schools:
-            nurseries = any_of(SCHOOL_PHASE, ["nursery"]) if request.wants_nurseries else MatchNone()
-            unwanted = or_(unwanted, and_(any_of(SCHOOL, [MAINSTREAM]), not_(nurseries)))
+            phases = any_of(SCHOOL_PHASE, LATER_PHASES) if request.wants_nurseries else MatchAll()
+            unwanted = or_(unwanted, and_(any_of(SCHOOL, [MAINSTREAM]), phases))
         self.scope = or_(pages, not_(unwanted))
         demanded = (_fit(demand, request.near).as_filter() for demand in request.demands)
         self.limits = and_(self.scope, *_limits(request), *demanded)

@@ -8,7 +8,7 @@ import numpy as np
 
 from search.backends.embedded.columns import Bits, Columns, rows_of
 from search.backends.embedded.matching import having_all
-from search.documents import MAINSTREAM, SCHOOL, SCHOOL_PHASE
+from search.documents import LATER_PHASES, MAINSTREAM, SCHOOL, SCHOOL_PHASE
 from search.lexicon import word_frequency
 from search.lib import analysis
 from search.query import SearchRequest
@@ -26,7 +26,7 @@ def find_unwanted(columns: Columns, request: SearchRequest) -> Bits:
         return columns.nobody
     schools = columns.having(SCHOOL, (MAINSTREAM,), all_of_them=False)
     return (
-        schools & ~columns.having(SCHOOL_PHASE, ("nursery",), all_of_them=False) if request.wants_nurseries else schools
+        schools & columns.having(SCHOOL_PHASE, LATER_PHASES, all_of_them=False) if request.wants_nurseries else schools
     )
 
 

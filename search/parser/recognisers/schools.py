@@ -27,6 +27,8 @@ _WANTED = re.compile(r"\b(?:schools|academies|school (?:for|with|near)|find|near
 _IS_SETTING = re.compile(
     rf"\b(?:at|in|from|to|about|after|before|out of|off|no|not|my|his|her|home) (?:an? |the )?(?:special |mainstream |high )?(?:{_SCHOOL_WORDS})\b"
 )
+# After a place, this is one school's name: "Earlsdon Primary".
+_END_OF_NAME = re.compile(r"(?:\w+ )?(?:school|primary|academy)")
 _OTHER_WORDS = re.compile(
     rf"{_SCHOOL_WORDS}|units?|bases?|resourced?|provisions?|centres?|enhanced|attached|special|specialist|send?|needs?|"
     r"mainstream|ordinary|infants?|juniors?|high|senior|nursery|find|list|show|looking|want|nearest|closest|near|nearby|"
@@ -63,6 +65,9 @@ def _asks_for_schools(state: ParserState, text: str) -> bool:
     if not all(
         word in stop_words() or _OTHER_WORDS.fullmatch(word) for word in (state.stream.words[at] for at in rest)
     ):
+        return False
+    places = (part for part in state.parts if part.near and not any(map(str.isdigit, part.text)))
+    if any(_END_OF_NAME.fullmatch(" ".join(state.stream.words[part.span.end :])) for part in places):
         return False
     has_school_word = bool(re.search(rf"\b(?:{_SCHOOL_WORDS})\b(?! (?:school )?age)", text))
     if _BASE.search(text):

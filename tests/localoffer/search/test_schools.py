@@ -2,6 +2,7 @@
 
 import pytest
 
+from localoffer.models import ServiceTerm, Term
 from search.bootstrap import set_up_synonyms
 from tests.factories.schools import make_school
 from tests.localoffer.search.test_counts import get_json
@@ -20,7 +21,8 @@ def schools(council):
     make_school(NURSERY, phase="nursery", ages=(2, 4))
     make_school(NEAR, postcode="CV6 1AA", needs=["ASD"], **base)
     make_school(FAR, postcode="CV4 9AA", needs=["ASD"], **base, **secondary)
-    make_school(DEAF, postcode="CV6 1AA", needs=["HI"], **base)
+    deaf = make_school(DEAF, postcode="CV6 1AA", needs=["HI"], **base)
+    ServiceTerm.objects.create(service=deaf, term=Term.objects.of("need").get(code="autism"))
     make_school(SPECIAL, type="special", phase="all_through", ages=(4, 16), needs=["ASD"])
 
 
@@ -53,7 +55,7 @@ def test_a_school_is_found_by_the_name_that_people_use(client):
     ("query", "expected"),
     [
         ("School with an autism unit near CV6", [NEAR, FAR]),
-        ("asd base near cv4", [FAR, NEAR]),
+        ("autism base near cv4", [FAR, NEAR]),
         ("which primary schools have an autism base", [NEAR]),
         ("special secondary school", [SPECIAL]),
     ],
@@ -61,3 +63,4 @@ def test_a_school_is_found_by_the_name_that_people_use(client):
 def test_a_type_of_school_finds_only_those_schools_nearest_first(client, query, expected):
     assert get_json(client, q=query)["total"] == len(expected)
     assert titles(page(client, q=query))[: len(expected)] == expected
+    assert page(client, q=query).select("#results .finder-link")

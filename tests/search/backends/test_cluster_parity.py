@@ -59,6 +59,9 @@ def test_totals_and_facets_match_and_top_results_overlap(filled, record_property
     # A smaller sample is enough for the large directory.
     asked = asked[:: 19 if len(list(embedded.held())) == LISTINGS else 7]
     asked += [read_parameters(QueryDict(f"q=club+{words}")).request for words in ("no parents staying", "without ehcp")]
+    asked += [
+        read_parameters(QueryDict(f"q={words}")).request for words in ("primary schools", "nursery", "autism unit")
+    ]
     for request in asked:
         here, there = embedded.search(request), cluster.search(request)
         assert (here.total, here.facets) == (there.total, there.facets), request.question
