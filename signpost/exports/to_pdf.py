@@ -7,12 +7,16 @@ from pathlib import Path
 
 from django.conf import settings
 from django.template.loader import render_to_string
+from PIL import ImageFile
 from weasyprint import CSS, HTML, Document
 from weasyprint.urls import URLFetcher
 
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline
 from signpost.resources import package_path
+
+# Importing WeasyPrint turns this on for the whole process, which would then accept half-uploaded photos.
+ImageFile.LOAD_TRUNCATED_IMAGES = False
 
 STYLE = package_path("signpost.exports", "print.css")
 

@@ -1,6 +1,7 @@
 """Proposing a listing with its topics, photo and venue, and what the provider is told."""
 
 from datetime import timedelta
+from importlib import import_module
 from io import BytesIO
 from typing import Any
 
@@ -145,6 +146,7 @@ def test_a_photo_is_scaled_turned_upright_and_stripped() -> None:
 
 @pytest.mark.parametrize("content", [b"", b"<svg/>", photo().read()[:900]], ids=["empty", "svg", "truncated"])
 def test_an_unreadable_photo_is_reported(client: Client, content: bytes) -> None:
+    import_module("signpost.exports.to_pdf")  # as in a worker that has made a PDF
     shown = propose(client, **{"listing-photo-file": SimpleUploadedFile("a.jpg", content)})
 
     assert b"id_listing-photo-file-error" in shown.content
