@@ -7,18 +7,12 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from localoffer.models import SchoolPhase, SchoolType
+from localoffer.models.services.school import PHASE_AGES
 from localoffer.search.query_string import QueryString, select_parameters
 from search.pipeline.parameters import SearchParameters, read_parameters
 
 # These work as they do in search.
 SEARCH_PARAMETERS = ("near", "miles", "age", "need")
-# A school that teaches any of these ages offers the phase, so a school for ages 3 to 19 is found under all four.
-PHASE_AGES = {
-    SchoolPhase.NURSERY: (0, 3),
-    SchoolPhase.PRIMARY: (6, 9),
-    SchoolPhase.SECONDARY: (13, 14),
-    SchoolPhase.POST_16: (17, 25),
-}
 
 
 class FinderQueryString(QueryString):

@@ -5,7 +5,8 @@ from typing import Any
 
 from localoffer.listings.presenters.schools import TYPE_DESCRIPTIONS
 from localoffer.models import SchoolType
-from localoffer.schools.filters import PHASE_AGES, SchoolFilters
+from localoffer.models.services.school import PHASE_AGES
+from localoffer.schools.filters import SchoolFilters
 from localoffer.schools.selectors import get_recorded_needs
 from localoffer.search.changes import DISTANCES
 from localoffer.search.query_string import SearchLink

@@ -13,9 +13,9 @@ from localoffer.listings.loading import load_with_parts
 from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
-from localoffer.models.services.school import NEED_TERMS
+from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from localoffer.privacy.masking import masked
-from localoffer.schools.filters import PHASE_AGES, SchoolFilters
+from localoffer.schools.filters import SchoolFilters
 from search import registry
 from search.documents import Point
 from search.lib import dates

@@ -1,16 +1,16 @@
 """Describe schools to the search app."""
 
-from localoffer.models import SchoolType, Service
-from localoffer.models.services.school import NEED_TERMS
-from localoffer.schools.filters import PHASE_AGES
-from localoffer.schools.selectors import has_schools
+from localoffer.models import School, SchoolType, Service
+from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from search import registry
 from search.documents import ALL_NEEDS, BASE_PREFIX, SCHOOL, SCHOOL_PHASE
+from signpost.caching.lookups import cache_until_changed
 
 
+@cache_until_changed
 def get_school_types() -> list[registry.Term]:
     """Return nothing until schools have been imported, so that no query is given a filter that nothing can match."""
-    return [registry.Term(code, str(name)) for code, name in SchoolType.choices] if has_schools() else []
+    return [registry.Term(code, str(name)) for code, name in SchoolType.choices] if School.objects.exists() else []
 
 
 def get_school_codes(service: Service, focus: frozenset[str]) -> dict[str, frozenset[str]]:

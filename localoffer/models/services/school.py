@@ -23,6 +23,15 @@ class SchoolPhase(models.TextChoices):
     POST_16 = "post_16", "16 and over"
 
 
+# A school that teaches any of these ages offers the phase, so a school for ages 3 to 19 is found under all four.
+PHASE_AGES = {
+    SchoolPhase.NURSERY: (0, 3),
+    SchoolPhase.PRIMARY: (6, 9),
+    SchoolPhase.SECONDARY: (13, 14),
+    SchoolPhase.POST_16: (17, 25),
+}
+
+
 class SchoolBase(models.TextChoices):
     RESOURCED_PROVISION = "resourced_provision", "Resourced provision"
     SEN_UNIT = "sen_unit", "SEN unit"
