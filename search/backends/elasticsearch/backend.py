@@ -362,9 +362,11 @@ class ClusterEngine:
         query = Bool(
             filter=[*(Term(name=word) for word in whole), Q("prefix", name=prefix), Term(closed=False)],
             must_not=[Q("terms", **{"codes.kind": ["decision", *SITE_KINDS]})],
+            should=[Q("constant_score", filter=~Term(**{"codes.kind": "setting"}))],  # Schools come last.
+            minimum_should_match=0,
         )
         with translate_errors():
-            search = self._search(query, limit, ["title_length", "title", "id"]).source(["shown"])
+            search = self._search(query, limit, ["_score", "title_length", "title", "id"]).source(["shown"])
             raw_hits = search.execute().to_dict()["hits"]["hits"]
         cards = [json.loads(raw_hit["_source"]["shown"]) for raw_hit in raw_hits]
         return [Title(card["title"], card["kind"], card["url"]) for card in cards]

@@ -53,10 +53,11 @@ SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone 
 _IDS = "SELECT id FROM document WHERE row IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _DEFINITIONS = "SELECT title, summary, url FROM document WHERE row IN (SELECT value FROM json_each(?))"
+# Schools come last, because hundreds have "school" or "park" in a short name.
 _TITLES = f"""
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
 WHERE name MATCH ? AND NOT closed AND kind NOT IN {("decision", *SITE_KINDS)}
-ORDER BY length(document.title), document.title LIMIT ?
+ORDER BY kind = 'setting', length(document.title), document.title LIMIT ?
 """  # noqa: S608 constant kinds
 
 logger = logging.getLogger(__name__)

@@ -2,8 +2,9 @@
 
 import pytest
 
-from localoffer.models import ServiceTerm, Term
+from localoffer.models import Service, ServiceTerm, Term
 from search.bootstrap import set_up_synonyms
+from search.pipeline.autocomplete import suggestions
 from tests.factories.schools import make_school
 from tests.localoffer.search.test_counts import get_json
 from tests.localoffer.support.council import page, titles
@@ -64,3 +65,9 @@ def test_a_type_of_school_finds_only_those_schools_nearest_first(client, query, 
     assert get_json(client, q=query)["total"] == len(expected)
     assert titles(page(client, q=query))[: len(expected)] == expected
     assert page(client, q=query).select("#results .finder-link")
+
+
+def test_schools_are_suggested_after_other_titles():
+    Service.objects.create(name="Help with the journey to and from school")
+
+    assert next(each.kind for each in suggestions("school") if each.url) != "setting"

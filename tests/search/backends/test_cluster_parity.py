@@ -105,3 +105,9 @@ def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cl
     logger.warning(f"first three: embedded {alone.share:.1%}, cluster {on_the_cluster.share:.1%}")
     assert not engine().is_failed_over
     assert on_the_cluster.found >= alone.found - len(labelled) // 50
+
+
+def test_suggested_titles_match(filled):
+    embedded, cluster = filled
+
+    assert embedded.titles(["school"], 4) == cluster.titles(["school"], 4)
