@@ -5,7 +5,7 @@ from typing import Any
 
 from localoffer.listings.presenters.schools import TYPE_DESCRIPTIONS
 from localoffer.models import SchoolType
-from localoffer.models.services.school import PHASE_AGES
+from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from localoffer.schools.filters import SchoolFilters
 from localoffer.schools.selectors import get_recorded_needs
 from localoffer.search.changes import DISTANCES
@@ -34,6 +34,14 @@ def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:
             for distance in sorted(filter(None, {*DISTANCES, radius}))
         ],
     }
+
+
+def get_needs_outside_register(filters: SchoolFilters) -> list[str]:
+    """Return the names of the chosen needs that GIAS has no category for, such as ADHD."""
+    terms = registry.vocabulary("need")
+    imported = (term for term in terms if not {term.code, *term.formerly}.isdisjoint(NEED_TERMS.values()))
+    covered = {code for term in imported for code in (term.code, term.parent)}
+    return [term.name for term in terms if term.code in filters.needs and term.code not in covered]
 
 
 def iter_removal_links(filters: SchoolFilters) -> Iterator[SearchLink]:

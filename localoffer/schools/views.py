@@ -6,7 +6,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from localoffer.schools.filters import parse_filters
-from localoffer.schools.presenters import build_choices, iter_removal_links
+from localoffer.schools.presenters import build_choices, get_needs_outside_register, iter_removal_links
 from localoffer.schools.selectors import find_schools
 from search.lib.request_cache import request_cache_scope
 from search.query import PAGE_SIZE
@@ -24,6 +24,7 @@ def schools(request: HttpRequest) -> HttpResponse:
         "matches": matches,
         "results": Paginator(matches.schools, PAGE_SIZE).get_page(request.GET.get("page")),
         "choices": build_choices(filters),
+        "needs_outside_register": get_needs_outside_register(filters),
         "chosen": list(iter_removal_links(filters)),
     }
     return render(request, "localoffer/schools/index.html", context)

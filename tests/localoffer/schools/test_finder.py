@@ -68,6 +68,15 @@ def test_a_base_must_be_for_the_need(client, schools):
     assert titles(page(client, FINDER, need="autism", type="mainstream_with_base")) == ["Birch"]
 
 
+@pytest.mark.parametrize(
+    ("need", "warns"), [("downs-syndrome", True), ("adhd", True), ("autism", False), ("sensory-and-physical", False)]
+)
+def test_a_need_that_the_register_does_not_record_has_a_warning(client, schools, need, warns):
+    links = page(client, FINDER, need=need, type="special").select("#needs-outside-register a")
+
+    assert [link["href"] for link in links] == ([f"{FINDER}?type=special#results"] if warns else [])
+
+
 def test_schools_left_out_for_a_missing_fact_are_counted(client, schools):
     assert "1 school " in text(page(client, FINDER, need="autism").select_one("#without-needs"))
     assert not page(client, FINDER, need="autism", phase="primary").select("#without-needs")
