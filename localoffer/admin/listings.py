@@ -10,7 +10,15 @@ from django.utils.functional import cached_property
 from django.utils.http import urlencode
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList, TabbedInterface
+from wagtail.admin.panels import (
+    FieldPanel,
+    FieldRowPanel,
+    HelpPanel,
+    InlinePanel,
+    MultiFieldPanel,
+    ObjectList,
+    TabbedInterface,
+)
 from wagtail.admin.ui.menus import MenuItem
 from wagtail.admin.ui.tables import BaseColumn, BulkActionsCheckboxColumn, Column
 from wagtail.admin.views import generic
@@ -28,6 +36,7 @@ from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import ListingFormView, ListViewSet, SpreadsheetSafeExportMixin, ToDoFilter
 from localoffer.listing_fields import FIELDS, Section
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
@@ -252,19 +261,25 @@ class ServiceViewSet(ListViewSet):
                     MultiFieldPanel(section_panels("admissions"), heading="Admissions (schools and settings)"),
                     InlinePanel("languages", heading="Languages", label="Language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
                     *section_panels("other"),
-                    InlinePanel("answers", heading="Local Offer answers", label="Answer", panels=[FieldPanel("question"), FieldPanel("answer")]),
+                    InlinePanel(
+                        "answers",
+                        heading="Local Offer answers",
+                        label="Answer",
+                        help_text=f"To link to a school’s SEN information report, add the question “{SEN_REPORT_QUESTION}” and enter only the full URL as the answer.",
+                        panels=[FieldPanel("question"), FieldPanel("answer")],
+                    ),
                 ],
                 heading="Eligibility and referral",
             ),
             ObjectList(
                 [
                     *section_panels("delivery"),
+                    HelpPanel("Sessions and prices for just one venue are not shown here. Edit them under “Listings by venue” in the Local Offer menu."),
                     *PARTS,
                     InlinePanel(
                         "places",
                         heading="Venues",
                         label="Venue",
-                        help_text="Times and prices for just one venue are edited separately, from the Local Offer menu.",
                         panels=[FieldPanel("location"), FieldPanel("description")],
                     ),
                     InlinePanel("service_areas", heading="Areas served", label="Area", panels=[FieldPanel("name")]),

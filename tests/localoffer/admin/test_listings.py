@@ -13,6 +13,7 @@ from wagtail.test.utils.form_data import nested_form_data, streamfield
 from cms.models import User
 from localoffer.admin.todo import LISTINGS, get_task_condition
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import (
     GuideIndexPage,
     GuidePage,
@@ -548,3 +549,10 @@ def test_saved_views_follow_list_permissions(editor: Client) -> None:
     assert list(saved_views(editor)) == ["Clubs"]
     editor.post(remove)
     assert saved_views(editor) == {}
+
+
+def test_form_says_where_to_enter_a_sen_report_and_venue_sessions(admin_client):
+    content = admin_client.get("/admin/service/new/").content.decode()
+
+    assert SEN_REPORT_QUESTION in content
+    assert content.index("“Listings by venue”") < content.index("Sessions and opening times")
