@@ -26,6 +26,8 @@ class DatabaseWrapper(VersionedDatabaseWrapper, base.DatabaseWrapper):
         # A pooler gives its clients an invented process ID.
         if driver.execute("SELECT pg_backend_pid()").fetchone() == (driver.info.backend_pid,):
             driver.prepare_threshold, driver.prepared_max = 0, MAX_PREPARED_STATEMENTS
+            # By default, a prepared statement is planned afresh the first five times that it runs.
+            driver.execute("SET plan_cache_mode = force_generic_plan")
 
     def prepared_cursor(self) -> CursorWrapper:
         """Return a cursor whose statements are planned once for the connection.

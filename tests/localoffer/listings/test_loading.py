@@ -100,6 +100,8 @@ def test_only_the_long_statement_is_prepared_and_its_plan_serves_any_listing(clu
     with connection.cursor() as cursor:
         cursor.execute("SELECT statement, generic_plans FROM pg_prepared_statements")
         reuses = dict(cursor.fetchall())
+        cursor.execute("SELECT sum(custom_plans) FROM pg_prepared_statements")
+        assert cursor.fetchone() == (0,)
     assert any(count for statement, count in reuses.items() if statement.startswith("WITH wanted"))
     assert not any(statement.startswith('SELECT "') for statement in reuses)
 
