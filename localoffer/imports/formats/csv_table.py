@@ -139,7 +139,7 @@ def _data_rows(
 ) -> Iterator[Cells]:
     """Yield the rows that can be listings, and warn about the others. A row of units is stored in `units`."""
     if table.skipped_lines:
-        warn("row", "skipped, with any other rows above the headings", row=f"row {table.skipped_lines[0]}")
+        warn("skipped", "rows above the headings are not read", row=f"row {table.skipped_lines[0]}")
     for position, row in enumerate(table.with_hidden_rows()):
         cells = _read_cells(row, headings, privacy_columns)
         filled = [cell for cell in cells if cell]
@@ -151,7 +151,7 @@ def _data_rows(
         elif not (kind := table.describe_non_data(row)):
             yield cells
             continue
-        warn("row", f"skipped, because it holds {kind}", row=f"row {cells.row}")
+        warn("skipped", f"it holds {kind}", row=f"row {cells.row}")
 
 
 def _read_cells(row: Row, headings: list[str], privacy_columns: Collection[str]) -> Cells:

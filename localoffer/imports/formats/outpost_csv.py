@@ -86,7 +86,7 @@ def _read_rows(lines: list[Cells], headings: list[str]) -> tuple[list[dict[str, 
             links = {headings[at]: link for at, link in cells.links.items() if headings[at].endswith(("url", "email"))}
             visible.append(row | links)
         elif not cells.is_hidden:
-            warn("row", "skipped, because another row of its listing is hidden", row=f"row {cells.row}")
+            warn("skipped", "another row of its listing is hidden", row=f"row {cells.row}")
     return visible, hidden
 
 

@@ -38,12 +38,27 @@ def test_closed_or_unknown_status_is_not_published(load):
 
 
 @pytest.mark.parametrize(
-    ("heading", "yes", "no"), [("Active?", "Yes", "No"), ("Status,Archived", "Open,No", "Open,Yes")]
+    ("heading", "yes", "no"),
+    [("Active?", "Yes", "No"), ("Closed?", "No", "Yes"), ("Status,Archived", "Open,No", "Open,Yes")],
 )
 def test_listing_closes_and_reopens(load, heading, yes, no):
     for cell in (yes, no, yes):
         load(f"Name,{heading}\nSwim,{cell}\n")
         assert bool(published()) == (cell == yes)
+
+
+def test_closed_column_that_is_not_yes_or_no(load):
+    warnings = load("Name,Closed\nA,Bank holidays\nB,March 2025\nC,Since Easter\nD,\n")
+
+    assert set(published()) == {"A", "D"}
+    assert {line.split(":")[0] for line in warnings} == {"row 2", "row 3", "row 4"}
+
+
+def test_listing_is_not_named_after_a_personal_title(load):
+    warnings = load("Title,Name\nMrs,Ada Example\n")
+
+    assert not Service.objects.exists()
+    assert "row 2: Title: “Mrs” is a person’s title. Map another column to Name" in warnings
 
 
 def test_closed_session_is_left_out_and_its_address_stays_confidential(load):
@@ -94,6 +109,7 @@ def test_morning_or_evening_is_shown_as_text(load):
 @pytest.mark.parametrize(
     ("headings", "fields"),
     [
+        ("Club,Start,Finish,Public email address", "name,opens,closes,email"),
         ("Title,Service name,Email", ",name,email"),
         ("School name,Name,Activity,Email", ",name,,email"),
         ("Name,Email,Service name,Phone", "skip,skip,name,phone"),

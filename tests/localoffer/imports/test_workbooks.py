@@ -63,7 +63,7 @@ def test_hidden_column_and_merged_subheading_are_named_and_not_published(load):
 
     assert list(Service.objects.values_list("name", "email")) == [("Swim", "")]
     assert "Email: this column is hidden" in output
-    assert "row 2: row: skipped" in output
+    assert "row 2: skipped" in output
 
 
 def test_links_are_used_or_named(load):

@@ -11,10 +11,14 @@ from localoffer.imports.term_mapping import key
 from localoffer.models.locations import format_postcode
 
 AGES = ("ages", "minimum_age", "maximum_age")
-# False values in a yes/no column.
+# The values of a yes/no column.
+YES = ("yes", "y", "true", "1", "x")
 NO = ("", "no", "n", "false", "f", "0", "none")
 # Under a status heading such as “Closed?”, “No” means open.
 CLOSED_HEADING = re.compile(r"(?!.*open).*(?:closed|archived|inactive|deleted|hidden)", re.IGNORECASE)
+# A “Closed” column may instead say when an open service shuts.
+CLOSED_DAYS = re.compile(r"(?!yes|since|from)\D*(?:days?|weekends?|christmas|easter|half.terms?)\W*", re.IGNORECASE)
+PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
 BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
 
 
@@ -41,15 +45,24 @@ class Entry:
         entry = cls(row)
         for heading, cell in cells.items():
             code = mapping[heading]
-            if cell and code in CODES:
+            if code == "name" and PERSONAL_TITLE.fullmatch(cell):
+                entry.warn(heading, f"“{cell}” is a person’s title. Map another column to Name")
+            elif cell and code in CODES:
                 is_months = code in AGES and "month" in f"{heading} {units.get(heading)}".lower()
                 text = f"{cell} months" if is_months and BARE_AGES.fullmatch(cell) else cell
                 if code == "status" and CLOSED_HEADING.match(heading):
-                    text = "open" if cell.casefold() in (*NO, "open", "active") else "closed"
+                    text = entry._read_closed(heading, cell)
                 entry.fields[code] = f"{entry.fields[code]}\n{text}" if code in entry.fields else text
             elif cell and code != SKIP:
                 entry.rest[f"{heading} (column)"] = cell
         return entry
+
+    def _read_closed(self, heading: str, cell: str) -> str:
+        """Return the status that a cell under a heading such as “Closed?” gives."""
+        if CLOSED_DAYS.fullmatch(cell):
+            self.warn(heading, f"“{cell[:40]}” is not Yes or No, so the row is taken to be open")
+            return "open"
+        return "open" if cell.casefold() in NO else "closed" if cell.casefold() in YES else cell
 
     @property
     def group_key(self) -> object:

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 
 from localoffer.imports.exceptions import HiddenRow
 from localoffer.imports.formats.table.columns import CODES, PLAIN_FIELDS, SKIP
-from localoffer.imports.formats.table.entry import Cells, Entry
+from localoffer.imports.formats.table.entry import YES, Cells, Entry
 from localoffer.imports.formats.table.services import PLACE, SESSION, TableRow, build_services, derive_id
 from localoffer.imports.formats.warnings import warn
 from localoffer.models import SourceRecord
@@ -14,7 +14,6 @@ from localoffer.models import SourceRecord
 ALWAYS_READ = {"id", "name", "secret", "status", "frequency"}
 ADDRESS = {"address", "postcode"}
 PRIVATE_HEADING = re.compile(r"confidential|private|secret|hide|sensitive|not publish", re.IGNORECASE)
-YES = ("yes", "y", "true", "1", "x")
 
 
 class EntryReader:
