@@ -57,6 +57,18 @@ def check_contents(wheel: Path) -> None:
         assert f"{metadata}licenses/{path.relative_to(ROOT).as_posix()}" in names, f"Missing: {path.name}."
 
 
+def install_wheel(folder: Path, *extra_packages: str) -> Path:
+    """Build the wheel, install it in a new virtual environment and return the `signpost` command."""
+    uv("build", "--wheel", "--python", sys.executable, "--out-dir", folder, ROOT)
+    (wheel,) = folder.glob("*.whl")
+    check_contents(wheel)
+    venv = folder / "venv"
+    uv("venv", "--python", sys.executable, venv)
+    # Constraints only fix versions, so a dependency that the wheel does not declare is still missing.
+    uv("pip", "install", "--python", venv, "--constraints", ROOT / "requirements.txt", wheel, *extra_packages)
+    return venv / "bin" / "signpost"
+
+
 class Site:
     """An installed `signpost` command and the empty folder in which it runs."""
 
@@ -74,9 +86,9 @@ class Site:
         return subprocess.check_output([self.command, *arguments], cwd=self.folder, env=self.environment, text=True)
 
     @contextmanager
-    def serve(self) -> Iterator[requests.Session]:
-        """Run the server until the block ends. It has no worker, whose link checks would reach the internet."""
-        command = [str(self.command), "serve", "--workers=2", "--no-worker"]
+    def serve(self, *options: str) -> Iterator[requests.Session]:
+        """Run the server until the block ends."""
+        command = [str(self.command), "serve", *options]
         log = self.folder / "serve.log"
         with log.open("w") as output, requests.Session() as session:
             session.trust_env = False
@@ -130,22 +142,16 @@ def check_pages(site: Site, session: requests.Session, password: str) -> None:
 def main() -> None:
     with tempfile.TemporaryDirectory(prefix="signpost-package-") as name:
         folder = Path(name)
-        with step("Build the wheel"):
-            uv("build", "--wheel", "--python", sys.executable, "--out-dir", folder, ROOT)
-            (wheel,) = folder.glob("*.whl")
-            check_contents(wheel)
-        with step("Install it"):
-            uv("venv", "--python", sys.executable, folder / "venv")
-            # Constraints only fix versions, so a dependency that the wheel does not declare is still missing.
-            uv("pip", "install", "--python", folder / "venv", "--constraints", ROOT / "requirements.txt", wheel)
-            site = Site(folder / "venv" / "bin" / "signpost", folder / "site")
+        with step("Build and install the wheel"):
+            site = Site(install_wheel(folder), folder / "site")
             assert site.run("--version") == f"Signpost {get_version()}\n"
         with step("signpost set_up"):
             site.run("set_up")
             assert (site.folder / "var" / "signpost.sqlite3").exists(), "The database is not in ./var."
         with step("signpost demo"):
             password = find(rf"\s{re.escape(ADMINISTRATOR)}\s+(\S+)", site.run("demo"))
-        with step("signpost serve"), site.serve() as session:
+        # The worker's link checks would reach the internet.
+        with step("signpost serve"), site.serve("--workers=2", "--no-worker") as session:
             check_pages(site, session, password)
     print("The installed package works.")
 

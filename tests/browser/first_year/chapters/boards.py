@@ -1,0 +1,68 @@
+"""1 March 2027: set up the site, its boards and its staff. The people are invented."""
+
+import re
+
+from tests.browser.first_year.steps import fill, menu, read, save, select
+
+HEADINGS = "Name,Organisation,Job title,Seat,Voting,Post,Email\n"
+BOARDS = {
+    "lead_name": "Imogen Thackray",
+    "lead_email": "lead@example.org",
+    "clerk_name": "Dev Malhotra",
+    "clerk_email": "clerk@example.org",
+    "partnership_chair_name": "Siobhán O’Rourke",
+    "partnership_chair_email": "chair@example.org",
+    "partnership_members": HEADINGS
+    + "Tomasz Wójcik,NHS,Head of Commissioning,NHS representative,yes,,tomasz@example.org\n"
+    "Bev Ackroyd,Parent Carer Forum,,Parent carer,yes,,bev@example.org\n"
+    "Farah Iqbal,Foss Bank School,Head teacher,School or setting leader,yes,,",
+    "health_chair_name": "Councillor Alan Birkby",
+    "health_chair_email": "health-chair@example.org",
+    "health_members": HEADINGS + "Councillor Joy Adeyemi,,,Councillor,yes,,joy@example.org\n"
+    "Helen Marr,NHS,Place Director,NHS representative,yes,,\nCouncillor Ian Pratt,,,Councillor,yes,,",
+    "scrutiny_members": HEADINGS + "Councillor Meg Lister,,,Councillor,yes,Chair,scrutiny-chair@example.org\n"
+    "Councillor Raj Gill,,,Councillor,yes,,\nCouncillor Sue Denby,,,Councillor,yes,,",
+    "cabinet_members": "Councillor Owen Hartley",
+}
+STAFF = {
+    "administrator": ("Kit Sowden", "Administrator"),
+    "editor": ("Nadia Rahman", "Editor"),
+    "monitoring": ("Graham Pell", "Monitoring officer"),
+}
+
+
+def install(council):
+    """Run `set_up`, and return the first administrator's link."""
+    council.set_clock("2027-03-01 09:00")
+    output = council.site.run("set_up", "--area", "E06000014", "--area-name", "York", "--admin-email", "it@example.org")
+    return re.search(r"http\S+/key/\S+", output)[0]
+
+
+def invite(council, name, full_name, role, by="administrator"):
+    page = council.sign_in(by)
+    menu(page, "Settings > Users")
+    select(page, "Add a user")
+    first_name, last_name = full_name.rsplit(" ", 1)
+    for field, value in {"email": f"{name}@example.org", "first_name": first_name, "last_name": last_name}.items():
+        page.fill(f"[name={field}]", value)
+    page.get_by_role("tab", name="Roles").click()
+    page.locator("#id_groups").get_by_label(role).check()
+    save(page, "Add user")
+    council.accept_invitation(name)
+
+
+def rehearse(council):
+    page = council.sign_in("it")
+    select(page, "Add your council’s details")
+    page.fill("[name=council_name]", "City of York Council")
+    page.fill("[name=contact_email]", "localoffer@example.org")
+    save(page, "Save")
+
+    select(council.sign_in("it"), "Set up boards and approval route")
+    for name, value in BOARDS.items():
+        page.fill(f"[name={name}]", value)
+    save(page, "Create boards and route")
+    for name in ("lead", "clerk", "chair", "health-chair", "scrutiny-chair", "tomasz"):
+        council.accept_invitation(name)
+    for name, (full_name, role) in STAFF.items():
+        invite(council, name, full_name, role, by="it")

@@ -1,0 +1,65 @@
+"""What a person does on a page, in the manual's words."""
+
+import re
+
+import docx
+from pypdf import PdfReader
+
+from tests.browser.support.navigation import follow
+
+
+def menu(page, path):
+    """Open an admin menu entry, such as “Governance > Meetings”."""
+    *parents, entry = path.split(" > ")
+    sidebar = page.locator("#wagtail-sidebar")
+    for parent in parents:
+        sidebar.get_by_role("button", name=parent, exact=True).click()
+    follow(sidebar.get_by_role("link", name=entry, exact=True).last)
+
+
+def control(scope, name):
+    """Return the first button or link with this name, in a page's main content or in a part of it."""
+    area = scope.locator("main") if hasattr(scope, "goto") else scope
+    return area.get_by_role("button", name=name, exact=True).or_(area.get_by_role("link", name=name, exact=True)).first
+
+
+def select(scope, name):
+    """Select a button or link, and wait for the next page."""
+    follow(control(scope, name))
+
+
+def save(scope, name):
+    """Select a form's button, and check that the form was accepted."""
+    page = control(scope, name).page
+    select(scope, name)
+    errors = page.locator(".messages .error, .error-message, .govuk-error-summary").filter(visible=True)
+    assert not errors.all_inner_texts(), errors.all_inner_texts()
+
+
+def fill(scope, values):
+    """Fill in fields by their labels. A value is text, an option's label, a file's path, or True to tick."""
+    for label, value in values.items():
+        pattern = re.compile(rf"^\s*{re.escape(label)}[\s*:]*(\(optional\))?\s*$".replace("/", r"\/"))
+        field = scope.get_by_label(pattern).and_(scope.locator("input, select, textarea")).first
+        if isinstance(value, bool):
+            field.set_checked(value)
+        elif not isinstance(value, str):
+            field.set_input_files(value)
+        elif field.evaluate("field => field.tagName") == "SELECT":
+            field.select_option(label=value)
+        else:
+            field.fill(value)
+
+
+def read(page):
+    """Return the page's main text, with single spaces."""
+    return " ".join(page.inner_text("main").split())
+
+
+def read_file(path):
+    """Return the text of a PDF or Word file, with single spaces."""
+    if path.suffix == ".pdf":
+        parts = [page.extract_text() for page in PdfReader(path).pages]
+    else:
+        parts = [paragraph.text for paragraph in docx.Document(path).element.xpath("//w:p")]
+    return " ".join(" ".join(parts).split())
