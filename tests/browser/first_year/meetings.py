@@ -1,0 +1,94 @@
+"""The clerk's and chair's steps for a meeting. A meeting is identified by the path of its admin page."""
+
+from urllib.parse import urlsplit
+
+from tests.browser.first_year.steps import fill, menu, save, select
+from tests.browser.support.navigation import follow
+
+
+def open_task(council, name, *texts):
+    """Open the task on a person's home page that contains all the texts, and return their browser."""
+    page = council.sign_in(name)
+    tasks = page.locator(".governance-due li")
+    for text in texts:
+        tasks = tasks.filter(has_text=text)
+    follow(tasks.get_by_role("link").first)
+    return page
+
+
+def schedule(council, day, *, draft="", board=""):
+    """Schedule a 2pm meeting for a submitted draft, or an empty one for a board. Return the meeting."""
+    if draft:
+        page = open_task(council, "clerk", draft, "to an agenda")
+    else:
+        page = council.sign_in("clerk")
+        menu(page, "Governance > Meetings")
+        select(page, "Schedule a meeting")
+        fill(page, {"Committee or board": board})
+    fill(page, {"Date": day, "Start time": "14:00", "Venue": "West Offices, Station Rise"})
+    save(page, "Schedule meeting")
+    return urlsplit(page.url).path
+
+
+def open_meeting(council, meeting):
+    page = council.sign_in("clerk")
+    page.goto(meeting)
+    return page
+
+
+def open_item(page, title):
+    """Return an agenda item's panel on the meeting's page."""
+    closed = page.locator("a.governance-item", has_text=title)
+    if closed.count():
+        follow(closed)
+    return page.locator("details[id^=item-]")
+
+
+def expand(scope, summary):
+    """Open a collapsed section, and return it."""
+    section = scope.locator("summary", has_text=summary).first.locator("..")
+    if section.get_attribute("open") is None:
+        section.locator("summary").first.click()
+    return section
+
+
+def add_item(council, meeting, title, fields=None):
+    form = expand(open_meeting(council, meeting), "Add agenda item")
+    fill(form, {"Title": title, **(fields or {})})
+    save(form, "Add to agenda")
+
+
+def publish_agenda(council, meeting):
+    page = open_meeting(council, meeting)
+    select(page, "Publish agenda and papers")
+    save(page, "Publish agenda and papers")
+
+
+def record(council, meeting, title, outcome, fields=None):
+    """Record an item's outcome once the meeting has started, with everyone present who has not sent apologies."""
+    page = open_meeting(council, meeting)
+    item = open_item(page, title)
+    all_present = page.get_by_role("button", name="Mark all present")
+    if all_present.count():
+        all_present.click()
+        if not item.locator("[data-attendance]").count():
+            save(page, "Save attendance")
+            item = open_item(page, title)
+    fill(item, {"Outcome": outcome, **(fields or {})})
+    save(item, "Record decision")
+    return page
+
+
+def confirm(council, chair, title):
+    page = open_task(council, chair, "Confirm the decision", title)
+    save(page, "Confirm decision")
+    return page
+
+
+def publish_minutes(council, meeting):
+    page = open_meeting(council, meeting)
+    select(page, "Write minutes")
+    save(page, "Save minutes")
+    select(page, "Publish draft minutes")
+    save(page, "Publish draft minutes")
+    return page
