@@ -47,6 +47,10 @@ nav:
       - reference/commands.md
       - reference/roles.md
       - reference/menus.md
+      - reference/approval-rules.md
+      - reference/meeting-rules.md
+      - reference/delivery-rules.md
+      - reference/information-rules.md
       - reference/limits.md
       - reference/states.md
       - reference/apis.md
