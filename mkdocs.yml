@@ -42,7 +42,13 @@ nav:
       - operations/search-cluster.md
       - operations/backup.md
       - operations/upgrade.md
+  - troubleshooting.md
   - Reference:
+      - reference/pages.md
+      - reference/word.md
+      - reference/listings.md
+      - reference/moderation.md
+      - reference/statutory-duties.md
       - reference/settings.md
       - reference/commands.md
       - reference/roles.md
