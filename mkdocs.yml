@@ -44,19 +44,19 @@ nav:
       - operations/upgrade.md
   - troubleshooting.md
   - Reference:
-      - reference/pages.md
-      - reference/word.md
-      - reference/listings.md
-      - reference/moderation.md
-      - reference/statutory-duties.md
-      - reference/settings.md
-      - reference/commands.md
-      - reference/roles.md
-      - reference/menus.md
+      - reference/page-rules.md
+      - reference/word-rules.md
+      - reference/listing-rules.md
+      - reference/moderation-rules.md
+      - reference/statutory-rules.md
       - reference/approval-rules.md
       - reference/meeting-rules.md
       - reference/delivery-rules.md
       - reference/information-rules.md
+      - reference/settings.md
+      - reference/commands.md
+      - reference/roles.md
+      - reference/menus.md
       - reference/limits.md
       - reference/states.md
       - reference/apis.md
