@@ -13,7 +13,7 @@ from django.db import transaction
 from django.template.loader import render_to_string
 from django.urls import reverse
 
-from cms.models import User
+from cms.models import SiteSettings, User
 from signpost.background import mail_errors
 from signpost.background.mail import get_delivery_connection
 
@@ -42,6 +42,8 @@ def send_password_link(user: User) -> bool:
     connection = get_delivery_connection()
     if user.has_usable_password():
         return _send(user.email, "Reset your Signpost password", "password_link", context, connection)
+    site = SiteSettings.objects.filter(site__is_default_site=True).first() or SiteSettings()
+    context |= {"name": user.get_full_name(), "council": site.council_name}
     return _send(user.email, "Set up your Signpost account", "invitation", context, connection)
 
 
