@@ -82,3 +82,10 @@ def test_register_is_accessible(auditor, register):
     visit(auditor, f"/admin/governance/{register}")
 
     checks.assert_accessible_after_animation(auditor)
+
+
+def test_the_sidebar_shows_a_long_name_in_full(auditor):
+    visit(auditor, "/admin/")
+    label = auditor.locator(".menuitem-label", has_text="Information governance")
+
+    assert label.evaluate("label => label.scrollWidth <= label.clientWidth")
