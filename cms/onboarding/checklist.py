@@ -95,7 +95,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "school_terms",
             "Check the school term dates",
             "The dates are estimates until you confirm them.",
-            reverse("schoolterm:index"),
+            reverse("schoolterm:confirm"),
             not SchoolTerm.objects.to_confirm().exists(),
         ),
         Step(

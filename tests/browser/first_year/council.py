@@ -20,7 +20,7 @@ from tests.browser.support.navigation import follow
 PASSWORD = "seven herons on the Wharfe"
 SECONDS_TO_WAIT = 120
 UNFINISHED_WORK = """
-    SELECT name FROM cms_jobrun WHERE due_at <= %(now)s OR locked_until IS NOT NULL
+    SELECT name FROM cms_jobrun WHERE name !~ '^worker:' AND (due_at <= %(now)s OR locked_until IS NOT NULL)
     UNION ALL SELECT task_path FROM django_tasks_database_dbtaskresult
     WHERE status = 'RUNNING' OR status = 'READY' AND (run_after <= %(now)s OR run_after > '9000-01-01')
 """

@@ -41,13 +41,10 @@ def install(council):
 def invite(council, name, full_name, role, by="administrator"):
     page = council.sign_in(by)
     menu(page, "Settings > Users")
-    select(page, "Add a user")
+    select(page, "Invite a user")
     first_name, last_name = full_name.rsplit(" ", 1)
-    for field, value in {"email": f"{name}@example.org", "first_name": first_name, "last_name": last_name}.items():
-        page.fill(f"[name={field}]", value)
-    page.get_by_role("tab", name="Roles").click()
-    page.locator("#id_groups").get_by_label(role).check()
-    save(page, "Add user")
+    fill(page, {"Email address": f"{name}@example.org", "First name": first_name, "Last name": last_name, role: True})
+    save(page, "Send invitation")
     council.accept_invitation(name)
 
 
@@ -64,5 +61,25 @@ def rehearse(council):
     save(page, "Create boards and route")
     for name in ("lead", "clerk", "chair", "health-chair", "scrutiny-chair", "tomasz"):
         council.accept_invitation(name)
+    assert "Dear Councillor Joy Adeyemi,\n\nCity of York Council has" in council.emails("joy")[0].body
     for name, (full_name, role) in STAFF.items():
         invite(council, name, full_name, role, by="it")
+    finish_checklist(council)
+
+
+def finish_checklist(council):
+    page = council.sign_in("it")
+    select(page, "Add your council’s urgent numbers")
+    for number, team in enumerate(("Children’s social care", "Council housing line", "Social care, out of hours")):
+        fill(page, {f"{team}: phone number": f"01904 00010{number}", f"{team}: opening hours": "Every day"})
+    save(page, "Save")
+    select(council.sign_in("it"), "Check the crisis contacts")
+    save(page, "Confirm contacts")
+    select(council.sign_in("it"), "Check the school term dates")
+    save(page, "Confirm term dates")
+    assert "You have completed 8 of 9 steps" in read(council.sign_in("it"))
+
+    page = council.sign_in("administrator")
+    menu(page, "Settings > System status")
+    save(page, "Send a test email")
+    assert council.emails("administrator", "Test email")
