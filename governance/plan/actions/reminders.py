@@ -10,7 +10,10 @@ from governance import emails
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Person, PlanAction, ReportingRound, SubmittedUpdate
+from governance.models.redaction.reader import as_the_public
 from governance.plan import selectors
+from governance.plan.selectors import ActionProgress
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 REMINDER_INTERVAL = timedelta(days=7)
@@ -20,7 +23,7 @@ def remind_owners(*, by: Actor) -> int:
     """Send each owner one email that lists their actions due an update. Returns the number of emails."""
     today = timezone.localdate()
     with chain.write_transaction():
-        by_owner: dict[Person, list[PlanAction]] = defaultdict(list)
+        by_owner: dict[Person, list[ActionProgress]] = defaultdict(list)
         in_round = {each.year.key for each in ReportingRound.objects.filter(closed_on=None).select_related("year")}
         waiting = SubmittedUpdate.objects.filter(state=SubmittedUpdate.State.WAITING)
         answered = set(waiting.values_list("action", flat=True))
@@ -30,9 +33,10 @@ def remind_owners(*, by: Actor) -> int:
                 continue
             if action.owner and not validate_reminder(action=action, on=today):
                 action.reminded_on = today
-                by_owner[action.owner].append(chain.save_with_entry(action, action="planaction.reminded", by=by))
+                chain.save_with_entry(action, action="planaction.reminded", by=by)
+                by_owner[action.owner].append(progress)
         for owner, actions in by_owner.items():
-            emails.notify([owner], "Action plan: your progress update is due", _message(actions))
+            emails.notify([owner], "Action plan: your progress update is due", _message(owner, actions))
     return len(by_owner)
 
 
@@ -45,10 +49,18 @@ def validate_reminder(*, action: PlanAction, on: date) -> list[str]:
     return []
 
 
-def _message(actions: list[PlanAction]) -> str:
-    # No titles: the plan may be exempt, so the details stay behind the sign-in.
-    links = "\n".join(
-        f"Action {action.reference}: {emails.absolute_url(reverse('plan_admin:update', args=[action.pk]))}"
-        for action in actions
-    )
-    return f"Please update the progress of these plan actions.\n\n{links}"
+def _message(owner: Person, actions: list[ActionProgress]) -> str:
+    """Name only what the public can read. The details of an exempt plan stay behind the sign-in."""
+    with as_the_public():
+        public = selectors.public_actions([each.action.pk for each in actions])
+    lines = [f"Dear {owner.name},", "", "Please sign in and update your progress on the following."]
+    for each in actions:
+        if action := public.get(each.action.pk):
+            lines += ["", f"{action.reference} {action.title} ({action.priority.year})"]
+            lines.append(f"Due: {each.due_text}{' (overdue)' if each.is_overdue else ''}")
+        else:
+            lines += ["", f"Action {each.action.reference}"]
+        if each.latest_update:
+            lines.append(f"Last update: {format_date(each.latest_update.dated)}")
+        lines.append(emails.absolute_url(reverse("plan_admin:update", args=[each.action.pk])))
+    return "\n".join(lines)

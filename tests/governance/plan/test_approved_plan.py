@@ -13,11 +13,14 @@ from django.utils import timezone
 from cms.demo.dates import as_of
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
+from governance.models import Post
 from governance.plan import selectors
 from governance.plan.actions import content, progress, reminders, years
+from governance.redaction.actions import withhold
 from governance.rounds.actions import review
 from localoffer.models import Service
 from tests.errors import raises_code
+from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans
 
 
@@ -166,7 +169,17 @@ def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on
     [email] = mailoutbox
     assert email.to == ["owner@example.org"]
     assert reverse("plan_admin:update", args=[plan.action.pk]) in email.body
+    assert f"{plan.action.title} ({plan.year})\nDue: {plan.action.due_text}" in email.body
     assert "1 reminded of a plan update" in output.getvalue()
+
+
+def test_a_reminder_leaves_out_a_redacted_title(plan, mailoutbox, django_capture_on_commit_callbacks):
+    withhold(subject=plan.action, ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
+
+    with later((plan.year.ends_on - timezone.localdate()).days), django_capture_on_commit_callbacks(execute=True):
+        reminders.remind_owners(by=approval_rounds.BY)
+
+    assert plan.action.title not in mailoutbox[0].body
 
 
 @pytest.mark.slow
