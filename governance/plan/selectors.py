@@ -98,8 +98,13 @@ class ActionProgress:
         return self.updates[0] if self.updates else None
 
     @property
-    def status(self) -> str:
+    def reported_status(self) -> str:
         return self.updates[0].status if self.updates else NO_UPDATE
+
+    @property
+    def status(self) -> str:
+        """The reported status, except that an overdue action cannot be on track."""
+        return Status.AMBER if self.reported_status == Status.GREEN and self.is_overdue else self.reported_status
 
     @property
     def status_label(self) -> str:
@@ -107,7 +112,7 @@ class ActionProgress:
 
     @property
     def is_complete(self) -> bool:
-        return self.status == Status.COMPLETE
+        return self.reported_status == Status.COMPLETE
 
     @property
     def is_overdue(self) -> bool:

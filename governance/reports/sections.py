@@ -120,7 +120,8 @@ def due(progress: ActionProgress) -> str:
 
 def latest_update(progress: ActionProgress) -> str:
     update = progress.latest_update
-    return f"{format_date(update.dated)}: {update.text}" if update else ""
+    note = "" if progress.status == progress.reported_status else " (reported as on track)"
+    return f"{format_date(update.dated)}{note}: {update.text}" if update else ""
 
 
 def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:

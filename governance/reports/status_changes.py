@@ -83,8 +83,8 @@ def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) ->
             if update.status != status and (last is None or (update.dated, update.pk) > (last.dated, last.pk)):
                 yield StatusChange(progress, status, update.status, update.dated)
                 status = update.status
-        if status != progress.status:
-            yield StatusChange(progress, status, progress.status, None)
+        if status != progress.reported_status:
+            yield StatusChange(progress, status, progress.reported_status, None)
 
 
 def _other_reports(report: BoardReport) -> QuerySet[BoardReport]:

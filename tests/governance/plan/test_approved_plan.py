@@ -116,6 +116,19 @@ def test_plan_page_flags_overdue_actions(client, plan, second):
     assert "Overdue: Travel training" in page
 
 
+def test_an_overdue_action_is_not_on_track(client, cast, plan, second):
+    report(plan.action, "complete", plan.owner)
+    report(second, "green", cast.lead)
+    assert selectors.priority_progress(plan.priority, second.due_on).status == "green"
+
+    with later((second.due_on - timezone.localdate()).days + 1):
+        assert selectors.priority_progress(plan.priority).status == "amber"
+        page = officers.words(client.get(plan.priority.get_absolute_url()))
+
+    assert "1 of 2 actions on track or complete 1 complete 1 at risk" in page
+    assert "Reported as on track on" in page
+
+
 def test_removing_an_update_restores_the_earlier_status(plan):
     report(plan.action, "green", plan.owner)
     progress.remove_update(update=report(plan.action, "red", plan.owner), by=plan.owner)
