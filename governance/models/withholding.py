@@ -50,7 +50,8 @@ class Withholding(Ledgered):
     def notice(self) -> str:
         """The text shown in place of the withheld text."""
         day = date_format(timezone.localdate(self.withheld_at), "j F Y")
-        return f"{WITHHELD} {day}: {self.get_ground_display().lower()}."
+        opening = f"Part {WITHHELD}" if self.part else WITHHELD.capitalize()
+        return f"{opening} {day}: {self.get_ground_display().lower()}."
 
 
 class RetentionRule(Ledgered):

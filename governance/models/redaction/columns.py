@@ -19,8 +19,8 @@ NON_TEXT_COLUMNS = frozenset(
 
 # The marker stored in place of erased text.
 ERASED = "[erased]"
-# The start of the notice that is shown in place of redacted text.
-WITHHELD = "Part withheld on"
+# Words in every notice that is shown in place of redacted text.
+WITHHELD = "withheld on"
 
 
 def text_columns(model: type[Model]) -> tuple[str, ...]:

@@ -133,7 +133,7 @@ def restore_redacted_text(row: Any) -> list[str]:
             continue
         if text.split() == getattr(shown, column).split():  # a browser changes line endings
             setattr(row, column, stored)
-        elif WITHHELD.lower() in text.lower():
+        elif WITHHELD in text.lower():
             edited.append(column)
     return edited
 

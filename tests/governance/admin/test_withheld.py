@@ -66,12 +66,12 @@ def test_authorised_officers_can_read_withheld_text(send_board, withheld, monito
         assert SECRET in answers.response_text(client.get(url))
 
 
-def test_others_read_that_a_part_is_withheld_and_on_which_ground(withheld):
+def test_others_read_that_it_is_withheld_and_on_which_ground(withheld):
     page = officers.text(
         outsider_client("Governance officer").get(reverse("governance_admin:meeting", args=[withheld.meeting_id]))
     )
 
-    assert "Part withheld on" in page
+    assert "Withheld on" in page
     assert "personal data" in page
 
 

@@ -82,7 +82,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     assert urls_containing(after, "Sam Jones in") == []
     assert urls_containing(after, "sam-jones-in") == []
     assert any(url.startswith("/strategies/document-") for url in after)
-    assert urls_containing(after, "Part withheld on")
+    assert urls_containing(after, "Withheld on")
     assert integrity.verify().problems == ()
     # The fact of the decision, its body and its date stay public.
     decision = Decision.objects.get()

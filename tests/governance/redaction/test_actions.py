@@ -64,7 +64,7 @@ def test_a_decision_is_withheld_everywhere_at_once(client, officer, decision):
 
     shown = fetch_public_pages(client, decision)
     assert [address for address, text in shown.items() if SECRET in text] == []
-    assert "Part withheld on" in shown[f"/decisions/{decision.pk}/"]
+    assert "Withheld on" in shown[f"/decisions/{decision.pk}/"]
     assert "personal data" in shown[f"/decisions/{decision.pk}/"]
 
 
@@ -89,7 +89,7 @@ def test_withheld_snapshot_is_hidden_and_chain_verifies(client, officer, send_bo
 
     assert "exact_text" not in client.get(record).json()
     assert SECRET not in client.get(url).content.decode()
-    assert "Part withheld on" in client.get(url).content.decode()
+    assert "Withheld on" in client.get(url).content.decode()
     assert not integrity.verify().problems
 
 

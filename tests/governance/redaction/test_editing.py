@@ -30,7 +30,7 @@ def submit(client, url, edit):
     """Post the form as it was shown, with the changes that `edit` returns."""
     form = client.get(url).context["form"]
     shown = {field.name: field.value() for field in form if field.value() is not None}
-    assert "Part withheld" in shown["title"]
+    assert "Withheld" in shown["title"]
     return client.post(url, shown | edit(shown))
 
 

@@ -64,7 +64,7 @@ def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
         assert form.redirect_chain == [(act_url(row, "withhold"), 302)]
     for row in rows:
         act(monitoring, row, "withhold", ground="personal")
-        assert all("Part withheld on" in text for text in texts(row, as_public=True)), subject_of(row)
+        assert all("Withheld on" in text for text in texts(row, as_public=True)), subject_of(row)
     for row in rows:
         act(protection, row, "hold", reason="An inquiry.")
         assert protection.post(act_url(row, "erase"), {"basis": "court", "reason": "Ordered."}).status_code == 422
