@@ -40,15 +40,17 @@ RUN_ON_POSTGRESQL = (
     "tests/governance/packs/",
     "tests/governance/redaction/test_actions.py",
     "tests/governance/redaction/test_text_matching.py",
-    "tests/localoffer/oruk/test_api.py",
+    "tests/localoffer/admin/",
+    "tests/localoffer/oruk/",
     "tests/localoffer/reviews/",
     "tests/localoffer/taxonomy/",
     "tests/localoffer/test_large_directory.py",
     "tests/localoffer/webhooks/",
     "tests/search/unmet_needs/",
-    # These, with tests/stress/test_large_directory.py, run the queries of every other page.
-    "tests/cms/accounts/test_management.py",
+    # Sweeps that run the queries of every other page.
+    "tests/cms/accounts/",
     "tests/cms/demo/",
+    "tests/cms/test_every_page.py",
 )
 # Files with few tests that take a minute or more. They start first, so that the workers finish together.
 RUN_FIRST = (

@@ -36,8 +36,9 @@ from .processes import count_statements, kill_after_seconds, kill_at_statement
 pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
-# Kills per test. Set PROVE_SEED to try other points.
-KILLS = 5 if connection.vendor == "postgresql" else 8
+# Kills per fresh database, making 60 in all on SQLite and 40 on PostgreSQL. Set PROVE_SEED to try other points.
+KILLS = 10
+BATCHES = range(1 if connection.vendor == "postgresql" else 2)
 A_DAY = timedelta(days=1)
 TEXT = "Every child is heard."
 
@@ -112,7 +113,7 @@ def walks(committed):
     start = timezone.now()
 
     def begin():
-        for number in range(30):
+        for number in range(3 * KILLS):
             begins = start + number * 2 * A_DAY
             with making.clock(begins):
                 edition = making.draft(boards[0], TEXT, slug=f"edition-{number}")
@@ -168,6 +169,7 @@ def is_in_force(walk: ApprovalRun) -> bool:
     return walk.now.state == EditionState.IN_FORCE
 
 
+@pytest.mark.parametrize("batch", BATCHES)
 @pytest.mark.parametrize(
     ("starts", "ends"),
     [
@@ -175,7 +177,7 @@ def is_in_force(walk: ApprovalRun) -> bool:
         pytest.param(ApprovalRun.is_to_be_adopted, is_in_force, id="publishing"),
     ],
 )
-def test_killed_at_any_statement(walks, rng, starts, ends):
+def test_killed_at_any_statement(walks, rng, starts, ends, batch):
     first = next(walks)
     first.until(starts)
     statements = count_statements(lambda: first.until(ends))
@@ -189,7 +191,8 @@ def test_killed_at_any_statement(walks, rng, starts, ends):
     assert_nothing_is_lost(walks, starts, kill)
 
 
-def test_killed_on_the_whole_route_at_any_moment(walks, rng):
+@pytest.mark.parametrize("batch", range(2))
+def test_killed_on_the_whole_route_at_any_moment(walks, rng, batch):
     first, began = next(walks), time.monotonic()
     count_statements(first.until)
     took = time.monotonic() - began

@@ -1,4 +1,4 @@
-"""Every public and admin page answers when the directory is large enough to exceed SQLite's limits."""
+"""Every public and admin page answers when the directory has 10,000 listings."""
 
 import re
 import sqlite3
@@ -35,10 +35,9 @@ from tests.cms.test_hostile_urls import PARAMETERS_BY_URL
 
 pytestmark = pytest.mark.slow
 
-# PostgreSQL has neither limit below, so a few pages of listings are enough to run every query there.
-LISTINGS = 10_000 if connection.vendor == "sqlite" else 100
+LISTINGS = 10_000
 # The size of each subset that some page reads whole: more than SQLite's expression depth limit of 1,000.
-SUBSET = LISTINGS * 11 // 100
+SUBSET = 1_100
 # Below SQLite's default, so that a query fails here if it binds a variable per listing or per organisation.
 MAX_VARIABLES = LISTINGS // 2 - 1
 MORE_PUBLIC_URLS = (

@@ -19,8 +19,8 @@ from .processes import ActionResult, run_concurrently
 pytestmark = pytest.mark.slow
 
 # Repeats for the most important race, and for each of the others, which use the same locks.
-RACES = 12
-OTHER_RACES = 4
+RACES = 100
+OTHER_RACES = 30
 
 
 @pytest.fixture

@@ -1,22 +1,18 @@
-"""Stateful tests: invalid actions change nothing and valid ones reach the ledger."""
+"""Longer runs of the governance state machine tests."""
 
 import pytest
-from django.db import connection
-from hypothesis import HealthCheck, seed, settings
+from hypothesis import seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
 from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
+from tests.governance.test_random_walks import SUPPRESSED_CHECKS
 
 pytestmark = pytest.mark.slow
-
-# The rules are the same on both databases, so short walks are enough to try PostgreSQL's triggers and constraints.
-STEPS = 10 if connection.vendor == "postgresql" else 40
-SUPPRESSED_CHECKS = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
 
 
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_long_random_walks_through_the_record(db, rng, machine):
     run_state_machine_as_test(
         seed(rng.getrandbits(32))(machine),
-        settings=settings(max_examples=3, stateful_step_count=STEPS, suppress_health_check=SUPPRESSED_CHECKS),
+        settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=SUPPRESSED_CHECKS),
     )

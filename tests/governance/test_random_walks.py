@@ -1,0 +1,17 @@
+"""Stateful tests: invalid actions change nothing and valid ones reach the ledger. `make prove` runs more steps."""
+
+import pytest
+from hypothesis import HealthCheck, settings
+from hypothesis.stateful import run_state_machine_as_test
+
+from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
+
+SUPPRESSED_CHECKS = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
+def test_random_walks(db, machine):
+    run_state_machine_as_test(
+        machine, settings=settings(max_examples=4, stateful_step_count=10, suppress_health_check=SUPPRESSED_CHECKS)
+    )
