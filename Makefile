@@ -6,6 +6,8 @@ PYTHON ?= $(shell for p in python3 python3.14 python3.13 python3.12 python3.11; 
 PORT ?= 8000
 BIN := .venv/bin
 export PORT
+# Without cached bytecode, every process would compile Django and Wagtail again.
+unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs bench cluster lock assets
@@ -13,20 +15,29 @@ export PORT
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.venv/installed: requirements.txt
+.venv/created: requirements.txt
 	@if [ -e $(BIN)/python ]; then \
 		$(BIN)/python ops/check_python.py || { echo "Delete .venv, which that Python made, then run this again."; exit 1; }; \
 	elif command -v $(firstword $(PYTHON)) >/dev/null; then $(PYTHON) ops/check_python.py; \
 	else echo "$(PYTHON) was not found. Install Python 3.11 to 3.14, then run this again."; exit 1; fi
 	test -x $(BIN)/pip || $(PYTHON) -m venv .venv
+	@touch $@
+
+.venv/installed: .venv/created
 	@echo "Installing the Python packages into .venv."
 	@$(BIN)/pip install --disable-pip-version-check --require-hashes -r requirements.txt
 	@touch $@
 
-.venv/installed-dev: .venv/installed requirements-dev.txt
-	$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements.txt -r requirements-dev.txt
-	$(BIN)/pip check
-	@touch $@
+# The locked version of uv installs the rest, much faster than pip. It ignores pip's settings, such as a mirror, so pip
+# takes over if it fails.
+INSTALL := install --quiet --disable-pip-version-check --require-hashes
+LOCKS := -r requirements.txt -r requirements-dev.txt
+.venv/installed-dev: .venv/created requirements-dev.txt
+	sed -n '/^uv==/,/# via/p' requirements-dev.txt >.venv/uv.txt
+	$(BIN)/pip $(INSTALL) -r .venv/uv.txt
+	$(BIN)/uv pip $(INSTALL) --python .venv $(LOCKS) || $(BIN)/pip $(INSTALL) $(LOCKS)
+	$(BIN)/uv pip check --python .venv
+	@touch .venv/installed $@
 
 setup: .venv/installed ## Install into .venv
 
