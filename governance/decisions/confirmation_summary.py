@@ -85,9 +85,7 @@ def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
         until = f", until {format_date(decision.delegates_until)}" if decision.delegates_until else ", until revoked"
         yield "Delegated authority", f"{Basis(decision.delegates).label}{until}"
     if decision.is_key:
-        agreed = (
-            f" {decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}." if decision.urgency else ""
-        )
+        agreed = f" {decision.urgency_summary}." if decision.urgency else ""
         yield "Key decision", f"Yes.{agreed}"
     yield "Conflicts of interest", decision.conflicts
     yield "Dispensations", decision.dispensations

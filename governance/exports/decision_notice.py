@@ -56,7 +56,7 @@ def details(decision: Decision) -> Iterator[Part]:
     if decision.is_key:
         yield Paragraph("This is a key decision.")
     if decision.urgency:
-        yield Paragraph(f"{decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}", "Urgency")
+        yield Paragraph(decision.urgency_summary, "Urgency")
     if decision.effective_on:
         yield Paragraph(format_weekday_date(decision.effective_on), "Effective date")
     if not decision.is_settled:

@@ -189,6 +189,10 @@ class Decision(AppendOnly):
         GENERAL_EXCEPTION = "general_exception", "General exception (regulation 10)"
         SPECIAL_URGENCY = "special_urgency", "Special urgency (regulation 11)"
 
+        def describe(self, post: str) -> str:
+            """Name the procedure and the post holder's part in it. A general exception needs no one's agreement."""
+            return f"{self.label}, {'notified to' if self == self.GENERAL_EXCEPTION else 'agreed by'} {post}"
+
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="decisions")
     agenda_item = models.ForeignKey(
         AgendaItem, null=True, on_delete=models.PROTECT, related_name="decisions", help_text="Empty when imported."
@@ -270,6 +274,10 @@ class Decision(AppendOnly):
                 name="decision_at_a_meeting_has_its_item",
             ),
         ]
+
+    @property
+    def urgency_summary(self) -> str:
+        return Decision.Urgency(self.urgency).describe(self.urgency_agreed_by)
 
     @property
     def body_name(self) -> str:

@@ -133,6 +133,10 @@ class PlannedDecision(Ledgered):
         ordering = ["decide_from", "pk"]
 
     @property
+    def urgency_summary(self) -> str:
+        return Decision.Urgency(self.urgency).describe(self.urgency_agreed_by)
+
+    @property
     def last_day(self) -> date:
         """The latest decision date."""
         return self.decide_to or self.decide_from

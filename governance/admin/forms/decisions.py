@@ -153,14 +153,24 @@ class CallInForm(BaseActionForm):
     )
 
     def configure(self, about: Decision) -> None:
-        seats = call_in.councillors(timezone.localdate()).values("person")
-        set_queryset(self, "signatories", Person.objects.filter(pk__in=seats))
+        set_queryset(self, "signatories", call_in.eligible_signatories(about, timezone.localdate()))
+
+
+class AcceptCallInForm(BaseActionForm):
+    def configure(self, about: CallIn) -> None:
+        self.intro = f"Grounds: {about.grounds}"
+        if defects := call_in.find_defects(about):
+            self.warning = f"{' '.join(defects)} Go back and reject it. If you entered it wrongly, record it again."
 
 
 class CallInOutcomeForm(BaseActionForm):
     state = forms.ChoiceField(
         choices=[
-            (each.value, each.label) for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
+            ("", "Choose"),
+            *(
+                (each.value, each.label)
+                for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
+            ),
         ],
         label="Outcome",
     )

@@ -16,6 +16,7 @@ from governance.ledger import visibility
 from governance.ledger.serializers import serialize_redacted, subject_of
 from governance.models import (
     Body,
+    CallIn,
     ConsultationComment,
     ConsultationResponse,
     KeptFile,
@@ -91,6 +92,8 @@ def withhold(request: HttpRequest) -> HttpResponse:
 def _field_values(row: Model) -> list[tuple[str, str]]:
     """Return the label and display value of each non-empty field."""
     values = serialize_redacted(row)
+    if isinstance(row, CallIn):
+        values["signatories"] = ", ".join(map(str, Person.objects.filter(pk__in=row.signatories)))
     names = field_changes.RelatedNames([(type(row), values)])
     fields = [field for field in row._meta.concrete_fields if field.attname in values]
     pairs = [(_label(field), field_changes.display_value(field, values[field.attname], names)) for field in fields]

@@ -79,11 +79,19 @@ def accept_call_in(*, call_in: CallIn, by: Person) -> CallIn:
 
 
 def validate_acceptance(*, call_in: CallIn, by: Person) -> list[str]:
-    """Check that the request was in time and has grounds and enough signatories."""
-    decision = call_in.decision
+    return validate_ruling(call_in=call_in, by=by) + find_defects(call_in)
+
+
+def validate_ruling(*, call_in: CallIn, by: Person) -> list[str]:
+    """Check that the request is waiting for `by` to rule on it."""
     errors = _validate_transition(call_in, CallInState.ACCEPTED)
-    errors += permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
-    errors += _validate_in_time(call_in)
+    return errors + permissions.validate_post(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
+
+
+def find_defects(call_in: CallIn) -> list[str]:
+    """Return errors unless the request was in time and has grounds and enough signatories."""
+    decision = call_in.decision
+    errors = _validate_in_time(call_in)
     if not call_in.grounds.strip():
         errors.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
     errors += _validate_signatories(call_in)
@@ -255,13 +263,10 @@ def _validate_in_time(call_in: CallIn) -> list[str]:
 
 
 def _validate_signatories(call_in: CallIn) -> list[str]:
-    """Require enough councillors who are not members of the deciding body, whatever other seats they hold."""
     terms = terms_of_reference.in_force(call_in.decision.body, effective_dates.day_of(call_in.decision))
     needed = terms.call_in_members if terms else 0
-    received_on = timezone.localdate(call_in.received_at)
-    deciding = Membership.objects.on(received_on).filter(body=call_in.decision.body_id)
-    signed = councillors(received_on).exclude(person__in=deciding.values("person"))
-    eligible = set(signed.filter(person__in=call_in.signatories).values_list("person", flat=True))
+    may_sign = eligible_signatories(call_in.decision, timezone.localdate(call_in.received_at))
+    eligible = set(may_sign.filter(pk__in=call_in.signatories).values_list("pk", flat=True))
     errors: list[str] = []
     if ineligible := Person.objects.filter(pk__in=set(call_in.signatories) - eligible):
         names = ", ".join(str(person) for person in ineligible)
@@ -279,6 +284,12 @@ def _validate_signatories(call_in: CallIn) -> list[str]:
             )
         )
     return errors
+
+
+def eligible_signatories(decision: Decision, on: date) -> QuerySet[Person]:
+    """Return the councillors who are not members of the deciding body, whatever other seats they hold."""
+    deciding = Membership.objects.on(on).filter(body=decision.body_id)
+    return Person.objects.filter(pk__in=councillors(on).values("person")).exclude(pk__in=deciding.values("person"))
 
 
 def councillors(on: date) -> QuerySet[Membership]:

@@ -150,7 +150,12 @@ CONDITION = {
 
 CALL_IN = {
     "accept": GovernanceAction(
-        "Accept call-in", "Accepted as valid: {about}.", call_in.accept_call_in, "call_in", call_in.validate_acceptance
+        "Accept call-in",
+        "Accepted as valid: {about}.",
+        call_in.accept_call_in,
+        "call_in",
+        call_in.validate_ruling,
+        form=decision_forms.AcceptCallInForm,
     ),
     "refuse": GovernanceAction(
         "Reject call-in",

@@ -18,7 +18,7 @@ def _plan_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
 BODY = {
     "plan": GovernanceAction(
         "Add to the forward plan",
-        "Added to the forward plan of the {about}.",
+        "Added to the forward plan of the {about}. It is not public until you select Give notice.",
         forward_plan_actions.plan_decision,
         "body",
         forward_plan_actions.validate_plan_entry,
