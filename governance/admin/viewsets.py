@@ -86,6 +86,10 @@ class RegisterButtons(ButtonHelper):
     # A secondary button is illegible on the inspect page's dark footer.
     edit_button_classnames: list[str] = []
 
+    def get_primary_button(self, obj: Any) -> Any:
+        """Link a board's or route's name to its page. The edit form has none of its members, stages or actions."""
+        return self.inspect_button(obj.pk) if isinstance(obj, Body | Route) else super().get_primary_button(obj)
+
 
 class RegisterIndex(IndexView):
     def get_page_title(self) -> str:

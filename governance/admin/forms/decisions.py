@@ -372,7 +372,8 @@ class BetweenMeetingsForm(BaseActionForm):
             del self.fields["shortfall_reason"]
         # Offer only the bases that are lawful for this type of body.
         lawful_bases = mandates.lawful_bases(about, timezone.localdate())
-        set_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in lawful_bases])
+        bases = [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in lawful_bases]
+        set_choices(self, "basis", [("", "Choose"), *bases])
         if Basis.WRITTEN_PROCEDURE not in lawful_bases:
             for name in WRITTEN_VOTE_FIELDS:
                 del self.fields[name]

@@ -3,6 +3,7 @@
 from io import StringIO
 
 import pytest
+from bs4 import BeautifulSoup
 from django.contrib.auth import get_user_model
 from django.core.management import CommandError, call_command
 from django.urls import reverse
@@ -22,6 +23,12 @@ def newcomer(cast) -> Person:
 
 def inspect(body: Body) -> str:
     return reverse("governance_bodies_modeladmin_inspect", args=[body.pk])
+
+
+def test_a_boards_name_opens_its_page(cast, clerk):
+    listing = BeautifulSoup(clerk.get(reverse("governance_bodies_modeladmin_index")).content, "html.parser")
+
+    assert listing.find("a", string=cast.board.name)["href"] == inspect(cast.board)
 
 
 def test_a_clerk_appoints_someone_and_it_is_in_the_ledger(cast, clerk, newcomer):

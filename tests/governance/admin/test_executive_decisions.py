@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.forms.decisions import CallInForm, CallInOutcomeForm
+from governance.admin.forms.decisions import BetweenMeetingsForm, CallInForm, CallInOutcomeForm
 from governance.admin.views.actions import registry
 from governance.decisions.actions import publish
 from governance.forward_plan import actions as forward_plan
@@ -62,6 +62,10 @@ def test_decision_makers_are_not_offered_as_signatories(executive, call_in):
 
 def test_hearing_has_no_default_outcome(call_in):
     assert CallInOutcomeForm(about=call_in).fields["state"].choices[0][0] == ""
+
+
+def test_decision_between_meetings_has_no_default_basis(executive):
+    assert BetweenMeetingsForm(about=executive.body).fields["basis"].choices[0][0] == ""
 
 
 @pytest.mark.parametrize(
