@@ -13,6 +13,7 @@ from localoffer.listings.presenters.structured_data import build_structured_data
 from localoffer.listings.related import get_similar_listings
 from localoffer.listings.sessions import get_listing_sessions
 from localoffer.models import Service, ServiceSlug
+from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
@@ -79,6 +80,10 @@ def _load_listing_or_404(slug: str) -> Service:
 
 
 def _not_available(request: HttpRequest, instance: Service) -> HttpResponse:
-    """Respond with 410 and some alternatives, without giving the reason."""
-    context = {"links": get_related_search_links(instance), "hits": get_similar_listings(instance)}
+    """Respond with 410 and some alternatives, and give no reason unless it is a school that has closed."""
+    context = {
+        "is_closed_school": Service.objects.gone_from(SCHOOLS_SOURCE).filter(pk=instance.pk).exists(),
+        "links": get_related_search_links(instance),
+        "hits": get_similar_listings(instance),
+    }
     return render(request, "localoffer/listings/not_available.html", context, status=410)

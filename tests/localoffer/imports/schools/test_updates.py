@@ -94,6 +94,14 @@ def test_only_a_closed_row_hides_a_school(user):
     assert listing_of(PRIMARY).is_public
 
 
+def test_a_schools_page_says_that_it_has_closed_only_if_the_register_does(client):
+    import_rows(PRIMARY, WITH_BASE)
+    import_rows(PRIMARY | CLOSED)
+    Service.objects.update(status=Status.INACTIVE)
+    assert "has closed" in client.get(listing_of(PRIMARY).get_absolute_url()).text
+    assert "has closed" not in client.get(listing_of(WITH_BASE).get_absolute_url()).text
+
+
 CONVERSIONS = {
     "number": as_csv(PREDECESSOR, ACADEMY | RENAMED),
     "open schools only": as_csv(ACADEMY),
