@@ -5,7 +5,15 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import islice
 
-from localoffer.listings.sessions import Day, ListingSession, SessionFilters, find_slots, group_by_day, present_slots
+from localoffer.listings.sessions import (
+    Day,
+    ListingSession,
+    SessionFilters,
+    find_slots,
+    get_weekend_dates,
+    group_by_day,
+    present_slots,
+)
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence
 from localoffer.search.changes import DISTANCES
@@ -149,9 +157,16 @@ def _relaxed_links(
         count = len(arrange_slots(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed)))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)
+    for other in _get_later_ranges(span):
+        slots = find_slots(other.first, other.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
+        if count := len(arrange_slots(slots)):
+            days = parsed.selection.without("when").changed("from", other.first.isoformat())
+            yield SearchLink(f"{other.name}: {count}", days.changed("to", other.last.isoformat()).href)
+
+
+def _get_later_ranges(span: DateRange) -> Iterator[DateRange]:
+    if span.code == "weekend":
+        yield DateRange(*get_weekend_dates(span.last + timedelta(days=1)), "Next weekend")
     later = span.first + timedelta(days=EXTENDED_DAYS - 1)
     if later > span.last:
-        count = len(arrange_slots(find_slots(span.first, later, now=now, calendar=calendar, narrowed=parsed.narrowed)))
-        if count:
-            days = parsed.selection.without("when").changed("from", span.first.isoformat())
-            yield SearchLink(f"In the 4 weeks from then: {count}", days.changed("to", later.isoformat()).href)
+        yield DateRange(span.first, later, "In the 4 weeks from then")

@@ -182,6 +182,15 @@ def test_pagination(client: Client) -> None:
     assert sessions(page(client, WHATS_ON, page="1000000000")) == sessions(second)
 
 
+def test_a_weekend_that_is_over_offers_the_next_one(client: Client) -> None:
+    sunday_evening = on(29, hour=19)
+    with patch.multiple("search.lib.dates", now=lambda: sunday_evening, today=sunday_evening.date):
+        soup = page(client, WHATS_ON, when="weekend")
+
+    assert "for the rest of today" in text(soup.main)
+    assert soup.find("a", string="Next weekend: 1")["href"] == f"{WHATS_ON}?from=2026-12-05&to=2026-12-06"
+
+
 def test_no_results_offers_broader_selections_with_counts(client: Client) -> None:
     soup = page(client, WHATS_ON, when="weekend", need="autism", age="15")
 
