@@ -131,7 +131,7 @@ FIELDS = (
     ListingField("name", "about", api=STANDARD, question=Question("about", "What is it called?")),
     ListingField("alternate_name", "about", api=STANDARD, columns=("alternate name", "also known as", "other name", "second name")),
     ListingField("also_called", "about", api_help="Other names families use."),
-    ListingField("kind", "about", api_help="How results are grouped."),
+    ListingField("kind", "about", api_help="How results are grouped.", columns=("listing type", "kind")),
     ListingField("status", "about", same_row=True, api=STANDARD),
     ListingField("is_about_danger", "about", api=None),
     ListingField(

@@ -30,6 +30,14 @@ def published():
     return dict(Service.objects.published().values_list("name", "status"))
 
 
+def test_type_column_sets_the_listing_type(load):
+    [warning] = load("Name,Type\nA,activity\nB,Support group\nC,\nD,Charity\n")
+
+    kinds = Service.objects.published().order_by("name").values_list("kind", flat=True)
+    assert list(kinds) == ["activity", "support_group", "service", "service"]
+    assert "Use one of: Activity, Service" in warning
+
+
 def test_closed_or_unknown_status_is_not_published(load):
     warnings = load("Name,Status\nA,Open\nB,CLOSED\nC,Temporarily closed\nD,\nE,Ask Jo\nF,#N/A\n")
 

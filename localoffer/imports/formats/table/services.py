@@ -93,7 +93,8 @@ def _read_plain(entries: list[Entry], code: str) -> Any:
     try:
         return text and cells.parse_value(text, field)
     except (KeyError, ValueError, ValidationError):
-        entries[0].warn(field.label, f"“{str(text)[:40]}” could not be read, so it is not published")
+        advice = f". Use one of: {', '.join(field.choices.values())}" if field.type == "choice" else ""
+        entries[0].warn(field.label, f"“{str(text)[:40]}” could not be read, so it is not published{advice}")
         return None
 
 
