@@ -23,6 +23,7 @@ from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink,
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import school_breaks
+from search.areas.current import area
 from signpost.background import mail_errors
 from signpost.background.mail import get_delivery_connection
 from signpost.transactions import batch_transaction
@@ -223,6 +224,7 @@ def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
     listings: Iterable[Service] = link.request.unanswered()
     context = {
         "name": link.request.name,
+        "area": area().name,
         "listings": [(service.name, f"{settings.SITE_URL}{service.get_absolute_url()}") for service in listings],
         "address": f"{settings.SITE_URL}{reverse('localoffer:confirm-listings', args=[make_token(link)])}",
         "expires_on": link.expires_on,

@@ -152,6 +152,14 @@ def test_newly_due_listing_is_added_to_the_next_reminder() -> None:
     assert ReviewRequest.objects.get().unanswered().count() == 2
 
 
+def test_email_names_the_area() -> None:
+    listing("One")
+
+    send_review_requests(today=MONDAY)
+
+    assert "Families in Coventry" in mail.outbox[0].body
+
+
 def test_two_reminders_then_the_call_list() -> None:
     listing("One")
 
