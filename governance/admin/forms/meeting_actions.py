@@ -40,6 +40,8 @@ from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
 
+PUBLIC_UNLESS_EXEMPT = "This will be public, unless the agenda item is exempt."
+
 
 def build_file_field(**kwargs: Any) -> forms.FileField:
     return DocumentField(widget=forms.FileInput({"accept": ",".join(ACCEPTED)}), **kwargs)
@@ -230,7 +232,7 @@ class ActionForm(ActionModelForm):
 
 class RecommendForm(BaseActionForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    text = forms.CharField(widget=textarea(3), label="Recommendation")
+    text = forms.CharField(widget=textarea(3), label="Recommendation", help_text=PUBLIC_UNLESS_EXEMPT)
     received_on = forms.DateField(
         widget=DayInput(), label="Received on", help_text="A response is due within two months of this date."
     )
@@ -249,8 +251,8 @@ class ProgressForm(OptimisticLockForm):
         return str(self.about.progress)
 
 
-class AnswerRecommendationForm(OptimisticLockForm):
-    answer = forms.CharField(widget=textarea(4), label="Response")
+class AnswerRecommendationForm(PrefilledForm):
+    answer = forms.CharField(widget=textarea(4), label="Response", help_text=PUBLIC_UNLESS_EXEMPT)
     answered_on = forms.DateField(widget=DayInput(), label="Date of response")
 
     def current_state(self) -> str:

@@ -107,6 +107,17 @@ def test_the_list_links_only_to_forms_that_the_officer_can_use(initial_data, cle
     assert offered(cabinet_clerk) == {*for_any_officer, respond}
 
 
+def test_editing_a_response_to_a_recommendation_starts_from_the_saved_one(initial_data, clerk, committee, item):
+    action = recommendations.recommend(
+        agenda_item=item, to=initial_data["cabinet"].body, text="Cut it.", received_on=days_ago(2), by=committee.clerk
+    )
+    recommendations.answer(action=action, answer="From May.", answered_on=days_ago(1), by=committee.clerk)
+
+    form = clerk.get(reverse("governance_admin:act", args=["action", action.pk, "answer"])).context["form"]
+
+    assert (form["answer"].value(), form["answered_on"].value()) == ("From May.", days_ago(1))
+
+
 def test_a_question_answered_at_the_meeting_leaves_nothing_to_do(committee, item):
     ask(item, committee.clerk, due_on=None, response="Twelve weeks.")
     assert statuses(item) == ["Answered"]
