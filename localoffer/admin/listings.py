@@ -63,10 +63,10 @@ PHONES = [
     ),
 ]
 PARTS = [
-    SessionsPanel("schedules", panels=[SessionPanel()], heading="Sessions and opening times", label="Session"),
-    InlinePanel("cost_options", panels=PRICES, heading="Prices", label="Price"),
-    InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="Contact"),
-    InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="Phone number"),
+    SessionsPanel("schedules", panels=[SessionPanel()], heading="Sessions and opening times", label="session"),
+    InlinePanel("cost_options", panels=PRICES, heading="Prices", label="price"),
+    InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="contact"),
+    InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="phone number"),
 ]
 
 
@@ -259,12 +259,12 @@ class ServiceViewSet(ListViewSet):
                     *section_panels("eligibility"),
                     MultiFieldPanel(section_panels("waiting"), heading="Waiting list"),
                     MultiFieldPanel(section_panels("admissions"), heading="Admissions (schools and settings)"),
-                    InlinePanel("languages", heading="Languages", label="Language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
+                    InlinePanel("languages", heading="Languages", label="language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
                     *section_panels("other"),
                     InlinePanel(
                         "answers",
                         heading="Local Offer answers",
-                        label="Answer",
+                        label="answer",
                         help_text=f"To link to a school’s SEN information report, add the question “{SEN_REPORT_QUESTION}” and enter only the full URL as the answer.",
                         panels=[FieldPanel("question"), FieldPanel("answer")],
                     ),
@@ -279,10 +279,10 @@ class ServiceViewSet(ListViewSet):
                     InlinePanel(
                         "places",
                         heading="Venues",
-                        label="Venue",
+                        label="venue",
                         panels=[FieldPanel("location"), FieldPanel("description")],
                     ),
-                    InlinePanel("service_areas", heading="Areas served", label="Area", panels=[FieldPanel("name")]),
+                    InlinePanel("service_areas", heading="Areas served", label="area", panels=[FieldPanel("name")]),
                 ],
                 heading="Times, costs, contacts and venues",
             ),
