@@ -69,6 +69,8 @@ _BEFORE_A_PLACE = frozenset(
     {"near", "in", "around", "at", "by", "from", "close", "nearby", "nr", "to", "within", "round"}
 )
 _LEADING_TO_A_PLACE = _BEFORE_A_PLACE | {"the", "of", "next", "area"}
+# A child can be "behind in reading" or need "a bath seat".
+_AMBIGUOUS_AREAS = frozenset({"reading", "bath"})
 
 
 def read_places(state: ParserState) -> None:
@@ -103,6 +105,7 @@ def read_places(state: ParserState) -> None:
                 state.count(named.span)
             elif state.is_wanted("near", named.near.label):
                 state.add("near", named.near.label, span, f"Near {named.near.label}", near=named.near)
+    _read_area_name(state)
     _near_me(state)
 
 
@@ -138,6 +141,15 @@ def _read_radius(state: ParserState, places: list[Span]) -> list[Span]:
             name = f"Within {value} mile{'' if radius.miles == 1 else 's'}"
             state.add("miles", value, radius.span, name, preference=Preference("miles", within=radius.miles))
     return measured_from
+
+
+def _read_area_name(state: ParserState) -> None:
+    """Make the area's own name optional, even if it is not a known place. Few local listings mention it."""
+    name = " ".join(TokenStream(state.knowledge.area).words)
+    if name and name not in _AMBIGUOUS_AREAS:
+        for _, span in state.stream.find(re.compile(rf"\b{re.escape(name)}\b")):
+            state.count(span)
+            state.stream.take(_with_preposition(state.stream, span))
 
 
 def _near_me(state: ParserState) -> None:

@@ -104,6 +104,21 @@ def test_places_are_recognised(knowledge, typed, label, words):
     assert (parsed.near and parsed.near.label, parsed.words) == (label, words)
 
 
+@pytest.mark.parametrize(
+    ("area", "typed", "words"),
+    [
+        ("York", "swimming york", "swimming"),
+        ("York", "swimming near York", "swimming"),
+        ("Stoke-on-Trent", "swimming in stoke on trent", "swimming"),
+        ("Reading", "reading tutor", "reading tutor"),
+    ],
+)
+def test_area_name_is_optional_on_a_site_without_place_names(knowledge, area, typed, words):
+    parsed = parse_query(typed, replace(knowledge, area=area))
+
+    assert (parsed.words, parsed.notes) == (words, ())
+
+
 def test_near_me_prompts_for_location(knowledge):
     assert parse_query("club near me", knowledge).asks_where
     assert not parse_query("club near me cv6", knowledge).asks_where
