@@ -129,6 +129,9 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
 
 
 def _action(action: MeetingAction) -> str:
+    if action.asked_of_id:
+        deadline = f" (response due by {format_date(action.due_on)})" if action.due_on else ""
+        return f"Recommendation to the {action.owner_title}{deadline}: {action.text}"
     due = f", by {format_date(action.due_on)}" if action.due_on else ""
     who = f" ({action.owner_title})" if action.owner_title else ""
     return f"Action: {action.text}{who}{due}"

@@ -231,6 +231,8 @@ class ActionForm(ActionModelForm):
 
 
 class RecommendForm(BaseActionForm):
+    intro = "Send the recommendation to the executive first. Recording it here does not email it."
+
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
     text = forms.CharField(widget=textarea(3), label="Recommendation", help_text=PUBLIC_UNLESS_EXEMPT)
     received_on = forms.DateField(

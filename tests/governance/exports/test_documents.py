@@ -325,6 +325,16 @@ def test_scrutiny_response_stays_on_the_action_sheet_after_closing(db):
     assert f"Done. Noted. Response of {date_format(today, 'j F Y')}: They are published from May." in sheet
 
 
+def test_minutes_tell_a_recommendation_from_an_action(db):
+    scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet().body
+    item = making.item(scrutiny, days_ago=30)
+    recommendations.recommend(
+        agenda_item=item, to=executive, text="Cut the wait.", received_on=timezone.localdate(), by=scrutiny.clerk
+    )
+
+    assert f"Recommendation to the {executive.name} (response due by" in generate_draft(item.meeting)
+
+
 def test_condition_is_formatted_as_a_sentence():
     conditions = (
         Condition(text=text, owner_title="Head of Finance") for text in ("Finance agrees", "Finance agrees. ")
