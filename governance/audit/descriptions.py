@@ -68,7 +68,7 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
 
 def _sentence(entry: LedgerEntry, row: Model | str | None, people: dict[str, str], payload: dict[str, Any]) -> str:
     text = EVENT_TEXT.get(entry.action, f"recorded “{entry.action}” for {{what}}")
-    sentence = f"{text.format_map(_placeholders(row, payload))}."
+    sentence = f"{text.format_map(_placeholders(row, payload)).removesuffix('.')}."
     # A submission follows automatically from starting an approval round or confirming a decision.
     return sentence if entry.action == "submission.proposed" else f"{people[entry.actor]} {sentence}"
 
