@@ -23,6 +23,7 @@ def configure_area(
     """Set whichever of the area, its name and its place names are given. Raises ValidationError and changes nothing."""
     place_names = read_place_names(places, say=say) if places else None
     site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
+    has_default_name = site.site_name in (_build_site_name(""), _build_site_name(site.area_name))
     previous = CouncilArea.objects.first()
     if codes and actions.set_area(codes):
         current = CouncilArea.objects.get().codes
@@ -32,7 +33,13 @@ def configure_area(
         if not site.council_area_code and len(current) == 1 and not current[0].startswith("E07"):
             site.council_area_code = current[0]
     site.area_name = name.strip() or site.area_name
+    if has_default_name:
+        site.site_name = _build_site_name(site.area_name)
     site.clean_fields()
     site.save()
     if place_names is not None:
         actions.replace_place_names(place_names)
+
+
+def _build_site_name(area_name: str) -> str:
+    return f"{area_name} {SiteSettings().site_name}".strip()

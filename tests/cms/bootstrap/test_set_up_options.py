@@ -74,6 +74,15 @@ class TestArea:
         assert (area().is_nearby("SE1"), area().is_nearby("BS1")) == (True, False)
         assert SiteSettings.objects.get().council_area_code == WESTMINSTER
 
+    def test_the_site_is_named_after_its_area_until_someone_renames_it(self, set_up):
+        set_up("--area-name", "Brisol")
+        set_up("--area-name", "Bristol")
+        assert SiteSettings.objects.get().site_name == "Bristol SEND Local Offer"
+
+        SiteSettings.objects.update(site_name="Our Offer")
+        set_up("--area-name", "Bristol")
+        assert SiteSettings.objects.get().site_name == "Our Offer"
+
     def test_the_option_can_be_repeated(self, set_up):
         set_up("--area", WESTMINSTER, "--area", LAMBETH)
 
