@@ -4,7 +4,8 @@ A paper's file cannot be changed, so a report that contains the text is withheld
 """
 
 import re
-from collections.abc import Collection
+from bisect import bisect
+from collections.abc import Collection, Sequence
 from functools import lru_cache
 from pathlib import Path
 
@@ -17,6 +18,8 @@ from governance.models.redaction.related_rows import REPORT_FILE_NAME, REPORTS, 
 
 # It interrupts a paragraph that runs over two pages.
 _PDF_FOOTER = re.compile(r"Page \d+ of \d+")
+# Shorter text always fits on one page, even in a narrow column.
+_FEWEST_WORDS_TO_SPLIT = 40
 
 
 def is_withheld(file: KeptFile | PinnedFile) -> bool:
@@ -35,36 +38,54 @@ def _contains(file: KeptFile, matchers: Collection[TextMatcher]) -> bool:
     is_report = re.match(REPORT_FILE_NAME, reader.stored_value(file, "name"))
     if not (matchers and is_report and storage.is_intact(file.sha256)):
         return False
-    words = _read_words(file.sha256, file.media_type)
-    found = [each for each in matchers if (wanted := _words(each.plain)).strip() and wanted in words]
+    pages = _read_pages(file.sha256, file.media_type)
+    found = [each for each in matchers if _is_printed(_words(each.plain), pages)]
     if not found:
         return False
     scopes = {REPORTS}.union(*(repeat_scopes(subject_of(paper)) for paper in file.papers.all()))
     return any(not each.within or each.within & scopes for each in found)
 
 
-def _words(plain: str) -> str:
-    """Return only the words, each between spaces, because layout changes punctuation and line breaks."""
-    return " ".join(["", *re.findall(r"\w+", plain), ""])
+def _is_printed(words: list[str], pages: Sequence[str]) -> bool:
+    if words and _has_phrase(" ".join(pages), words):
+        return True
+    return len(words) >= _FEWEST_WORDS_TO_SPLIT and any(_runs_over(words, pages[at:]) for at in range(len(pages)))
+
+
+def _runs_over(words: list[str], pages: Sequence[str]) -> bool:
+    """Return whether each page continues the text until it ends. A table's repeated headings interrupt a long cell."""
+    if not (words and pages):
+        return not words
+    printed = bisect(range(len(words)), False, key=lambda last: not _has_phrase(pages[0], words[: last + 1]))
+    return printed > 0 and _runs_over(words[printed:], pages[1:])
+
+
+def _has_phrase(text: str, words: list[str]) -> bool:
+    return f" {' '.join(words)} " in f" {text} "
+
+
+def _words(plain: str) -> list[str]:
+    """Return only the words, because layout changes punctuation and line breaks."""
+    return re.findall(r"\w+", plain)
 
 
 @lru_cache(maxsize=64)
-def _read_words(sha256: str, media_type: str) -> str:
-    return _words(normalize_text(_extract_text(storage.path(sha256), media_type)))
+def _read_pages(sha256: str, media_type: str) -> tuple[str, ...]:
+    return tuple(" ".join(_words(normalize_text(page))) for page in _extract_pages(storage.path(sha256), media_type))
 
 
-def _extract_text(path: Path, media_type: str) -> str:
+def _extract_pages(path: Path, media_type: str) -> list[str]:
     if media_type == "application/pdf":
         from pypdf import PdfReader  # noqa: PLC0415 (slow to import)
         from pypdf.errors import PyPdfError  # noqa: PLC0415
 
         try:
-            return _PDF_FOOTER.sub(" ", "\n".join(page.extract_text() for page in PdfReader(path).pages))
+            return [_PDF_FOOTER.sub(" ", page.extract_text()) for page in PdfReader(path).pages]
         except (PyPdfError, *validators.PDF_PARSE_ERRORS):  # an upload with a report's name
-            return ""
+            return []
     if media_type.endswith("wordprocessingml.document"):
         import docx  # noqa: PLC0415 (slow to import)
 
         with path.open("rb") as stream:
-            return "\n".join(paragraph.text for paragraph in docx.Document(stream).element.xpath("//w:p"))
-    return ""
+            return ["\n".join(paragraph.text for paragraph in docx.Document(stream).element.xpath("//w:p"))]
+    return []
