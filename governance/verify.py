@@ -125,7 +125,9 @@ def load_trusted_checkpoint(text: str | None) -> "Checkpoint | str | None":
     if text is None or SHA256.fullmatch(text):
         return text
     printed = Checkpoint.PRINTED.fullmatch(text.strip())
-    return Checkpoint("".join(part + "\n" for part in printed.groups()).encode() if printed else read_file(text))
+    if printed is None:
+        return Checkpoint(read_file(text))
+    return Checkpoint("".join(re.sub(r"\s", "", part) + "\n" for part in printed.groups()).encode())
 
 
 # Verifying an exported ledger
@@ -714,8 +716,8 @@ class Checkpoint:
 
     FORM = re.compile(r"([^\n]+)\n(0|[1-9][0-9]{0,17})\n([^\n]+)\n(?:[^\n]+\n)*")
     SIGNATURE = re.compile(r"— ([^\s+]+) ([A-Za-z0-9+/=]+)")
-    # The one-line format printed in minutes.
-    PRINTED = re.compile(r"(\S+) +(0|[1-9][0-9]{0,17}) +([A-Za-z0-9+/]{43}=)")
+    # The one-line format printed in minutes. A PDF may wrap it, even inside the hash.
+    PRINTED = re.compile(r"(\S+)\s+(0|[1-9][0-9]{0,17})\s+((?:[A-Za-z0-9+/]\s*){43}=)")
 
     def __init__(self, data: bytes) -> None:
         try:

@@ -52,8 +52,13 @@ def _summary(as_at: date) -> Iterator[Part]:
     )
     yield Paragraph(
         "The ledger export lists every entry up to the day the pack was made. It has the contents of an entry only "
-        "where that is a public decision or an approved text in this pack. "
-        "To check that it has not been altered, run “python verify.py ledger.jsonl” in the pack’s folder."
+        "where that is a public decision or an approved text in this pack."
+    )
+    yield Paragraph(
+        "To check that its entries form an unbroken chain, unzip the pack and run “python verify.py ledger.jsonl” in "
+        "its folder. To check that they have not been rewritten, add “--checkpoint” and, in quotation marks, the audit "
+        "trail checkpoint from a copy of any minutes that was downloaded before the pack was made. "
+        "The script does not check the pack’s other files."
     )
 
 

@@ -167,6 +167,8 @@ class TestDecisionProof:
 
         record.write_bytes(client.get(reverse("governance:decision-json", args=[decision.pk]) + query).content)
         assert verify.main(checks) == verify.EXIT_OK
+        wrapped = f"{line[:-20]}\n{line[-20:]}".replace(" ", "\n")
+        assert verify.main([*checks[:-1], wrapped]) == verify.EXIT_OK
         other = line.replace("ledger ", "ledger 1", 1)
         assert verify.main([*checks[:-1], other]) != verify.EXIT_OK
 
