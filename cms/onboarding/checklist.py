@@ -102,7 +102,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "monitoring_officer",
             "Invite the monitoring officer",
             "Give them the Monitoring officer role. They are emailed when anyone gains access to exempt or "
-            "safeguarding content.",
+            "safeguarding content. Before they can redact, run “signpost appoint EMAIL --post monitoring_officer”.",
             reverse("wagtailusers_users:add"),
             bool(get_monitoring_officers()),
         ),
