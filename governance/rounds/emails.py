@@ -14,6 +14,7 @@ from governance.models import Person, ReportingLink
 from governance.models.redaction.reader import Redactor
 from governance.rounds.items import Item
 from signpost.dates import format_date
+from signpost.exports.letterhead import get_letterhead
 from signpost.mail import send_notification
 
 
@@ -43,5 +44,6 @@ def _send(template: str, subject: str, owner: Person, items: Sequence[Item], by:
         "titles": [str(replace(item, subject=redact(copy(item.subject)))) for item in items],
         "url": absolute_url(url),
     }
+    council = get_letterhead(None).name
     body = render_to_string(f"governance/mail/{template}.txt", context | more)
-    send_notification(owner.contact_email, f"{subject}: {context['plan']}", body)
+    send_notification(owner.contact_email, f"{subject}: {context['plan']}", f"{body.rstrip()}\n\n{council}\n")

@@ -13,6 +13,7 @@ from governance.plan.actions import amendments, progress, reminders, revisions
 from governance.redaction.actions import withhold
 from governance.rounds import selectors
 from governance.rounds.actions import review, rounds, updates
+from signpost.exports.letterhead import get_letterhead
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers
 
@@ -31,6 +32,7 @@ def test_the_next_round_opens_on_the_same_day_with_one_email_for_each_owner(cast
     assert email.to == ["nia@example.org"]
     link = selectors.get_open_round(plan.year).links.get().get_private_url()
     assert all(text in email.body for text in ("1.2 Speech & language", "Seen in 18 weeks", link))
+    assert email.body.splitlines()[-1] == get_letterhead(None).name
 
 
 def test_only_the_lead_runs_rounds_and_one_at_a_time(cast, plan):
