@@ -8,8 +8,11 @@ from pypdf import PdfReader
 
 
 def response_text(response) -> str:
-    """Return the response's text. For PDF, Word and Excel files, this includes metadata and comments."""
-    data = b"".join(response.streaming_content) if response.streaming else response.content
+    return file_text(b"".join(response.streaming_content) if response.streaming else response.content)
+
+
+def file_text(data: bytes) -> str:
+    """Return a file's text. For PDF, Word and Excel files, this includes metadata and comments."""
     if data[:2] == b"PK":
         return _zip_text(data)
     return _pdf_text(data) if data[:4] == b"%PDF" and b"%%EOF" in data else data.decode("utf-8", "replace")
