@@ -40,6 +40,7 @@ from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.exceptions import ActionError
 from governance.exports import edition as edition_export
+from governance.ledger import visibility
 from governance.meetings.actions import agenda
 from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Route, Submission
 from governance.public import selectors as public_selectors
@@ -53,7 +54,8 @@ from signpost.exports.responses import file_response
 def editions(request: HttpRequest) -> HttpResponse:
     """List every document with its editions."""
     documents = Document.objects.prefetch_related("editions").select_related("overseen_by").order_by("title")
-    return render_admin(request, "documents/editions", "Strategies and plans", documents=documents)
+    public = visibility.public_documents()
+    return render_admin(request, "documents/editions", "Strategies and plans", documents=documents, public=public)
 
 
 @form_view
@@ -162,6 +164,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         str(edition),
         _crumb(),
         edition=edition,
+        has_public_page=visibility.public_documents().contains(edition.document),
         may_edit_page=edition.page and edition.page.specific.permissions_for_user(request.user).can_edit(),
         may_circulate=get_drafts_led_by(by).filter(pk=pk).exists() and not validate_shareable(edition),
         circulations=get_circulations(request).filter(edition=edition),

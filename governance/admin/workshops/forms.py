@@ -12,7 +12,10 @@ from governance.models import Body, Route, Workshop
 
 
 class PlanWorkshopForm(ActionModelForm):
-    intro = "These details and the draft’s title are published on the document’s public page. The draft’s text is not."
+    intro = (
+        "These details and the draft’s title are published on the document’s public page. The draft’s text is not. "
+        "A new document gets its public page when you submit its first draft."
+    )
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
 

@@ -40,6 +40,18 @@ def test_a_lead_officer_begins_an_edition_and_writes_it(lead, edition):
     assert reverse("governance_admin:edition", args=[begun.pk]) in officers.text(lead.get(response.url))
 
 
+def test_public_page_is_linked_only_once_it_exists(lead, cast, edition):
+    link, screens = (
+        f'href="{edition.document.get_absolute_url()}"',
+        [page(edition), reverse("governance_admin:editions")],
+    )
+    assert not any(link in lead.get(url).text for url in screens)
+
+    approval_rounds.submit(cast, edition)
+
+    assert all(link in lead.get(url).text for url in screens)
+
+
 def test_edition_can_start_from_word(lead, edition):
     sent = {"document": edition.document_id, "title": "Strategy 2030", "period": "2030", "from-word": ""}
 
