@@ -42,11 +42,8 @@ def notify_sign_off_needed(decision: Decision) -> None:
         person for person in candidates if not separation_of_duties.validate_discharge_confirmer(person, decision)
     }
     intro = "The clerk has recorded a decision. Please check that the record is accurate and confirm it:"
-    notify(
-        recipients,
-        f"Please confirm a decision of the {decision.body_name}",
-        f"{intro}\n\n{absolute_url(_confirmation_path(decision))}",
-    )
+    url = absolute_url(reverse("governance_admin:decision-confirm", args=[decision.pk]))
+    notify(recipients, f"Please confirm a decision of the {decision.body_name}", f"{intro}\n\n{url}")
 
 
 def notify_removed_from_agenda(submission: Submission) -> None:
@@ -71,7 +68,9 @@ def notify_decision_confirmed(decision: Decision) -> None:
         message = "The text must change before it can go forward. Make the changes and send them for sign-off:"
         _notify_leads(edition, subject, message, path=_changes_path(original))
     else:
-        _notify_leads(edition, subject, "See the next step:")
+        _notify_leads(
+            edition, subject, "This is about a document that you lead. Read the decision and what happens next:"
+        )
 
 
 def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> None:
@@ -106,14 +105,6 @@ def notify(people: Iterable[Person], subject: str, message: str) -> None:
     for person in people:
         if person.user and person.user.is_active and person.user.email:
             send_notification(person.user.email, subject, f"{message}\n")
-
-
-def _confirmation_path(decision: Decision) -> str:
-    """Return the admin path of the decision's agenda item, or of its confirmation page if it has none."""
-    if decision.agenda_item is None:
-        return reverse("governance_admin:decision-confirm", args=[decision.pk])
-    item = decision.agenda_item
-    return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}#item-{item.pk}"
 
 
 def absolute_url(path: str) -> str:

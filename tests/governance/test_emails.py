@@ -189,6 +189,7 @@ def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent)
     again = sent(call_command, command_name="remind", stdout=StringIO())
 
     assert [mail[0] for mail in first] == [owner.user.email]
+    assert Condition.objects.get().decision.get_absolute_url() in first[0][2]
     assert again == []
     assert integrity.verify().is_whole
 
@@ -227,10 +228,10 @@ def test_owner_without_account_is_counted_but_not_emailed(send_board, sent):
     assert "1 without an account" in output.getvalue()
 
 
-def test_chairs_email_links_to_item(send_board, item, sent):
+def test_chairs_email_links_to_the_confirmation_page(send_board, item, sent):
     (mail,) = sent(making.record, before=send_board, agenda_item=item)
 
-    assert f"/meetings/{item.meeting_id}/?item={item.pk}#item-{item.pk}" in mail[2]
+    assert reverse("governance_admin:decision-confirm", args=[item.decisions.get().pk]) in mail[2]
 
 
 def test_cancellation_is_emailed_only_if_papers_were_published(send_board, sent):

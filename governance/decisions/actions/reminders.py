@@ -16,7 +16,7 @@ from governance.decisions import selectors as decision_selectors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import format_timestamp, subject_of
-from governance.models import Condition, LedgerEntry, MeetingAction, Person, Post
+from governance.models import Condition, Decision, LedgerEntry, MeetingAction, Person, Post
 from governance.states import ConditionState
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
@@ -96,10 +96,17 @@ def _remind_about_condition(condition: Condition, by: Actor) -> bool | None:
         if condition.state != ConditionState.OPEN or condition.discharge_id:
             return None
         chain.save_with_entry(condition, action=CHASED, by=by)
+        decision = condition.decision
+        paragraphs = [
+            f"You are responsible for condition {condition.number} of a decision of the {decision.body_name}.",
+            f"{_due_sentence(condition.due_on)}Please send the clerk a progress update.",
+        ]
+        if Decision.objects.open().contains(decision):
+            paragraphs.append(f"Read the condition:\n{emails.absolute_url(decision.get_absolute_url())}")
         emails.notify(
             [condition.owner] if condition.owner else [],
-            f"A condition assigned to you is due: {condition.decision.body}",
-            f"{_due_sentence(condition.due_on)}Please send the clerk a progress update.",
+            f"A condition assigned to you is due: {decision.body}",
+            "\n\n".join(paragraphs),
         )
     return True
 
