@@ -25,7 +25,7 @@ from governance.states import EditionState, SubmissionState
 
 
 def draft_tasks(bodies: list[Body], lead: Person) -> TaskSource:
-    """Find drafts that need a workshop or are ready to submit."""
+    """Find drafts that need a workshop, were referred back or are ready to submit."""
     drafts = Edition.objects.filter(document__overseen_by__in=bodies, state=EditionState.DRAFTING)
 
     def build() -> Iterator[Task]:
@@ -34,6 +34,9 @@ def draft_tasks(bodies: list[Body], lead: Person) -> TaskSource:
             if approval_selectors.awaits_workshop(edition):
                 day = workshop.held_on if workshop else timezone.localdate()
                 yield Task(day, f"{'Complete' if workshop else 'Plan'} the workshop for {edition}", "Open", edition)
+            elif referral := amend.find_referral(edition):
+                sentence = f"Revise {edition} and resubmit it: the {referral.body} referred it back"
+                yield Task(timezone.localdate(referral.recorded_at), sentence, "Open", edition)
             elif any(
                 not submit.validate_submission(edition=edition, route=route, by=lead) for route in Route.objects.all()
             ):

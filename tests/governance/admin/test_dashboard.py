@@ -10,6 +10,7 @@ from django.utils import timezone
 from governance.admin.dashboard import todo
 from governance.bodies.actions import appointments
 from governance.meetings.actions import agenda, schedule
+from governance.states import Outcome
 from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
@@ -40,6 +41,12 @@ def test_the_lead_officer_has_a_draft_to_finish(cast):
 
     assert task_sentences(cast.lead) == ["Finish Strategy 2026 and submit it"]
     assert task_sentences(cast.clerk) == task_sentences(cast.chair) == []
+
+
+def test_the_lead_officers_task_says_that_a_draft_was_referred_back(cast, submission):
+    approval_rounds.decide(cast, submission.passage.edition, Outcome.REFERRED_BACK)
+
+    assert task_sentences(cast.lead) == ["Revise Strategy 2026 and resubmit it: the SEND Board referred it back"]
 
 
 def test_clerk_has_task_to_add_submission_to_agenda(cast, submission):
