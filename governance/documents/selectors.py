@@ -10,7 +10,7 @@ from governance.documents import approval_status
 from governance.documents.amendments import ENDED
 from governance.ledger import chain, visibility
 from governance.models import CLOSED, Decision, Document, Edition, Pin, Submission
-from governance.states import EditionState
+from governance.states import EditionState, Outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,25 @@ def documents(on: date | None = None) -> list[DocumentOverview]:
         get_document_overview(document, on)
         for document in Document.objects.prefetch_related("editions").order_by("title")
     ]
-    return [overview for overview in overviews if overview.in_force or overview.on_its_route or overview.before]
+    return [
+        overview
+        for overview in overviews
+        if overview.in_force or overview.on_its_route or overview.before or list_referred_back(overview.document)
+    ]
+
+
+def list_referred_back(document: Document) -> list[Edition]:
+    """Return the drafts that a board has referred back in public."""
+    drafts = [each for each in document.editions.all() if each.state == EditionState.DRAFTING]
+    return [
+        each
+        for each in drafts
+        if (passage := each.latest_passage)
+        and Decision.objects.open()
+        .still_valid()
+        .filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
+        .exists()
+    ]
 
 
 def get_document_overview(document: Document, on: date | None = None) -> DocumentOverview:

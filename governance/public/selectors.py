@@ -406,7 +406,7 @@ def _describe_confirmation(confirmation: Confirmation) -> str:
     if confirmation.manner == Terms.Confirming.SHEET:
         return f"A second officer compared it with the signed sheet on {day}."
     decided_it = confirmation.decision.decided_by_id == confirmation.confirmed_by_id
-    return f"{'Who decided it' if decided_it else 'The chair'} confirmed it on {day}."
+    return f"{'The decision-maker' if decided_it else 'The chair'} confirmed it on {day}."
 
 
 def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]:

@@ -282,6 +282,8 @@ def _describe_route_progress(route: Sequence[Step]) -> str:
         return f"The document will come into force{on_day}." if day else "The document is not in force yet."
     if step.state == "done":
         return ""
+    if step.state == "ahead":
+        return f"The document has not gone to the {step.title} yet."
     if day and day >= timezone.localdate() and not step.href:
         return f"The {step.title} will consider the document{on_day}."
     return f"The document is now with the {step.title}."

@@ -98,11 +98,12 @@ def file(request: HttpRequest, document: str, edition: str, sha256: str, name: s
 
 
 def _drafts_in_development(document: Document) -> list[tuple[Edition, tuple[public_selectors.Step, ...]]]:
-    """Return the unsubmitted drafts that have a public workshop, each with its approval route."""
+    """Return the drafts that were referred back, or are unsubmitted but have a public workshop, with their routes."""
     workshops = approval_selectors.public_workshops().filter(
         edition__document=document, edition__state=EditionState.DRAFTING, edition__passages=None
     )
-    return [(each.edition, public_selectors.get_route_steps(each.edition)) for each in workshops]
+    drafts = [*document_selectors.list_referred_back(document), *(each.edition for each in workshops)]
+    return [(each, public_selectors.get_route_steps(each)) for each in drafts]
 
 
 def _edition(document: str, edition: str) -> Edition:

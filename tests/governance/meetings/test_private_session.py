@@ -614,6 +614,14 @@ def submit_in_private(board, edition, *then, **changed):
     )
 
 
+def test_draft_referred_back_in_private_is_not_listed(client, committee):
+    edition = making.draft(committee, SECRET, titled=SECRET)
+    submit_in_private(committee, edition)
+    making.decide(committee, edition, Outcome.REFERRED_BACK, public_wording="Referred back.")
+
+    assert "In development" not in client.get("/strategies/").text
+
+
 def test_private_submission_is_never_public(client, committee, tmp_path):
     edition = making.draft(committee, SECRET, titled=SECRET)
     urls = ["/strategies/", edition.document.get_absolute_url(), "/decisions.json", "/meetings/"]

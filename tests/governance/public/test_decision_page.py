@@ -219,3 +219,10 @@ def test_a_confirmed_decision_says_when(client, send_board, item):
     confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     assert "Confirmed on" in page_of(client, decision)
+
+
+def test_a_document_held_by_a_condition_is_not_with_the_next_board(client, send_board, edition):
+    conditions = [making.condition(suspensive=True)]
+    decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=conditions)
+
+    assert "The document has not gone to the Health and Wellbeing Board yet." in page_of(client, decision)

@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from bs4 import BeautifulSoup
 from django.utils import timezone
 
 from governance.decisions.actions import confirm
@@ -58,6 +59,17 @@ def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
     assert document_selectors.get_document_overview(edition.document, later).in_force == edition
 
 
+def test_a_referred_back_draft_stays_listed_with_the_decision(client, cast):
+    edition = draft(cast, TEXT)
+    submit(cast, edition)
+    referral = decide(cast, edition, Outcome.REFERRED_BACK)
+
+    for url in ("/strategies/", "/strategies/send-strategy/"):
+        html = client.get(url).text
+        assert "In development: Strategy 2026" in html
+        assert f'href="{referral.get_absolute_url()}"' in html
+
+
 def test_index_starts_with_the_strategy_and_shows_its_progress(client, cast):
     submit(cast, draft(cast, TEXT))
     plan = editions.create_document(title="Action plan", slug="plan", kind="action_plan", overseen_by=cast.board, by=BY)
@@ -69,6 +81,17 @@ def test_index_starts_with_the_strategy_and_shows_its_progress(client, cast):
 
     in_order = ["Awaiting approval: Strategy 2026", "Next stage", "Health and Wellbeing Board", "Plan 2020"]
     assert sorted(in_order, key=text.index) == in_order
+
+
+def test_an_edition_named_after_its_document_does_not_repeat_the_title(client, cast):
+    plan = editions.create_document(title="Our year", slug="plan", kind="action_plan", overseen_by=cast.board, by=BY)
+    edition = historic.import_edition(
+        document=plan, slug="2020", title="Our year", state=EditionState.IN_FORCE, source="A paper", by=BY
+    )
+
+    main = BeautifulSoup(client.get(edition.get_absolute_url()).text, "html.parser").main
+
+    assert list(main.stripped_strings)[:2] == ["Action plan", "Our year"]
 
 
 def test_an_edition_without_text_says_so(client, cast):
