@@ -8,6 +8,7 @@ for (const wording of document.querySelectorAll("textarea[data-suggestions]")) {
 
   outcome.addEventListener("change", () => {
     if (!outcome.value) return;
+    if (outcome.value === "approved_with_conditions") wording.form.querySelector("[data-conditions]")?.setAttribute("open", "");
     const current = wording.value.trim().split(/\s+/).join(" ");
     if (current && !known.includes(current)) {
       status.textContent = "Check that your wording matches this outcome.";

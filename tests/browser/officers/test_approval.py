@@ -133,7 +133,6 @@ def record(clerk: Page) -> None:
 
 
 def set_a_condition(item: Locator) -> None:
-    press(item.locator("summary", has_text="Conditions"))
     condition = item.get_by_role("group", name="Condition 1")
     type_into(condition.get_by_role("textbox", name="Condition"), "The Head of Finance signs the costs off.")
     condition.get_by_label("Does it need a change to the text?").select_option("no")
