@@ -16,4 +16,8 @@ def _get_letterhead(request: HttpRequest | None) -> Letterhead:
         SiteSettings.for_request(request) if request else SiteSettings.for_site(Site.objects.get(is_default_site=True))
     )
     mark = site.demo_banner_text if site.demonstration else ""
-    return Letterhead(site.site_name, mark, site.word_template.path if site.word_template else "")
+    # The default site name does not say which council a paper is from.
+    defaults = SiteSettings()
+    uses_council_name = site.site_name == defaults.site_name and site.council_name != defaults.council_name
+    name = site.council_name if uses_council_name else site.site_name
+    return Letterhead(name, mark, site.word_template.path if site.word_template else "")

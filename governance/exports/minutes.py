@@ -121,7 +121,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     yield from paragraphs(decision.reasons, label="Reasons")
     for who, sentences in quorum.describe_decision_quorum(decision):
         if sentences:
-            yield Paragraph(sentences, "Decided by" if who == quorum.WHO_DECIDED else who)
+            yield Paragraph(sentences, "Quorum" if who == quorum.WHO_DECIDED else who)
     if votes := voting.describe_vote(decision):
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():

@@ -17,10 +17,11 @@ from governance.models.redaction.reader import as_the_public
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead
 
-# Minutes signed under release 1 carry these labels, which are not amendments.
+# Minutes signed under earlier releases carry these labels, which are not amendments.
 _FORMER_LABELS = {
     "When": "Date and time",
     "Where": "Venue",
+    "Decided by": "Quorum",
     "The record": "Verification",
     "Checkpoint of the ledger": "Audit trail checkpoint",
 }

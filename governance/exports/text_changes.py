@@ -2,7 +2,6 @@
 
 from governance.decisions import text_changes
 from governance.exports import formatting
-from governance.lib.dates import format_moment
 from governance.models import Decision, Pin
 from signpost.exports.outline import Outline, Paragraph, Part, Table
 
@@ -13,7 +12,7 @@ def build_outline(decision: Decision, version: Pin) -> Outline:
         for each in text_changes.list_open(decision)
     ]
     difference = text_changes.compare(decision, version)
-    parts.append(Paragraph(f"The lead officer sent this version {format_moment(version.pinned_at)}."))
+    parts.append(Paragraph(f"The lead officer sent this version on {formatting.format_datetime(version.pinned_at)}."))
     parts.append(
         Paragraph(
             difference.sentence if difference else "The text has not changed.",

@@ -13,7 +13,7 @@ from cms.downloads.presenters import build_outline
 from cms.models import ActionPlanPage, StandardPage
 from governance.exports import edition as edition_export
 from signpost.exports import to_docx
-from signpost.exports.letterhead import Letterhead
+from signpost.exports.letterhead import Letterhead, get_letterhead
 from tests.governance.support import officers
 
 
@@ -77,3 +77,11 @@ def test_an_action_plan_sets_its_priorities_apart_from_its_text(demonstration):
         generated = file.element.xpath("string(//w:sdt[.//w:tag/@w:val='signpost:generated'])")
         assert "Priority 1:" in generated
         assert page.body[0].value not in generated
+
+
+@pytest.mark.parametrize(("site_name", "expected"), [("SEND Local Offer", "York Council"), ("York SEND", "York SEND")])
+def test_letterhead_names_the_council_unless_the_site_has_its_own_name(site_settings, site_name, expected):
+    site_settings.site_name, site_settings.council_name = site_name, "York Council"
+    site_settings.save()
+
+    assert get_letterhead(None).name == expected

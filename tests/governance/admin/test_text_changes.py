@@ -16,6 +16,7 @@ from governance.documents import draft_diff
 from governance.models import Condition, Decision
 from governance.plan.actions import content
 from governance.states import Outcome
+from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans
 from tests.governance.support.rejections import assert_rejected
@@ -95,6 +96,7 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
     assert "can travel to school.</ins>" in chair.get(url).text
     paper = WordDocument(BytesIO(clerk.get(f"{url}download/").content))
     assert paper.tables[0].rows[1].cells[1].text == CHANGED
+    assert any(format_date(timezone.localdate()) in each.text for each in paper.paragraphs if "sent" in each.text)
 
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
     confirm_url = reverse("governance_admin:decision-confirm", args=[decision.conditions.get().discharge_id])

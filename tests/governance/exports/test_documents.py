@@ -189,7 +189,7 @@ def test_minutes_include_the_resolution_and_quorum(decided):
 
     assert outline.standing == "Draft, not yet confirmed"
     assert decided.wording in outline_text(outline)
-    assert decided.quorum["sentences"][0] in outline_text(outline)
+    assert Paragraph(" ".join(decided.quorum["sentences"]), "Quorum") in outline.parts
 
 
 def test_generated_draft_minutes_preserve_headings_and_lists(send_board, decided):
