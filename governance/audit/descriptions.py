@@ -137,6 +137,8 @@ def _unnamed(actor: str) -> str:
             return f"The command “{name}”"
         case "migration", _, name:
             return f"A software upgrade ({name})"
+        case "system", _, "safeguarding":
+            return "A moderator"
         case "system", _, _:
             return "The system"
     return "A former user"

@@ -76,6 +76,7 @@ def test_erased_name_is_not_shown(edition):
     ("actor", "named"),
     [
         (actors.System("accounts"), "The system "),
+        (actors.System("safeguarding"), "A moderator "),
         (actors.Migration("governance.0003"), "A software upgrade (governance.0003) "),
     ],
 )
