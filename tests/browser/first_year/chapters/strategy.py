@@ -1,0 +1,284 @@
+"""March to July 2027: take the first strategy from a Word file to publication, with setbacks at both boards."""
+
+from tests.browser.first_year import meetings, strategy_file
+from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
+from tests.browser.first_year.strategy_file import PRIVATE_COMMENT, TITLE
+from tests.browser.support.navigation import follow
+
+CONSULTATION = "Have your say on our SEND strategy"
+REVIEW = "Please say what families can expect while they wait."
+COMMENT = "Please add regular updates on speech therapy waiting times."
+REFERRAL = "It says nothing about travel to college."
+CONDITION = "Add a commitment to report to families every year."
+WHILE_WAITING = "Every family on a waiting list will have a named contact."
+TRAVEL = "We will offer travel training from age 14."
+REPORTING = "We will report our progress to families each autumn."
+
+
+def rehearse(council):
+    import_draft(council)
+    hold_workshop(council)
+    circulate(council)
+    consult(council)
+    respond_to_feedback(council)
+    publish_results(council)
+    submit(council)
+    first_meeting = refer_back(council)
+    resubmit(council)
+    approve_subject_to_changes(council)
+    approve_minutes(council, first_meeting)
+    make_changes(council)
+    sign_off_changes(council)
+    defer(council)
+    approve(council)
+    read_published_strategy(council)
+
+
+def import_draft(council):
+    council.move_to("2027-03-08 10:00")
+    page = council.sign_in("lead")
+    menu(page, "Governance > Strategies and plans")
+    select(page, "New strategy or plan")
+    fill(page, {"Title": TITLE, "Responsible board": "SEND Partnership Board"})
+    fill(page, {"Period of the first edition": "2027 to 2030", "Review cycle": "36"})
+    save(page, "Import from Word")
+    fill(page, {"Word file": strategy_file.write(council.files)})
+    save(page, "Preview import")
+    fill(page, {"Summary": "How we will improve support.", "Alt text for picture 1": "Autism has the longest wait."})
+    save(page, "Save draft")
+    assert "View public page" not in read(open_draft(council))
+
+
+def hold_workshop(council):
+    page = meetings.open_task(council, "lead", "Plan the workshop", TITLE)
+    select(page, "Plan workshop")
+    fill(page, {"Date of workshop": "2027-03-17", "Venue": "Priory Street Centre"})
+    save(page, "Save")
+
+    council.move_to("2027-03-17 15:00")
+    page = meetings.open_task(council, "lead", "Complete the workshop", TITLE)
+    select(page, "Complete workshop")
+    fill(page, {"Organisations that attended": "Parent Carer Forum\nNHS", "Shared priorities agreed": "Shorter waits"})
+    save(page, "Complete workshop")
+
+
+def circulate(council):
+    page = open_draft(council)
+    select(page, "Circulate for comment")
+    reviewers = "Ackroyd, Bev <bev@example.org>; Dr Anil Rao <anil@example.org>"
+    fill(page, {"Reviewers": reviewers, "Message to reviewers": "Is anything missing?"})
+    save(page, "Send links")
+
+    phone = council.visitor(council.emails("bev")[0].link())
+    assert PRIVATE_COMMENT not in phone.content()
+    section = meetings.expand(phone, "Comment on ‘Waiting times’")
+    section.get_by_role("textbox").fill(REVIEW)
+    follow(section.get_by_role("button", name="Send comment"))
+
+    page.reload()
+    assert REVIEW in read(page)
+    save(page, "Mark as dealt with")
+    select(page, "Log as engagement")
+    fill(page, {"Stakeholder group": "Families"})
+    save(page, "Save engagement")
+
+
+def consult(council):
+    page = council.sign_in("lead")
+    menu(page, "Co-production > Consultations")
+    select(page, "New consultation")
+    fill(page, {"Draft": TITLE, "Title": CONSULTATION, "Introduction": "Are these the right priorities?"})
+    fill(page, {"Opening date": "2027-04-01", "Closing date": "2027-04-30"})
+    save(page, "Save consultation")
+    assert CONSULTATION not in read(council.visitor("/have-your-say/"))
+
+    council.move_to("2027-04-01 19:00")
+    phone = council.visitor("/have-your-say/")
+    select(phone, CONSULTATION)
+    select(phone, "Comment on the whole draft")
+    phone.get_by_label("Parent or carer").check()
+    # The spam check refuses a form that is filled in within 3 seconds.
+    phone.get_by_role("textbox", name="Your comment").press_sequentially(f"I am Alfie’s mum. {COMMENT}", delay=50)
+    save(phone, "Send your comment")
+    assert "We have received your comment." in read(phone)
+
+
+def respond_to_feedback(council):
+    council.move_to("2027-05-04 10:00")
+    page = open_draft(council)
+    select(page, "Import from Word")
+    upload_revision(council, page, WHILE_WAITING)
+    select(open_draft(council), "Engagement and feedback")
+    select(page, "Add theme")
+    fill(page, {"Theme": "Waiting", "You said": "Nobody keeps in touch while we wait."})
+    save(page, "Save theme")
+    select(page, "Respond to Waiting")
+    fill(page, {"We did": True, "Response": "We added a named contact.", "Section that changed": "Making it happen"})
+    save(page, "Save")
+
+
+def publish_results(council):
+    page = open_draft(council)
+    select(page, f"Consultation: {CONSULTATION}")
+    follow(page.get_by_role("listitem").filter(has_text=COMMENT).get_by_role("link"))
+    fill(page, {"Publish with the results": True, "Text to publish": COMMENT, "Waiting": True})
+    save(page, "Save comment")
+    select(page, "Publish results")
+    fill(page, {"Summary of results": "You asked us to keep in touch while you wait."})
+    save(page, "Publish results")
+
+    phone = council.visitor("/have-your-say/")
+    select(phone, f"Read the results of {CONSULTATION}")
+    assert COMMENT in read(phone)
+    assert "We added a named contact." in read(phone)
+    assert "Alfie" not in phone.content()
+
+
+def submit(council):
+    page = meetings.open_task(council, "lead", TITLE, "submit it")
+    page.get_by_label("Reason for submitting before every group").fill("All were invited to the consultation.")
+    fill(page, {"Implications": "Waits will fall most in poorer wards.", "Signed off by": "Director of Public Health"})
+    save(page, "Submit for approval")
+    select(page, "View public page")
+    assert "There is no approved version in force." in read(page)
+
+
+def refer_back(council):
+    meeting = meetings.schedule(council, "2027-05-19", draft=TITLE)
+    meetings.add_item(council, meeting, "Apologies for absence")
+    pack = send_pack(council, meeting, "bev")
+    assert "City of York Council" in pack
+    assert WHILE_WAITING in pack
+    assert "Waits will fall most in poorer wards." in pack
+
+    council.move_to("2027-05-19 16:00")
+    assert REFERRAL in decide(council, meeting, "chair", "Referred back", {"Reasons": REFERRAL})
+    assert f"In development: {TITLE}" in read(council.visitor("/strategies/"))
+    return meeting
+
+
+def resubmit(council):
+    page = open_latest_email(council, "lead", "is confirmed")
+    assert REFERRAL in read(page)
+    select(page, "Import from Word")
+    upload_revision(council, page, WHILE_WAITING, TRAVEL)
+    page = open_draft(council)
+    page.get_by_label("Reason for submitting before every group").fill("All were invited to the consultation.")
+    fill(page, {"Confirm: the changes do not affect it": True})
+    save(page, "Submit for approval")
+
+
+def approve_subject_to_changes(council):
+    meeting = meetings.schedule(council, "2027-06-09", draft=TITLE)
+    meetings.add_item(council, meeting, "Minutes of the last meeting")
+    pack = send_pack(council, meeting, "bev")
+    assert "Changes since the SEND Partnership Board last considered it" in pack
+    assert TRAVEL in pack
+
+    council.move_to("2027-06-09 16:00")
+    condition = {
+        "Condition": CONDITION,
+        "Does it need a change to the text?": "Yes",
+        "Responsible post": "Head of SEND",
+        "Owner": "Imogen Thackray",
+        "Due date": "2027-06-16",
+        "To be signed off by": "The chair",
+    }
+    assert CONDITION in decide(council, meeting, "chair", "Approved with conditions", condition)
+
+
+def approve_minutes(council, meeting):
+    page = meetings.open_meeting(council, meeting)
+    select(page, "Record approval of minutes")
+    save(page, "Record approval of minutes")
+    assert "at the meeting of 9 June 2027" in read_file(council.download(control(page, "Minutes as Word")))
+
+
+def make_changes(council):
+    council.move_to("2027-06-14 10:00")
+    page = meetings.open_task(council, "lead", TITLE, "subject to changes")
+    select(page, "Upload revised Word file")
+    upload_revision(council, page, WHILE_WAITING, TRAVEL, REPORTING)
+    save(page, "Save and continue to sign-off")
+    fill(page, {"Confirm: the changes do not affect it": True})
+    save(page, "Send for sign-off")
+
+
+def sign_off_changes(council):
+    assert REPORTING in read(open_latest_email(council, "chair", "Changes are ready"))
+    page = meetings.open_task(council, "clerk", TITLE, "Arrange sign-off")
+    assert REPORTING in read_file(council.download(control(page, "Download the changes (Word)")))
+    select(page, "Record sign-off: condition 1")
+    fill(page, {"Has the condition been met?": "Yes", "Evidence": "The last section now promises a yearly report."})
+    fill(page, {"Signed off by": "Siobhán O’Rourke", "Date of decision": "2027-06-14"})
+    save(page, "Record sign-off")
+    meetings.confirm(council, "chair", TITLE)
+
+
+def defer(council):
+    meeting = meetings.schedule(council, "2027-06-30", draft=TITLE)
+    assert REPORTING in send_pack(council, meeting, "joy")
+
+    council.move_to("2027-06-30 16:00")
+    minutes = decide(council, meeting, "health-chair", "Deferred", {"Reasons": "The NHS sets its budget in July."})
+    assert f"That “{TITLE}” be deferred." in minutes
+    phone = council.visitor("/strategies/")
+    select(phone, TITLE)
+    assert "There is no approved version in force." in read(phone)
+
+
+def approve(council):
+    meeting = meetings.schedule(council, "2027-07-21", draft=TITLE)
+    assert REPORTING in send_pack(council, meeting, "joy")
+
+    council.move_to("2027-07-21 16:00")
+    assert f"That “{TITLE}” be approved." in decide(council, meeting, "health-chair", "Approved")
+
+
+def read_published_strategy(council):
+    phone = council.visitor("/strategies/")
+    select(phone, TITLE)
+    select(phone, TITLE)
+    files = [council.download(phone.get_by_role("link", name=name)) for name in ("PDF", "Word")]
+    for text in (read(phone), *map(read_file, files)):
+        for expected in (WHILE_WAITING, TRAVEL, REPORTING, "< 12 weeks", "In force"):
+            assert expected in text
+        assert PRIVATE_COMMENT not in text
+
+
+def open_draft(council):
+    page = council.sign_in("lead")
+    menu(page, "Governance > Strategies and plans")
+    select(page, TITLE)
+    return page
+
+
+def open_latest_email(council, name, subject):
+    page = council.sign_in(name)
+    page.goto(council.emails(name, subject)[0].link())
+    return page
+
+
+def upload_revision(council, page, *additions):
+    fill(page, {"Word file": strategy_file.write(council.files, *additions)})
+    save(page, "Preview import")
+    save(page, "Save draft")
+
+
+def send_pack(council, meeting, member):
+    """Publish the agenda, and return the text of the pack that a member without an account is sent."""
+    meetings.publish_agenda(council, meeting)
+    link = council.emails(member, "Agenda published")[0].link("pack.pdf")
+    path = council.files / f"{council.now:%F}-pack.pdf"
+    path.write_bytes(council.visitor().request.get(link).body())
+    return read_file(path)
+
+
+def decide(council, meeting, chair, outcome, fields=None):
+    """Record and confirm the board's decision, and return the text of the minutes."""
+    meetings.record(council, meeting, TITLE, outcome, fields)
+    save(open_latest_email(council, chair, "Please confirm"), "Confirm decision")
+    page = meetings.publish_minutes(council, meeting)
+    minutes = read_file(council.download(control(page, "Minutes as PDF")))
+    assert "Procedural shortfall" not in minutes
+    return minutes
