@@ -8,10 +8,12 @@ Counting rules:
 - Signing in and keystrokes are not counted. The lead officer starts at the "New edition" form; clerks and chairs start
   at the admin home page.
 - Every implication that the boards ask for is filled in. Optional fields, such as the venue, are left blank.
-- Each meeting is recorded on the day it is scheduled, with a reason for its papers not being published here.
+- The clerk publishes each agenda a fortnight ahead, and comes back after the meeting to record it.
+- Minutes are not counted, because publication does not wait for them.
 """
 
 from dataclasses import dataclass, field
+from datetime import timedelta
 from urllib.parse import urlsplit
 
 import pytest
@@ -23,10 +25,12 @@ from governance.models import Decision, Document, Edition
 from governance.states import EditionState
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
+from tests.factories.governance import clock
 
 TITLE = "Every child belongs"
 SUMMARY = "Every child is heard, and gets help early."
 RECOMMENDATION = "That the strategy be approved and reviewed after a year."
+NOTICE = timedelta(weeks=2)
 CONTROLS = "#main :is(input:not([type=hidden]), select, textarea, button)"
 
 
@@ -75,19 +79,25 @@ class Journey:
 
 
 @pytest.mark.slow
-def test_a_strategy_is_approved_within_14_screens_and_45_clicks(officer):
+def test_a_strategy_is_approved_within_22_screens_and_48_clicks(officer):
     journey = Journey()
 
     lead = journey.start(officer("lead"), "/admin/governance/editions/new/")
     write_draft(journey, lead)
     submit(journey, lead)
+    now = timezone.localtime()
     for chair_account in ("chair", "hwb-chair"):
-        clerk = journey.start(officer("clerk"), "/admin/")
-        schedule_meeting(journey, clerk)
-        record_decision(journey, clerk)
-        chair = journey.start(officer(chair_account), "/admin/")
-        confirm_decision(journey, chair)
-    journey.follow(chair.get_by_role("link", name="View the published document"))
+        with clock(now):
+            clerk = journey.start(officer("clerk"), "/admin/")
+            meeting = schedule_meeting(journey, clerk)
+            publish_agenda(journey, clerk)
+        now = (now + NOTICE).replace(hour=16)
+        with clock(now):
+            record_decision(journey, journey.start(officer("clerk"), "/admin/"), meeting)
+            chair = journey.start(officer(chair_account), "/admin/")
+            confirm_decision(journey, chair)
+    with clock(now):
+        journey.follow(chair.get_by_role("link", name="View the published document"))
 
     expect(chair.get_by_text(SUMMARY)).to_be_visible()
     edition = Edition.objects.get(title=TITLE)
@@ -98,9 +108,9 @@ def test_a_strategy_is_approved_within_14_screens_and_45_clicks(officer):
     print(  # noqa: T201 (shown with pytest -s)
         f"{len(journey.screens)} screens, {journey.page_loads} page loads, {journey.forms} forms, {journey.clicks} clicks"
     )
-    assert len(journey.screens) <= 14, journey.screens
-    assert journey.clicks <= 45
-    assert journey.forms <= 9
+    assert len(journey.screens) <= 22, journey.screens
+    assert journey.clicks <= 48
+    assert journey.forms <= 11
 
 
 def write_draft(journey: Journey, lead: Page) -> None:
@@ -127,16 +137,24 @@ def submit(journey: Journey, lead: Page) -> None:
     checks.assert_accessible_after_animation(lead)
 
 
-def schedule_meeting(journey: Journey, clerk: Page) -> None:
+def schedule_meeting(journey: Journey, clerk: Page) -> str:
     task = clerk.get_by_role("listitem").filter(has_text=TITLE)
     journey.follow(task.locator("a[href*='/meetings/new/']"))
-    journey.fill(clerk.locator("#id_day"), timezone.localdate().isoformat())
-    journey.fill(clerk.get_by_label("Start time"), "00:00")
+    journey.fill(clerk.locator("#id_day"), (timezone.localdate() + NOTICE).isoformat())
+    journey.fill(clerk.get_by_label("Start time"), "09:15")
     checks.assert_accessible_after_animation(clerk)
     journey.follow(clerk.get_by_role("button", name="Schedule meeting"))
+    return urlsplit(clerk.url).path
 
 
-def record_decision(journey: Journey, clerk: Page) -> None:
+def publish_agenda(journey: Journey, clerk: Page) -> None:
+    journey.follow(clerk.get_by_role("link", name="Publish agenda and papers"))
+    journey.follow(clerk.get_by_role("button", name="Publish agenda and papers"))
+    expect(clerk.get_by_text("Papers published:")).to_be_visible()
+
+
+def record_decision(journey: Journey, clerk: Page, meeting: str) -> None:
+    journey.follow(clerk.locator(f".governance-due a[href='{meeting}']"))
     expect(clerk.locator("[data-next-step]")).to_have_text("Record decision for item 1")
     controls = clerk.locator(CONTROLS)
     shown = controls.evaluate_all("(all) => all.filter((each) => each.checkVisibility()).length")
@@ -146,7 +164,6 @@ def record_decision(journey: Journey, clerk: Page) -> None:
     journey.click(clerk.get_by_role("button", name="Mark all present"))
     expect(clerk.locator("[data-quorum-sentence]")).to_contain_text("If saved:")
     journey.select(clerk.get_by_label("Outcome"), "approved")
-    journey.fill(clerk.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     checks.assert_accessible_after_animation(clerk)
     journey.follow(clerk.get_by_role("button", name="Record decision"))
     expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
