@@ -50,15 +50,14 @@ def close_leaked_files() -> Iterator[None]:
         gc.collect()
 
 
-@pytest.fixture(scope="session", autouse=True)
-def examples_independent_of_imports() -> Iterator[None]:
+def pytest_configure(config: pytest.Config) -> None:
     """Stop Hypothesis drawing literals from imported project modules, which depend on the tests that ran earlier.
 
     Hypothesis has no setting for this. The patch raises an error if the private function is renamed.
     """
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("hypothesis.internal.conjecture.providers._get_local_constants", Constants)
-        yield
+    patch = pytest.MonkeyPatch()
+    patch.setattr("hypothesis.internal.conjecture.providers._get_local_constants", Constants)
+    config.add_cleanup(patch.undo)
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -154,6 +153,13 @@ def django_db_setup(empty_site_template: str, django_db_blocker: pytest.FixtureR
     yield
     with django_db_blocker.unblock():
         databases.drop(name)
+
+
+@pytest.fixture(scope="module")
+def module_db(django_db_setup: None, django_db_blocker: pytest.FixtureRequest) -> Iterator[None]:
+    """Keep the rows that module-scoped fixtures create until the module ends, then roll them back."""
+    with django_db_blocker.unblock(), databases.rolled_back():
+        yield
 
 
 @contextmanager

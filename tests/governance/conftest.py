@@ -9,18 +9,10 @@ from wagtail.documents import get_document_model
 
 from governance.ledger import checkpoints
 from governance.models import Post
-from tests import databases
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
 # Module-scoped data
-
-
-@pytest.fixture(scope="module")
-def module_db(django_db_setup, django_db_blocker):
-    """Keep the rows that module-scoped fixtures create until the module ends, then roll them back."""
-    with django_db_blocker.unblock(), databases.rolled_back():
-        yield
 
 
 @pytest.fixture(scope="module")

@@ -22,8 +22,8 @@ REPORT = "/admin/reports/specialist-places/"
 SHOWN = "162 places for 2026/27 Autumn term"
 
 
-@pytest.fixture(autouse=True)
-def school_import(db):
+@pytest.fixture(scope="module")
+def module_schools(module_db):
     SiteSettings.objects.update(council_area_code="E08000026")
     make_school("=Ash", type="special", needs=["ASD", "SLD"], specialist_places=100, specialist_pupils=110)
     make_school("Birch", type="special", specialist_places=50)
@@ -36,7 +36,12 @@ def school_import(db):
     closed.sources.create(source=SCHOOLS_SOURCE, source_id="1", first_seen=day, last_seen=day, gone_on=day)
     Service.objects.filter(name="Birch").update(status=Status.INACTIVE)
     plan = ImportPlan.objects.create(source=Source.objects.create(name="Schools"), state=PlanState.APPLIED)
-    return SchoolImport.objects.create(plan=plan, authority="331", as_of=day, is_complete=True)
+    SchoolImport.objects.create(plan=plan, authority="331", as_of=day, is_complete=True)
+
+
+@pytest.fixture(autouse=True)
+def school_import(module_schools, db):
+    return SchoolImport.objects.get()
 
 
 def test_pupils_are_compared_with_the_places_of_the_same_schools():

@@ -1,6 +1,7 @@
 """An exempt draft's images and documents are hidden from, and cannot be used by, anyone who may not read it."""
 
 import json
+from copy import deepcopy
 from datetime import date
 from pathlib import Path
 from types import SimpleNamespace
@@ -36,8 +37,8 @@ def image_block(image):
     return ("image", {"image": image, "alt": "A site plan", "caption": ""})
 
 
-@pytest.fixture
-def exempt(home):
+@pytest.fixture(scope="module")
+def module_exempt(module_db):
     """An exempt draft with an image and a document. One board oversees it, and it went only to another."""
     overseer, committee = making.board("Partnership"), making.board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
     image, document = make_image(), approval_rounds.document(f"{SECRET}.txt")
@@ -55,6 +56,11 @@ def exempt(home):
         by=committee.clerk,
     )
     return SimpleNamespace(overseer=overseer, committee=committee, edition=edition, image=image, document=document)
+
+
+@pytest.fixture
+def exempt(module_exempt):
+    return deepcopy(module_exempt)
 
 
 @pytest.fixture

@@ -36,6 +36,11 @@ pytestmark = pytest.mark.django_db
 ALT = 'Children at "Kite Club" & friends'
 
 
+@pytest.fixture(scope="module")
+def module_data(one_board):
+    return one_board
+
+
 def picture(colour, size=(40, 30), file_format="PNG", **options):
     output = BytesIO()
     PillowImage.new("RGB", size, colour).save(output, file_format, **options)

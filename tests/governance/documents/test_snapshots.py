@@ -21,6 +21,11 @@ from tests.errors import raises_code
 from tests.factories.governance import BY, decide, person, submit, write
 
 
+@pytest.fixture(scope="module")
+def module_data(one_board):
+    return one_board
+
+
 @pytest.fixture
 def plan():
     file = get_document_model()(title="The plan")

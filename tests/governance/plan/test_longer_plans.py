@@ -15,6 +15,11 @@ from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers, plans
 
 
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    return {"cast": approval_rounds.boards()}
+
+
 def start(cast, **values):
     approval_rounds.strategies_page()
     today = timezone.localdate()
