@@ -10,7 +10,7 @@ export PORT
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs screenshots bench cluster lock assets
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -96,6 +96,9 @@ check: .venv/installed-dev docs ## Lint, types, architecture and the manual
 
 docs: .venv/installed-dev ## Build the manual into site/, failing on any warning
 	$(BIN)/mkdocs build --strict --site-dir site
+
+screenshots: .venv/installed-dev ## Remake the manual's images from the demo
+	SCREENSHOTS=docs/images $(BIN)/python -m pytest tests/browser/test_manual_screenshots.py
 
 bench: .venv/installed-dev ## Run the benchmarks
 	$(if $(shell command -v mvn),$(PYTHON) -m ops.cluster 1) $(if $(wildcard /usr/lib/postgresql/*/bin/initdb),.ci/with-postgresql) \
