@@ -42,7 +42,7 @@ class Council:
 
     def __init__(self, site, database_url, mail_server, open_page):
         self.site, self.database_url, self.mail_server, self.open_page = site, database_url, mail_server, open_page
-        self.pages, self.inbox = {}, []
+        self.pages, self.signed_in_at, self.inbox = {}, {}, []
         self.files = Path(os.environ.get("REHEARSAL_OUTPUT") or site.folder / "files")
         self.files.mkdir(parents=True, exist_ok=True)
         self.offset_file = site.folder / "clock"
@@ -94,6 +94,10 @@ class Council:
     def sign_in(self, name):
         """Return the person's browser at the admin home page."""
         page = self._get_page(name)
+        # A session lasts a fortnight, and must not end in the middle of a step.
+        if (self.now - self.signed_in_at.setdefault(name, self.now)).days > 7:
+            page.context.clear_cookies()
+            self.signed_in_at[name] = self.now
         page.goto("/admin/")
         if "/login/" in page.url:
             page.fill("[name=login]", f"{name}@example.org")

@@ -147,7 +147,7 @@ def refer_back(council):
     meeting = meetings.schedule(council, "2027-05-19", draft=TITLE)
     meetings.add_item(council, meeting, "Apologies for absence")
     pack = send_pack(council, meeting, "bev")
-    assert "City of York Council" in pack
+    assert "York SEND Local Offer" in pack
     assert WHILE_WAITING in pack
     assert "Waits will fall most in poorer wards." in pack
 
