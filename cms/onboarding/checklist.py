@@ -8,10 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
-from cms.accounts.monitoring import get_monitoring_officers
 from cms.models import SiteSettings
 from cms.onboarding.permissions import is_new_site
-from governance.models import Body, Membership, PlanYear, Route, RouteStage
+from governance.models import Appointment, Body, Membership, PlanYear, Post, Route, RouteStage
 from governance.rules import quorum, terms_of_reference
 from localoffer.models import SchoolTerm
 from search.crisis import local_contacts
@@ -100,11 +99,11 @@ def get_steps(request: HttpRequest) -> list[Step]:
         ),
         Step(
             "monitoring_officer",
-            "Invite the monitoring officer",
+            "Invite and appoint the monitoring officer",
             "Give them the Monitoring officer role. They are emailed when anyone gains access to exempt or "
             "safeguarding content. Before they can redact, run “signpost appoint EMAIL --post monitoring_officer”.",
             reverse("wagtailusers_users:add"),
-            bool(get_monitoring_officers()),
+            Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER).exists(),
         ),
         Step(
             "plan",

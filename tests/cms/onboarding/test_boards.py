@@ -3,6 +3,7 @@
 import pytest
 from django.contrib.auth.models import Group
 from django.core import mail
+from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
@@ -110,6 +111,8 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
     member = {"body": body.pk, "name": "Al Fox", "seat": "councillor", "voting": "on", "valid_from": "2020-01-01"}
     admin.post(reverse("onboarding:add-person"), member)
     User.objects.create_user("mo@example.org").groups.add(Group.objects.get(name="Monitoring officer"))
+    assert "monitoring_officer" in steps_to_do(admin)
+    call_command("appoint", "mo@example.org", "--post", "monitoring_officer")
     lead = Person.objects.get(user__email="lead@example.org")
     document = editions.create_document(title="Plan", slug="plan", kind="action_plan", overseen_by=body, by=lead)
     years.start_year(document=document, start_year=2030, copy_previous=False, by=lead)

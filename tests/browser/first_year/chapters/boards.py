@@ -64,6 +64,7 @@ def rehearse(council):
     assert "Dear Councillor Joy Adeyemi,\n\nCity of York Council has" in council.emails("joy")[0].body
     for name, (full_name, role) in STAFF.items():
         invite(council, name, full_name, role, by="it")
+    council.site.run("appoint", "monitoring@example.org", "--post", "monitoring_officer")
     finish_checklist(council)
 
 

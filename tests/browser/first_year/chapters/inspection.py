@@ -18,7 +18,6 @@ GOVERNANCE_PATHS = ("/plan/", "/meetings/", "/decisions", "/strategies/")
 
 def rehearse(council):
     council.move_to("2028-02-21 09:00")
-    council.site.run("appoint", "monitoring@example.org", "--post", "monitoring_officer")
     public = remove_name(council)
     check_officers_downloads(council)
     folder = make_pack(council)
