@@ -96,7 +96,7 @@ _DOCUMENTS = {
     "pin.made": "locked a version: {what}",
     "pin.author": "recorded an author of the locked version",
     "pin.file": "stored the file {what} with the locked version",
-    "submission.proposed": "The draft moved to the next board: {what}",
+    "submission.proposed": "The draft was sent to a board: {what}",
     "submission.scheduled": "added a submission to an agenda: {what}",
     "submission.decided": "marked a submission as decided: {what}",
     "submission.relisted": "released a submission for another meeting: {what}",

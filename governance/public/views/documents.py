@@ -1,5 +1,7 @@
 """Public documents and editions. They are served from Document, Edition and Pin, never from a Wagtail page."""
 
+from dataclasses import replace
+
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
@@ -103,7 +105,12 @@ def _drafts_in_development(document: Document) -> list[tuple[Edition, tuple[publ
         edition__document=document, edition__state=EditionState.DRAFTING, edition__passages=None
     )
     drafts = [*document_selectors.list_referred_back(document), *(each.edition for each in workshops)]
-    return [(each, public_selectors.get_route_steps(each)) for each in drafts]
+    return [(each, tuple(map(_reopen_step, public_selectors.get_route_steps(each)))) for each in drafts]
+
+
+def _reopen_step(step: public_selectors.Step) -> public_selectors.Step:
+    """A draft that was referred back is expected to return, so its remaining stages are still to come."""
+    return replace(step, state="ahead") if step.state == "stopped" else step
 
 
 def _edition(document: str, edition: str) -> Edition:

@@ -67,6 +67,7 @@ def test_a_referred_back_draft_stays_listed_with_the_decision(client, cast):
     for url in ("/strategies/", "/strategies/send-strategy/"):
         html = client.get(url).text
         assert "In development: Strategy 2026" in html
+        assert "Stopped" not in html
         assert f'href="{referral.get_absolute_url()}"' in html
 
 
