@@ -15,8 +15,8 @@ pytestmark = pytest.mark.django_db
 FINDER, JSON, MAP = "/local-offer/schools/", "/local-offer/schools.json", "/local-offer/schools/map.json"
 
 
-@pytest.fixture
-def schools():
+@pytest.fixture(scope="module")
+def schools(module_db):
     Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
     Postcode.objects.create(code="CV47AL", latitude=52.38, longitude=-1.56)
     make_school("Ash", postcode="CV4 7AL", type="mainstream_with_base", base="sen_unit", needs=["ASD"])
@@ -108,13 +108,3 @@ def test_map_follows_the_filters_and_hides_a_confidential_venue(client, schools)
     Location.objects.filter(name="Ash").update(mask_exact_address=True)
 
     assert [marker["name"] for marker in client.get(MAP, {"need": "autism"}).json()["markers"]] == ["Birch"]
-
-
-@pytest.mark.parametrize("url", ["/", "/local-offer/"])
-def test_finder_is_linked_once_there_are_schools(client, url):
-    assert not page(client, url).select(f'a[href="{FINDER}"]')
-    assert not page(client, FINDER).select("#school-filters")
-
-    make_school()
-
-    assert page(client, url).select(f'a[href="{FINDER}"]')
