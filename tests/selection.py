@@ -54,6 +54,8 @@ RUN_ON_POSTGRESQL = (
 )
 # Files with few tests that take a minute or more. They start first, so that the workers finish together.
 RUN_FIRST = (
+    "tests/browser/first_year/",
+    "tests/browser/officers/test_approval.py",  # also builds the demo template before other tests wait for it
     "tests/search/test_other_directories.py",
     "tests/stress/",
     "tests/cms/test_every_page.py",
