@@ -24,7 +24,9 @@ def action_sheet(meeting: Meeting) -> Outline:
 
 def _describe_status(action: MeetingAction) -> str:
     """Return the action's status and progress and, for a recommendation, the executive's response."""
-    sentences = [f"{action.get_state_display()}.", action.progress]
+    # Scrutiny closes a recommendation once it has a response, even a refusal.
+    is_closed_recommendation = action.asked_of_id and action.state == MeetingAction.State.DONE
+    sentences = ["Closed." if is_closed_recommendation else f"{action.get_state_display()}.", action.progress]
     if action.answered_on and action.answer:
         sentences.append(f"Response of {format_date(action.answered_on)}: {action.answer}")
     return " ".join(filter(None, sentences))

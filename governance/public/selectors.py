@@ -106,8 +106,8 @@ def get_route_steps(
     outline = outline or load_route_outline(edition)
     if (passage := outline.passage) is None:
         return outline.first_steps
-    decided = [each.pk for each in outline.submissions.values() if each.state == SubmissionState.DECIDED]
-    latest = {decision.submission_id: decision for decision in _get_route_decisions().filter(submission__in=decided)}
+    ids = [each.pk for each in outline.submissions.values()]
+    latest = {decision.submission_id: decision for decision in _get_route_decisions().filter(submission__in=ids)}
     steps = []
     for stage in approval_routes.stages(passage):
         submission = outline.submissions.get(stage.number)
@@ -311,8 +311,8 @@ def _step(
         return Step(body.name, "stopped" if passage.ended_at else "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
-    if decision is None:
-        return _waiting_step(body, submission)
+    if decision is None or submission.state != SubmissionState.DECIDED:
+        return _waiting_step(body, submission, decision)
     accepted = approval_routes.can_advance(
         stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
     )
@@ -329,13 +329,16 @@ def _step(
     )
 
 
-def _waiting_step(body: Body, submission: Submission) -> Step:
+def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> Step:
     if submission.state == SubmissionState.WITHDRAWN:
         return Step(body.name, "stopped", detail="Withdrawn")
+    deferral = ""
+    if last and last.outcome == Outcome.DEFERRED and last.decided_on and _is_open(last) and not last.taken_back:
+        deferral = f"Deferred on {format_date(last.decided_on)}. "
     items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
     if item := max(items, key=lambda each: each.pk, default=None):
-        return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), "On the agenda")
-    return Step(body.name, "here", detail="Meeting date to be confirmed")
+        return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), f"{deferral}On the agenda")
+    return Step(body.name, "here", detail=f"{deferral}Meeting date to be confirmed")
 
 
 def _in_force_step(edition: Edition) -> Step:

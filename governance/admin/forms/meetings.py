@@ -53,7 +53,7 @@ class AgendaItemForm(forms.Form):
         choices=[("", "Automatic"), *AgendaItem.Purpose.choices],
         required=False,
         help_text="Automatic makes apologies, declarations of interest and minutes standing items, which go first. "
-        "Anything else is “To decide”.",
+        "A report to a scrutiny board is “To discuss”. Anything else is “To decide”.",
     )
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
     urgent_reason = forms.CharField(

@@ -18,6 +18,7 @@ from governance.models import (
     AgendaItem,
     Decision,
     Edition,
+    LegalKind,
     Meeting,
     Minutes,
     Person,
@@ -25,7 +26,7 @@ from governance.models import (
     WorkItem,
 )
 from governance.rules import agenda as agenda_rules
-from governance.rules import exempt_information
+from governance.rules import exempt_information, terms_of_reference
 from governance.states import (
     HAS_MET,
     ON_AN_AGENDA,
@@ -53,7 +54,7 @@ def list_item(
 ) -> AgendaItem:
     """Add an item to the agenda, at the end unless `number` is given. A submission's text becomes its paper.
 
-    Without a `purpose`, the title decides whether it is a standing item or for decision. A standing item goes before
+    Without a `purpose`, the title and the type of body determine it. A standing item goes before
     the other business until the agenda is published.
 
     `urgent_reason` is the chair's reason for adding it without notice after the papers are published. `edition`
@@ -78,8 +79,7 @@ def list_item(
             )
         )
         if purpose is None:
-            is_standing = submission is None and agenda_rules.is_standing_title(title)
-            purpose = AgendaItem.Purpose.STANDING if is_standing else AgendaItem.Purpose.DECIDE
+            purpose = AgendaItem.Purpose.DECIDE if submission else _default_purpose(meeting, title)
         item = AgendaItem(
             meeting=meeting,
             number=number or (meeting.agenda.aggregate(last=Max("number"))["last"] or 0) + 1,
@@ -203,6 +203,13 @@ def _renumber(items: Iterable[AgendaItem], step: int, *, by: Person) -> None:
     for item in items:
         item.number += step
         chain.save_with_entry(item, action="item.renumbered", by=by)
+
+
+def _default_purpose(meeting: Meeting, title: str) -> AgendaItem.Purpose:
+    if agenda_rules.is_standing_title(title):
+        return AgendaItem.Purpose.STANDING
+    terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))
+    return AgendaItem.Purpose.DISCUSS if terms and terms.legal_kind == LegalKind.SCRUTINY else AgendaItem.Purpose.DECIDE
 
 
 def _find_standing_position(item: AgendaItem) -> int | None:

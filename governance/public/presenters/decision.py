@@ -144,6 +144,10 @@ class DecisionPage:
         return self.decision.basis in OUTSIDE_A_MEETING and not self.decision.is_mistake
 
     @property
+    def was_later_text_decided_outside_a_meeting(self) -> bool:
+        return self.on_a_later_text is not None and self.on_a_later_text.basis in OUTSIDE_A_MEETING
+
+    @property
     def is_confirmed(self) -> bool:
         return hasattr(self.decision, "confirmation")
 

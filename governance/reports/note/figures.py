@@ -39,7 +39,7 @@ def _trend(series: Series) -> str:
     points = [point for point in own.points if point.value is not None]
     first, last = points[0], points[-1]
     invented = " (invented example data)" if series.indicator.is_invented else ""
-    text = f"{series.indicator.title}{invented}: {last.marked_text} in {own.label} in {last.period.label}"
+    text = f"{series.indicator.title}{invented}: {last.marked_text} for {own.label} in {last.period.label}"
     earlier = f"{first.marked_text} in {first.period.label}"
     if series.indicator.unit in TOTAL_UNITS and first != last and first.value:
         growth = {

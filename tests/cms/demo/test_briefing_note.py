@@ -30,7 +30,7 @@ FACTS = (
     "places to go and things to do",
     "meaningful employment",
     "lifting the cloud of limitation”. It is under review",
-    "3,062 in Coventry in 2023/24",
+    "3,062 for Coventry in 2023/24",
     "held on 11 March 2025",
     "due by the end of June 2025",
 )

@@ -57,6 +57,17 @@ def sign_off(board, decision, number=1, **changed):
     return settle(board, record_sign_off(board, decision, number, **changed))
 
 
+def test_a_chairs_sign_off_is_not_published_as_the_boards_consideration(client, send_board, edition):
+    decision = approve(send_board, edition)
+    send(send_board.lead, decision, CHANGED)
+    sign_off(send_board, decision)
+
+    page = client.get(decision.get_absolute_url()).text
+
+    assert "A decision on a later version</a> was made outside a meeting." in page
+    assert "considered a later version" not in page
+
+
 def test_the_last_version_sent_comes_into_force_and_a_later_edit_does_not(send_board, wellbeing, edition):
     decide(send_board, edition)
     decision = approve(wellbeing, edition)

@@ -322,7 +322,7 @@ def test_scrutiny_response_stays_on_the_action_sheet_after_closing(db):
     action_items.close_action(action=recommendation, at_meeting=making.item(scrutiny).meeting, **closing)
 
     sheet = outline_text(export_registry.KINDS["actions"].outline(agenda_item.meeting))
-    assert f"Done. Noted. Response of {date_format(today, 'j F Y')}: They are published from May." in sheet
+    assert f"Closed. Noted. Response of {date_format(today, 'j F Y')}: They are published from May." in sheet
 
 
 def test_minutes_tell_a_recommendation_from_an_action(db):

@@ -15,7 +15,7 @@ from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, apologies, papers, schedule, work_programme
-from governance.models import AgendaItem, LedgerPayload, Seat
+from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.rules.agenda import is_standing_title
 from governance.rules.attendance import members_with_apologies
 from tests.errors import raises_code
@@ -192,6 +192,12 @@ def test_standing_items_go_first_until_the_agenda_is_published(cast, clerk, meet
     assert [item.purpose for item in meeting.agenda] == ["standing", "standing", "decide", "standing"]
     page = clerk.get(reverse("governance_admin:meeting", args=[meeting.pk]))
     assert [line.item.number for line in page.context["items"] if line.panel] == [3]
+
+
+def test_a_report_to_scrutiny_is_for_discussion_by_default():
+    scrutiny = making.board("Scrutiny", kind=LegalKind.SCRUTINY)
+
+    assert making.item(scrutiny, held=False).purpose == AgendaItem.Purpose.DISCUSS
 
 
 def test_recurring_apologies_once_marked_for_decision_become_standing(cast, meeting):

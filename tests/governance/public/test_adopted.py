@@ -64,6 +64,15 @@ def test_old_approval_links_to_replacement_edition(client, cast, adopted):
     assert f"Completed: {format_date(newer.effective_on)}" in text
 
 
+@pytest.mark.parametrize(("period", "is_added"), [("2026", False), ("2026 to 2030", True)])
+def test_the_period_follows_a_title_that_lacks_it(client, adopted, period, is_added):
+    adopted.refresh_from_db()
+    adopted.period = period
+    making.save_without_ledger(adopted)
+
+    assert (f"Strategy 2026</a>, {period}" in text_at(client, "/strategies/send-strategy/")) is is_added
+
+
 def test_a_file_is_served_as_it_was_pinned(client, adopted):
     file = Pin.objects.get().files.get()
 

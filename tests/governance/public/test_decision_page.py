@@ -187,7 +187,8 @@ def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send_
     making.submit(edition, route, send_board)
     again = making.record(send_board, making.item(send_board, making.pending_submission(edition)))
 
-    assert "See what changed" in page_of(client, again)
+    page = page_of(client, again)
+    assert page.index("Compared with the earlier") < page.index("See what changed") < page.index("No approved version")
     changes = page_of(client, again, "changes/")
     assert "<del>" in changes
     assert "<ins>" in changes

@@ -11,6 +11,7 @@ from governance.meetings.actions import agenda, attendance, private_session, sch
 from governance.models import Access, Decision, LedgerEntry
 from governance.public import selectors as public_selectors
 from governance.states import Outcome
+from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.factories.governance import WORDING, adopted, clock, decide, item, record, settle
 
@@ -52,6 +53,17 @@ def test_route_step_has_date_and_detail(send_board, edition, submission):
         "Approved, not yet confirmed",
         f"/decisions/{decision.pk}/",
     )
+
+
+def test_route_step_mentions_a_deferral_until_the_next_decision(send_board, edition, submission):
+    deferred = f"Deferred on {format_date(decide(send_board, edition, Outcome.DEFERRED).decided_on)}."
+    assert public_selectors.get_route_steps(edition)[0].detail == f"{deferred} Meeting date to be confirmed"
+
+    listed = item(send_board, submission)
+    assert public_selectors.get_route_steps(edition)[0].detail == f"{deferred} On the agenda"
+
+    record(send_board, listed)
+    assert public_selectors.get_route_steps(edition)[0].detail == "Approved, not yet confirmed"
 
 
 def test_a_route_that_ended_early_says_where_it_stopped(send_board, edition, submission):

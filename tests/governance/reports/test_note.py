@@ -68,7 +68,7 @@ def test_priorities_that_share_an_origin_are_grouped(send_board):
 def test_figures_published_after_the_note_are_left_out(send_board):
     indicator, _ = load(*(row(2022 + n, 10 + n, ENGLAND) for n in range(3)), published_on=date(2025, 6, 26))
 
-    assert "Plans: 11 in England in 2023, up 10.0% from 10 in 2022." in text(
+    assert "Plans: 11 for England in 2023, up 10.0% from 10 in 2022." in text(
         save(send_board, indicator_ids=[indicator.pk])
     )
 
