@@ -191,7 +191,7 @@ def _missing_assets(response: Response) -> list[str]:
 
 def _third_party_requests(request: Request) -> list[str]:
     url = urlsplit(request.url)
-    is_ours = url.scheme in ("data", "blob", "about") or url.hostname == "127.0.0.1"
+    is_ours = url.scheme in ("data", "blob", "about", "file") or url.hostname == "127.0.0.1"
     return [] if is_ours else [f"third-party request: {request.url}"]
 
 

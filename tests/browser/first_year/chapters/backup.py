@@ -73,7 +73,7 @@ def read_public_site(council):
             paths = {urlsplit(link).path for link in links if link.startswith(council.site.url) and "?" not in link}
             waiting |= dict.fromkeys(sorted(paths - found.keys()), path)
         elif "pdf" in kind or "wordprocessingml" in kind:
-            file = council.files / ("public" + path.replace("/", "-") + (".pdf" if "pdf" in kind else ".docx"))
+            file = council.files / f"public{path.replace('/', '-')}"
             file.write_bytes(response.body())
             found[path] = read_file(file)
         found[path] = found[path].replace(urlsplit(council.site.url).netloc, "")

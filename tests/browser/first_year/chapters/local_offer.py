@@ -102,10 +102,20 @@ def type_guide(council):
     page.get_by_role("option", name="Text", exact=True).click()
     page.locator(".public-DraftEditor-content").press_sequentially("Send us the letter.")
     page.wait_for_function("() => document.querySelector('[name=body-0-value]').value.includes('letter.')")
-    page.wait_for_url("**/edit/")  # autosave has created the page
+    wait_for_autosave(page)
     page.select_option("[name=letter]", "ehc-needs-assessment")
     fill(page, {"Your rights and disagreements": True})
     publish_guide(page)
+
+
+def wait_for_autosave(page):
+    """Keep typing until the page exists. Wagtail does not notice what is typed in the editor's first seconds."""
+    for _ in range(20):
+        page.locator("[name=summary]").press("Space")
+        page.wait_for_timeout(3000)
+        if page.url.endswith("/edit/"):
+            return
+    raise AssertionError("Autosave did not create the page")
 
 
 def search(council, query, result):
