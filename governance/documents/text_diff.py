@@ -10,9 +10,10 @@ from difflib import SequenceMatcher
 from enum import Enum
 
 from bs4 import BeautifulSoup
+from django.db.models import Q
 
-from governance.documents import snapshot_format
-from governance.models import Body, Decision, Pin
+from governance.documents import approval_status, snapshot_format
+from governance.models import Body, Decision, Pin, PlanYear
 from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
 
@@ -103,10 +104,18 @@ def since_own_decision(body: Body, pin: Pin) -> Difference | None:
 def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
     """Return the diff since the last of `decisions` on this edition, or None if there is none.
 
-    A deferral expresses no view on the text, so it is used only if there is no other decision.
+    A deferral expresses no view on the text, so it is used only if there is no other decision. For a revised plan,
+    decisions on its earlier approved editions count too.
     """
-    on_edition = decisions.made().filter(pin__edition=pin.edition_id).select_related("pin").order_by("-pk")
-    last = on_edition.exclude(outcome=Outcome.DEFERRED).first() or on_edition.first()
+    original = PlanYear.objects.filter(edition=pin.edition_id).values("original")
+    earlier = PlanYear.objects.filter(
+        Q(pk__in=original) | Q(original__in=original),
+        edition__lt=pin.edition_id,
+        edition__state__in=approval_status.BEGUN,
+    )
+    on_text = Q(pin__edition=pin.edition_id) | Q(pin__edition__in=earlier.values("edition"))
+    made = decisions.made().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pk")
+    last = made.exclude(outcome=Outcome.DEFERRED).first() or made.first()
     return between(last.pin, pin, since=last) if last and last.pin else None
 
 

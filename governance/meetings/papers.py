@@ -11,10 +11,12 @@ from governance.documents.text_diff import Difference
 from governance.files import storage
 from governance.models import AgendaItem, Decision, KeptFile, Meeting, Paper, Submission
 from governance.models.meetings import PaperQuerySet
+from governance.models.redaction.reader import Redactor, as_the_public
 from governance.redaction import report_files
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -158,6 +160,13 @@ def is_to_follow(paper: Paper) -> bool:
 def public_file(paper: Paper) -> KeptFile | None:
     """Return the paper's file, or None if it has none or the file, and so its name, is withheld."""
     return None if paper.file is None or report_files.is_withheld(paper.file) else paper.file
+
+
+@cache_until_changed
+def list_withheld(meeting: Meeting) -> list[Paper]:
+    """Return the current papers whose files are withheld. It is cached because it searches the reports' text."""
+    with as_the_public(Redactor()):
+        return [paper for paper in current_papers(meeting) if paper.file and report_files.is_withheld(paper.file)]
 
 
 def difference(paper: Paper) -> Difference | None:

@@ -1,4 +1,4 @@
-"""Link to a record's redaction, erasure and legal hold actions."""
+"""Mark a redacted record, and link to a record's redaction, erasure and legal hold actions."""
 
 from django import template
 from django.db.models import Model
@@ -6,8 +6,16 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from governance.admin.base import is_information_officer
+from governance.ledger.serializers import subject_of
+from governance.models.redaction.reader import public_redactor
 
 register = template.Library()
+
+
+@register.filter
+def is_redacted(row: Model) -> bool:
+    """A board's own officers still see the text, so they need to be told that the public does not."""
+    return subject_of(row) in public_redactor().hidden.parts
 
 
 @register.simple_tag(takes_context=True)

@@ -48,6 +48,8 @@ def meeting_tasks(bodies: list[Body]) -> TaskSource:
                 yield Task(meeting_papers.notice(meeting).due_on, f"Publish the papers: {meeting}", "Publish", meeting)
             elif meeting.state == MeetingState.PUBLISHED and meeting.has_unpublished:
                 yield Task(day, f"Publish the supplementary papers: {meeting}", "Publish", meeting)
+            elif meeting_papers.list_withheld(meeting):
+                yield Task(day, f"Replace a withheld paper: {meeting}", "Replace", meeting)
             else:
                 yield Task(day, f"Upcoming meeting: {meeting}", "Prepare", meeting)
 

@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
+from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
 from governance.models import Ambition, Decision, PlanYear
 from governance.plan import listings, measures, selectors
@@ -63,6 +64,14 @@ def _load_ambitions(year: PlanYear) -> list[Ambition]:
 
 
 @cache_as_public
+def _load_difference(year: PlanYear, today: date) -> text_diff.Difference | None:
+    """Compare a revised plan with its first public edition."""
+    first = _load_revisions(year, today)[0]
+    before, after = (approval_status.public_pin(each.edition, today) for each in (first, year))
+    return text_diff.between(before, after) if before and after and before != after else None
+
+
+@cache_as_public
 def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
     return Decision.objects.open().current().in_bulk(ids)
 
@@ -102,6 +111,7 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
         "amendments": selectors.amendments_in(plan)[::-1],
         "decisions": _find_cited_decisions(plan),
         "revisions": _load_revisions(year, today) if year.original_id else [],
+        "difference": _load_difference(year, today) if year.original_id else None,
         "origins": group_origins(plan),
         "ambitions": _load_ambitions(year),
         "labels": SHORT_LABELS,

@@ -7,15 +7,21 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.demo.dates import as_of
+from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
+from governance.meetings import papers
+from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions.papers import publish_papers
 from governance.models import Decision, Indicator, PlanAmendment, Post
+from governance.models.submissions import Access
 from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
 from governance.redaction.actions import withhold
+from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.support import approval_rounds, plans
@@ -187,6 +193,45 @@ def test_redacting_an_action_reaches_every_edition(cast, client, plan, why, vers
     for page in (plan.priority, plan.year.edition, revised):
         text = client.get(page.get_absolute_url()).text
         assert (plan.priority.title in text, plan.action.title in text) == (True, False)
+
+
+def reword(plan, why):
+    revised = revisions.start_revision(year=plan.year, **why)
+    content.edit_item(item=plan.action.versions().last(), changes={"title": "Keep supported internships"}, by=why["by"])
+    return revised.edition
+
+
+def publish_paper(cast, edition):
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
+    agenda.list_item(meeting=meeting, submission=approval_rounds.submit(cast, edition), by=cast.clerk)
+    publish_papers(meeting=meeting, by=cast.clerk)
+    return meeting.papers.get()
+
+
+@pytest.mark.parametrize("page", ["paper", "plan"])
+def test_a_rewording_is_shown_until_the_old_wording_is_redacted(cast, client, plan, why, page):
+    edition, url = reword(plan, why), "/plan/"
+    if page == "paper":
+        url = reverse("governance:paper", args=[publish_paper(cast, edition).meeting_id, 1])
+    else:
+        approval_rounds.adopt(cast, edition)
+    assert "<del>Grow</del> <ins>Keep</ins>" in client.get(url).text
+
+    withhold(subject=plan.action, ground="personal", by=council_officer(Post.MONITORING_OFFICER))
+
+    assert "Grow" not in client.get(url).text
+
+
+def test_a_paper_is_not_compared_with_an_exempt_edition(cast, plan, why):
+    exempt = reword(plan, why)
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It would harm a tender.")
+    submit_edition(edition=exempt, route=cast.route, privacy=privacy, public_title="A plan", by=cast.lead)
+    approval_rounds.decide(cast, exempt, public_wording="Approved.")
+    approval_rounds.decide(cast, exempt, public_wording="Approved.")
+
+    paper = publish_paper(cast, revisions.start_revision(year=exempt.plan_year, **why).edition)
+
+    assert papers.difference(paper).before.edition == plan.year.edition
 
 
 def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why):

@@ -13,11 +13,13 @@ from wagtail.models import Site
 
 from cms.integrations import decision_search
 from cms.models import SiteSettings, StrategyPage
+from governance.admin.dashboard.meetings import meeting_tasks
 from governance.audit import integrity
 from governance.data_protection.actions import dispose, erase
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import ActionError
 from governance.files import storage
+from governance.files.actions import store_file
 from governance.indicators.actions import save_indicator
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import BoardReport, Decision, Indicator, Paper, Pin, PinnedFile, PlanAction, Post
@@ -105,7 +107,7 @@ def strategy_showing(cast, priority, indicator):
 
 def publish_papers(cast, report, submission):
     """Publish the submission and the report in each format, and return the content of the files by hash."""
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=21), by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Progress", purpose="discuss", by=cast.clerk)
     agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     outline, files = briefing_note.build(report, report.as_at), {}
@@ -194,6 +196,32 @@ def test_an_attached_report_is_withheld_while_it_contains_redacted_text(data, su
 
     redaction_actions.lift(withholding=redaction, why="A mistake.", by=data["monitoring"])
     assert withheld_reports() == {False}
+
+
+def test_the_clerk_is_asked_to_replace_a_withheld_report(data):
+    cast, reports = data["cast"], list(Paper.objects.exclude(file=None))
+    clerk, url = officers.signed_in(cast.clerk), reverse("governance_admin:meeting", args=[reports[0].meeting_id])
+
+    withhold(data, data["update"])
+
+    assert f"Paper {reports[0].number} is withheld" in text_at(clerk, url)
+    assert [task.action for task in meeting_tasks([cast.board]).build()] == ["Replace"]
+
+    outline = briefing_note.build(data["report"], data["report"].as_at)
+    for paper in reports:
+        fresh = formats.render(outline, letterhead.get_letterhead(None), paper.file.name.rpartition(".")[2])
+        file = store_file(name=paper.file.name, data=fresh, by=cast.clerk)
+        papers.correct_paper(paper=paper, file=file, why="Redacted.", by=cast.clerk)
+    assert "is withheld" not in text_at(clerk, url)
+
+
+def test_a_redacted_update_is_marked_for_the_lead(data):
+    lead, url = officers.signed_in(data["cast"].lead), reverse("plan_admin:action", args=[data["action"].pk])
+    assert "Redacted from public view" not in text_at(lead, url)
+
+    withhold(data, data["update"], "text")
+
+    assert "Redacted from public view" in text_at(lead, url)
 
 
 def test_a_redacted_indicator_leaves_every_copy_with_its_chart_and_url(client, data):

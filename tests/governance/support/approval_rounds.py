@@ -107,7 +107,9 @@ def submit(cast: Boards, edition: Edition) -> Submission:
     return submission
 
 
-def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, confirmed: bool = True) -> Decision:
+def decide(
+    cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, confirmed: bool = True, **fields
+) -> Decision:
     """Hold a meeting on the edition's pending submission and record a decision."""
     submission = Submission.objects.get(passage__edition=edition, state=SubmissionState.PROPOSED)
     meeting = schedule.schedule_meeting(
@@ -123,6 +125,7 @@ def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, 
         decided_on=timezone.localdate(meeting.starts_at),
         by=cast.clerk,
         **required_fields(outcome),
+        **fields,
     )
     if confirmed:
         confirm.confirm_decision(decision=decision, by=cast.chair)

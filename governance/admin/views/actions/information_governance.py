@@ -19,7 +19,8 @@ def _reason_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
 REDACTABLE = {
     "withhold": GovernanceAction(
         "Redact from public view",
-        "Redacted from public view.",
+        "Redacted from public view. If a board report on an agenda quotes this, it is withheld too. "
+        "Ask the clerk to replace it.",
         redaction_actions.withhold,
         "subject",
         redaction_actions.validate_withholding,

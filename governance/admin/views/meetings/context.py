@@ -125,6 +125,7 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         is_email_off=emails_members and not settings.CAN_SEND_EMAIL,
         without_email=emails.find_members_without_email(meeting) if emails_members else [],
         readable_papers=_get_readable_papers(request, meeting),
+        withheld_papers=papers.list_withheld(meeting),
         to_take=attendance_blockers,
         attendance=rows,
         chairs=permissions.holders(post=Post.CHAIR, body=meeting.body, on=timezone.localdate(meeting.starts_at)),
