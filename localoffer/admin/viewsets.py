@@ -101,7 +101,7 @@ class LocationViewSet(ListViewSet):
             InlinePanel(
                 "accessibility",
                 heading="Accessibility",
-                label="Accessibility feature",
+                label="accessibility feature",
                 panels=[
                     FieldRowPanel([FieldPanel("point"), FieldPanel("answer")]),
                     FieldPanel("description"),

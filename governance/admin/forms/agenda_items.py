@@ -73,7 +73,7 @@ class DecisionForm(forms.Form):
     wording = forms.CharField(
         widget=textarea(4),
         label="Resolution",
-        help_text="Suggested from the recommendation and the outcome. Edit it to match what was agreed.",
+        help_text="Give the wording that was agreed.",
         error_messages={"required": "Enter the exact wording of the resolution."},
     )
     reasons = forms.CharField(required=False, widget=textarea(3))
