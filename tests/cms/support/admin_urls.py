@@ -79,7 +79,8 @@ def _value(argument: str, pattern: URLPattern, page: Page) -> Any:
     else:
         view = pattern.callback
         options = getattr(view, "view_initkwargs", {})
-        model = options.get("model") or getattr(getattr(view, "view_class", None), "model", None) or Body
+        view_class = getattr(view, "view_class", None) or getattr(view, "cls", None)  # an API view has `cls`
+        model = options.get("model") or getattr(view_class, "model", None) or Body
         if not isinstance(model, type):
             model = Body
     if issubclass(model, Page):
