@@ -62,6 +62,13 @@ def test_closed_column_that_is_not_yes_or_no(load):
     assert {line.split(":")[0] for line in warnings} == {"row 2", "row 3", "row 4"}
 
 
+@pytest.mark.parametrize(("heading", "cell"), [("Closed", "Shut down at Christmas"), ("Archived", "Friday")])
+def test_the_day_that_a_service_ended_does_not_publish_it(load, heading, cell):
+    load(f"Name,{heading}\nA,{cell}\nB,\n")
+
+    assert set(published()) == {"B"}
+
+
 def test_listing_is_not_named_after_a_personal_title(load):
     warnings = load("Title,Name\nMrs,Ada Example\n")
 

@@ -17,7 +17,10 @@ NO = ("", "no", "n", "false", "f", "0", "none")
 # Under a status heading such as “Closed?”, “No” means open.
 CLOSED_HEADING = re.compile(r"(?!.*open).*(?:closed|archived|inactive|deleted|hidden)", re.IGNORECASE)
 # A “Closed” column may instead say when an open service shuts.
-CLOSED_DAYS = re.compile(r"(?!yes|since|from)\D*(?:days?|weekends?|christmas|easter|half.terms?)\W*", re.IGNORECASE)
+CLOSED_DAYS = re.compile(
+    r"(?:(?:(?:mon|tues|wednes|thurs|fri|satur|sun|holi)day|weekend|half.term|christmas|easter|bank|public|school|and)s?\W*)+",
+    re.IGNORECASE,
+)
 PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
 BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
 
@@ -59,7 +62,7 @@ class Entry:
 
     def _read_closed(self, heading: str, cell: str) -> str:
         """Return the status that a cell under a heading such as “Closed?” gives."""
-        if CLOSED_DAYS.fullmatch(cell):
+        if "closed" in heading.casefold() and CLOSED_DAYS.fullmatch(cell):
             self.warn(heading, f"“{cell[:40]}” is not Yes or No, so the row is taken to be open")
             return "open"
         return "open" if cell.casefold() in NO else "closed" if cell.casefold() in YES else cell
