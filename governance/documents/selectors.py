@@ -10,6 +10,7 @@ from governance.documents import approval_status
 from governance.documents.amendments import ENDED
 from governance.ledger import chain, visibility
 from governance.models import CLOSED, Decision, Document, Edition, Pin, Submission
+from governance.models.decisions import DecisionQuerySet
 from governance.states import EditionState, Outcome
 
 
@@ -79,15 +80,15 @@ def documents(on: date | None = None) -> list[DocumentOverview]:
 def list_referred_back(document: Document) -> list[Edition]:
     """Return the drafts that a board has referred back in public."""
     drafts = [each for each in document.editions.all() if each.state == EditionState.DRAFTING]
-    return [
-        each
-        for each in drafts
-        if (passage := each.latest_passage)
-        and Decision.objects.open()
-        .still_valid()
-        .filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
-        .exists()
-    ]
+    return [each for each in drafts if get_referrals(each).open().exists()]
+
+
+def get_referrals(edition: Edition) -> DecisionQuerySet:
+    """Return the decisions that ended the draft's latest approval round by referring it back."""
+    passage = edition.latest_passage if edition.state == EditionState.DRAFTING else None
+    if passage is None or passage.ended_at is None:
+        return Decision.objects.none()
+    return Decision.objects.still_valid().filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
 
 
 def get_document_overview(document: Document, on: date | None = None) -> DocumentOverview:

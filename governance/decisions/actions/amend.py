@@ -17,6 +17,7 @@ from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
 from governance.documents import amendments, workflow
 from governance.documents.actions import implications, snapshots
+from governance.documents.selectors import get_referrals
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import (
@@ -282,11 +283,7 @@ def validate_resubmission(*, edition: Edition, by: Person, reason: str | None = 
 
 def find_referral(edition: Edition) -> Decision | None:
     """Return the decision that last referred the edition back to its authors, or None."""
-    passage = edition.latest_passage
-    if passage is None or passage.ended_at is None or edition.state != EditionState.DRAFTING:
-        return None
-    referred = Decision.objects.still_valid().filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
-    return referred.filter(pin__isnull=False).order_by("-pk").first()
+    return get_referrals(edition).filter(pin__isnull=False).order_by("-pk").first()
 
 
 def agree_minor(*, passage: Passage, by: Person) -> Passage:
