@@ -46,10 +46,13 @@ class StartYearForm(BaseActionForm):
     )
 
     def configure(self, about: PlanYear) -> None:
-        this_year = AcademicYear.containing(timezone.localdate()).begins
+        today = timezone.localdate()
+        this_year = AcademicYear.containing(today).begins
         offered = range(this_year - 1, this_year + 4)
         set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
-        self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)
+        # In August, this academic year will end before a plan can be approved.
+        suggested = offered[2:] if today.month == 8 else offered[1:]
+        self.initial["start_year"] = next((year for year in suggested if not years.validate_start_year(year)), None)
         plans = years.annual_plans().exclude(edition__state__in=years.ABANDONED)
         if latest := plans.select_related("edition").first():
             set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
