@@ -2,7 +2,7 @@
 
 from urllib.parse import urlsplit
 
-from tests.browser.first_year.steps import fill, menu, save, select
+from tests.browser.first_year.steps import fill, menu, read_file, save, select
 from tests.browser.support.navigation import follow
 
 
@@ -58,10 +58,28 @@ def add_item(council, meeting, title, fields=None):
     save(form, "Add to agenda")
 
 
+def attach_report(council, title):
+    """Attach a board report to the agenda item with the same title."""
+    page = council.sign_in("clerk")
+    menu(page, "Delivery > Board reports")
+    select(page, title)
+    fill(page, {"Agenda item": page.get_by_role("option", name=title).inner_text()})
+    save(page, "Attach to agenda item")
+
+
 def publish_agenda(council, meeting):
     page = open_meeting(council, meeting)
     select(page, "Publish agenda and papers")
     save(page, "Publish agenda and papers")
+
+
+def send_pack(council, meeting, member, subject="Agenda published"):
+    """Publish the agenda, and return the text of the pack that a member can read without signing in."""
+    publish_agenda(council, meeting)
+    link = council.emails(member, subject)[0].link("pack.pdf")
+    path = council.files / f"{council.now:%F}-pack.pdf"
+    path.write_bytes(council.visitor().request.get(link).body())
+    return read_file(path)
 
 
 def record(council, meeting, title, outcome, fields=None):

@@ -1,4 +1,4 @@
-"""What a person does on a page, in the manual's words."""
+"""Browser actions that find menus, buttons and fields by their labels."""
 
 import re
 

@@ -17,9 +17,8 @@ def rehearse(council):
     write_note(council)
     meeting = meetings.schedule(council, "2028-02-15", board=BOARD)
     meetings.add_item(council, meeting, TITLE, {"Purpose": "To discuss"})
-    attach_note(council)
-    meetings.publish_agenda(council, meeting)
-    read_papers(council)
+    meetings.attach_report(council, TITLE)
+    assert PURPOSE in meetings.send_pack(council, meeting, "scrutiny-chair", "15 February 2028")
 
     council.move_to("2028-02-15 16:00")
     meetings.record(council, meeting, TITLE, "Noted")
@@ -53,21 +52,6 @@ def write_note(council):
     save(page, "Save report")
     for label in ("Download as PDF", "Download as Word"):
         assert PURPOSE in read_file(council.download(control(page, label)))
-
-
-def attach_note(council):
-    page = council.sign_in("clerk")
-    menu(page, "Delivery > Board reports")
-    select(page, TITLE)
-    fill(page, {"Agenda item": page.get_by_role("option", name=TITLE).inner_text()})
-    save(page, "Attach to agenda item")
-
-
-def read_papers(council):
-    email = council.emails("scrutiny-chair", "15 February 2028")[0]
-    pack = council.files / "scrutiny-pack.pdf"
-    pack.write_bytes(council.visitor().request.get(email.link("pack")).body())
-    assert PURPOSE in read_file(pack)
 
 
 def recommend(council):

@@ -146,7 +146,7 @@ def submit(council):
 def refer_back(council):
     meeting = meetings.schedule(council, "2027-05-19", draft=TITLE)
     meetings.add_item(council, meeting, "Apologies for absence")
-    pack = send_pack(council, meeting, "bev")
+    pack = meetings.send_pack(council, meeting, "bev")
     assert "York SEND Local Offer" in pack
     assert WHILE_WAITING in pack
     assert "Waits will fall most in poorer wards." in pack
@@ -171,7 +171,7 @@ def resubmit(council):
 def approve_subject_to_changes(council):
     meeting = meetings.schedule(council, "2027-06-09", draft=TITLE)
     meetings.add_item(council, meeting, "Minutes of the last meeting")
-    pack = send_pack(council, meeting, "bev")
+    pack = meetings.send_pack(council, meeting, "bev")
     assert "Changes since the SEND Partnership Board last considered it" in pack
     assert TRAVEL in pack
 
@@ -217,7 +217,7 @@ def sign_off_changes(council):
 
 def defer(council):
     meeting = meetings.schedule(council, "2027-06-30", draft=TITLE)
-    assert REPORTING in send_pack(council, meeting, "joy")
+    assert REPORTING in meetings.send_pack(council, meeting, "joy")
 
     council.move_to("2027-06-30 16:00")
     minutes = decide(council, meeting, "health-chair", "Deferred", {"Reasons": "The NHS sets its budget in July."})
@@ -229,7 +229,7 @@ def defer(council):
 
 def approve(council):
     meeting = meetings.schedule(council, "2027-07-21", draft=TITLE)
-    assert REPORTING in send_pack(council, meeting, "joy")
+    assert REPORTING in meetings.send_pack(council, meeting, "joy")
 
     council.move_to("2027-07-21 16:00")
     assert f"That “{TITLE}” be approved." in decide(council, meeting, "health-chair", "Approved")
@@ -263,15 +263,6 @@ def upload_revision(council, page, *additions):
     fill(page, {"Word file": strategy_file.write(council.files, *additions)})
     save(page, "Preview import")
     save(page, "Save draft")
-
-
-def send_pack(council, meeting, member):
-    """Publish the agenda, and return the text of the pack that a member without an account is sent."""
-    meetings.publish_agenda(council, meeting)
-    link = council.emails(member, "Agenda published")[0].link("pack.pdf")
-    path = council.files / f"{council.now:%F}-pack.pdf"
-    path.write_bytes(council.visitor().request.get(link).body())
-    return read_file(path)
 
 
 def decide(council, meeting, chair, outcome, fields=None):
