@@ -351,6 +351,7 @@ WAGTAIL_ENABLE_UPDATE_CHECK = False  # it would call a third party from each edi
 WAGTAILDOCS_SERVE_METHOD = "serve_view"
 DATA_UPLOAD_MAX_NUMBER_FIELDS = limits.MAX_FORM_FIELDS
 DATA_UPLOAD_MAX_MEMORY_SIZE = limits.MAX_FORM_TEXT_BYTES
+WAGTAILDOCS_DOCUMENT_FORM_BASE = "cms.media.documents.DocumentForm"
 WAGTAILDOCS_MAX_UPLOAD_SIZE = limits.MAX_DOCUMENT_BYTES
 WAGTAILIMAGES_MAX_UPLOAD_SIZE = limits.MAX_IMAGE_BYTES
 WAGTAILIMAGES_EXTENSIONS = ["avif", "gif", "heic", "heif", "jfif", "jpg", "jpeg", "png", "webp"]

@@ -68,6 +68,10 @@ MAX_EMAIL_DEPTH = 20
 MAX_EMAIL_PARTS = 1_000
 MAX_EMAIL_HEADER_CHARACTERS = 20_000
 
+# The check for hidden content reads this much of a workbook's sheets, or of a PDF's pages without their pictures.
+MAX_CHECKED_SHEET_BYTES = 15 * MB
+MAX_CHECKED_PDF_BYTES = 5 * MB
+
 
 class LimitError(Exception):
     """Input that exceeds a limit.

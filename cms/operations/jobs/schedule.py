@@ -8,6 +8,7 @@ from io import StringIO
 from django.conf import settings
 from django.core.management import CommandError, call_command
 
+from cms.media.documents import delete_held_uploads
 from cms.models import SiteSettings
 from cms.operations.backup import JOB_NAME
 from cms.operations.backup.nightly import back_up_and_prune
@@ -72,7 +73,8 @@ def prune_tasks() -> str:
 
 
 def prune_uploads() -> str:
-    return f"{pending_uploads.delete_expired()} uploads deleted"
+    deleted = pending_uploads.delete_expired() + delete_held_uploads()
+    return f"{deleted} uploads deleted"
 
 
 # No job is due between 01:00 and 02:00, when the clocks change.

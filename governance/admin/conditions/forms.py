@@ -17,6 +17,7 @@ from governance.admin.forms.fields import (
     set_queryset,
     textarea,
 )
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin
 from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.decisions import mandates, shortfalls, text_changes
 from governance.documents import amendments, implications
@@ -32,10 +33,11 @@ class AgendaItemField(forms.ModelChoiceField):
         return f"{format_date(timezone.localdate(obj.meeting.starts_at))}: {obj}"
 
 
-class SendChangesForm(ImplicationReviewMixin, BaseActionForm):
+class SendChangesForm(DraftAttachmentsMixin, ImplicationReviewMixin, BaseActionForm):
     def configure(self, about: Decision) -> None:
         if about.pin:
             self.ask_to_review(implications.list_to_review(about.pin.edition, since=about.pin))
+            self.ask_about_attachments(about.pin.edition)
 
 
 class DischargeForm(BaseActionForm):

@@ -12,6 +12,7 @@ from governance.admin.base import get_current_person
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.forms.base import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.forms.fields import raise_errors, set_queryset, textarea
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin
 from governance.consultations.actions import circulations
 from governance.consultations.actions.circulations import Invitee
 from governance.models import Consultation, Edition
@@ -60,7 +61,7 @@ class CirculationForm(ActionModelForm):
         return closes_on
 
 
-class NewCirculationForm(CirculationForm):
+class NewCirculationForm(DraftAttachmentsMixin, CirculationForm):
     intro = (
         "Reviewers get a private link to a fixed copy of the draft as it was last saved. They need no account, and "
         "cannot see each other’s comments. You can carry on editing, and submit the draft at any time."
@@ -75,6 +76,7 @@ class NewCirculationForm(CirculationForm):
         self.fields["edition"].initial = self.request.GET.get("edition")
         self.fields["closes_on"].initial = timezone.localdate() + DEFAULT_PERIOD
         del self.initial["closes_on"]
+        self.ask_about_selected_draft()
 
 
 class AddReviewersForm(BaseActionForm):

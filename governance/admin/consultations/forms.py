@@ -9,6 +9,7 @@ from django.utils import timezone
 from governance.admin.base import get_current_person
 from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm, ReasonForm
 from governance.admin.forms.fields import set_queryset, textarea
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin
 from governance.consultations.actions import comments, consultations
 from governance.models import Appointment, Consultation, ConsultationComment, Edition, FeedbackTheme, Person, Post
 
@@ -44,7 +45,7 @@ class ConsultationForm(ActionModelForm):
         return data
 
 
-class NewConsultationForm(ConsultationForm):
+class NewConsultationForm(DraftAttachmentsMixin, ConsultationForm):
     intro = (
         "This saves a fixed copy of the draft as it is now. Anyone can read that copy from the opening date. "
         "Later edits to the draft do not change it."
@@ -58,6 +59,7 @@ class NewConsultationForm(ConsultationForm):
     def configure(self, about: Consultation) -> None:
         set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
         self.initial["opens_on"] = timezone.localdate()
+        self.ask_about_selected_draft()
 
 
 class CancelForm(ReasonForm):

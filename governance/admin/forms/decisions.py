@@ -23,6 +23,7 @@ from governance.admin.forms.fields import (
     set_queryset,
     textarea,
 )
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin, check_private_edition, check_private_item
 from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.decisions import confirmation_summary, mandates, shortfalls, text_changes
 from governance.decisions.actions import duty_overrides
@@ -50,6 +51,7 @@ from governance.models.decisions import OUTSIDE_A_MEETING, LaterStatus
 from governance.rules import effective_dates, resolutions
 from governance.scrutiny.actions import call_in
 from governance.states import GRANTING, HAS_MET, CallInState, Outcome, SubmissionState
+from signpost.hidden_content.forms import HiddenContentMixin
 
 # The vote counts of a written procedure.
 WRITTEN_VOTE_FIELDS = ("votes_for", "votes_against", "abstentions")
@@ -68,8 +70,10 @@ class WithdrawForm(ReasonForm):
     intro = "Withdrawal is permanent. The edition’s history is kept."
 
 
-class MakePublicForm(ReasonForm):
+class MakePublicForm(HiddenContentMixin, ReasonForm):
     """Lists everything that will be published, since an item recorded against the wrong edition would be included."""
+
+    hidden_content_advice = "Tick the box only if anyone may read all of each file, or it has been redacted."
 
     def configure(self, about: AgendaItem | Decision | Edition) -> None:
         edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
@@ -79,9 +83,20 @@ class MakePublicForm(ReasonForm):
                 f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong edition, "
                 "mark it as entered in error first. It will then stay private and no longer restrict this edition."
             )
+        if edition:
+            self.ask_about_hidden_content(check_private_edition(edition))
+        elif isinstance(about, AgendaItem):
+            self.ask_about_hidden_content(check_private_item(about))
 
 
-class ResubmitForm(ImplicationReviewMixin, ReasonForm):
+class LockVersionForm(DraftAttachmentsMixin, BaseActionForm):
+    def configure(self, about: AgendaItem | Decision) -> None:
+        source = about.submission if isinstance(about, AgendaItem) else about
+        if source and source.pin:
+            self.ask_about_attachments(source.pin.edition)
+
+
+class ResubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin, ReasonForm):
     intro = (
         "The draft returns to the board that referred it back, whose clerk must agree that the change is minor. Earlier "
         "approvals remain valid. For a material change, submit it for approval so that every board considers it again."
@@ -89,6 +104,7 @@ class ResubmitForm(ImplicationReviewMixin, ReasonForm):
 
     def configure(self, about: Edition) -> None:
         self.ask_if_resubmitting(about)
+        self.ask_about_attachments(about)
 
 
 class ChangeRulingForm(BaseActionForm):

@@ -8,6 +8,7 @@ from django.utils.text import slugify
 
 from governance.admin.forms.base import ActionModelForm
 from governance.admin.forms.fields import DayInput, MeetingChoiceField, set_queryset, textarea
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin
 from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.coproduction import selectors as coproduction_selectors
 from governance.models import Body, Document, Edition, Meeting, Route, Submission
@@ -94,7 +95,7 @@ def build_recommendation_field() -> forms.CharField:
     )
 
 
-class RouteForm(ImplicationReviewMixin):
+class RouteForm(DraftAttachmentsMixin, ImplicationReviewMixin):
     """The approval route and recommendation for a draft that is being submitted."""
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
@@ -107,6 +108,7 @@ class RouteForm(ImplicationReviewMixin):
             self.initial.setdefault("recommendation", suggest_recommendation(edition))
             ask_about_groups_not_engaged(self, edition)
             self.ask_if_resubmitting(edition)
+            self.ask_about_attachments(edition)
 
 
 def suggest_recommendation(edition: Edition) -> str:

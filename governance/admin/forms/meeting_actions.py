@@ -26,6 +26,7 @@ from governance.admin.forms.fields import (
     set_queryset,
     textarea,
 )
+from governance.admin.forms.hidden_content import DraftAttachmentsMixin, check_papers
 from governance.admin.forms.implications import ImplicationReviewMixin
 from governance.approvals import selectors as approval_selectors
 from governance.exports.minutes import generate_draft
@@ -34,11 +35,13 @@ from governance.meetings import emails
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
 from governance.meetings.actions.action_items import CLOSED_STATES
+from governance.meetings.papers import current_papers
 from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Person, Route, Terms
 from governance.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
+from signpost.hidden_content.forms import FilesCheckbox, HiddenContentMixin
 
 PUBLIC_UNLESS_EXEMPT = "This will be public, unless the agenda item is exempt."
 
@@ -47,7 +50,14 @@ def build_file_field(**kwargs: Any) -> forms.FileField:
     return DocumentField(widget=forms.FileInput({"accept": ",".join(ACCEPTED)}), **kwargs)
 
 
-class PublishForm(BaseActionForm):
+class _PublishCheckbox(FilesCheckbox):
+    """Also accepts "on", which programs written for release 3 post. The page itself never sends it."""
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> bool:
+        return data.get(name) == "on" or super().value_from_datadict(data, files, name)
+
+
+class PublishForm(HiddenContentMixin, BaseActionForm):
     short_notice_reason = forms.CharField(
         required=False,
         widget=textarea(2),
@@ -55,18 +65,18 @@ class PublishForm(BaseActionForm):
         help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
     intro_template = "governance/admin/meetings/_pack_warnings.html"
-
-    def clean(self) -> dict[str, Any]:
-        self.cleaned_data.pop("publish_originals", None)
-        return self.cleaned_data
+    hidden_content_widget = _PublishCheckbox
+    hidden_content_advice = (
+        "Replace each paper with a clean copy, or tick the box if anyone may read all of it. To change a submitted "
+        "draft’s attachment, ask its lead officer."
+    )
 
     def configure(self, about: Meeting) -> None:
-        self.pack_warnings = list_publication_warnings(about)
-        if any(warning.code == HIDDEN_CONTENT for _, warning in self.pack_warnings):
-            self.fields["publish_originals"] = forms.BooleanField(
-                label="Publish the original Word files with their comments, tracked changes or hidden text",
-                error_messages={"required": "Replace the Word files with clean copies, or tick this box."},
-            )
+        warnings = list_publication_warnings(about)
+        self.pack_warnings = [(number, warning) for number, warning in warnings if warning.code != HIDDEN_CONTENT]
+        unpublished = current_papers(about).unpublished()
+        public = [paper for paper in unpublished if not exempt_information.is_private_paper(paper)]
+        self.ask_about_hidden_content(check_papers(public))
         if about.starts_at <= timezone.now():
             return
         if not settings.CAN_SEND_EMAIL:
@@ -192,7 +202,7 @@ class CloseItemForm(PrivateForm):
             )
 
 
-class SubmitPrivatelyForm(ImplicationReviewMixin, PrivateForm):
+class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, PrivateForm):
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
     recommendation = build_recommendation_field()
 
@@ -201,6 +211,7 @@ class SubmitPrivatelyForm(ImplicationReviewMixin, PrivateForm):
     def configure(self, about: Edition) -> None:
         ask_about_groups_not_engaged(self, about)
         self.ask_if_resubmitting(about)
+        self.ask_about_attachments(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
         self.initial["route"] = approval_selectors.suggested_route(about)
         self.initial["recommendation"] = suggest_recommendation(about)

@@ -100,6 +100,7 @@ DECISION = {
         amend.amend_under,
         "decision",
         amend.validate_amendment_under,
+        form=decision_forms.LockVersionForm,
     ),
     "correct": GovernanceAction(
         "Correct a clerical error",
@@ -190,6 +191,7 @@ ITEM = {
         amend.amend_in_meeting,
         "agenda_item",
         amend.validate_meeting_amendment,
+        form=decision_forms.LockVersionForm,
     ),
     "override": GovernanceAction(
         "Request separation-of-duties override",
