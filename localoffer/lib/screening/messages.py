@@ -8,6 +8,7 @@ from localoffer.lib.screening.flag_reasons import FlagReason
 from search.crisis.assessment import assess
 from search.crisis.levels import Level
 from search.crisis.panel import Urgent, help_now
+from search.crisis.rules.tokens import MAX_MESSAGE_LENGTH
 from search.languages.interpreter import InterpreterLine, get_interpreter_line
 from search.languages.messages import detect_message_language
 from search.lib.language_codes import ENGLISH
@@ -46,7 +47,9 @@ class Screening:
 @request_cache_scope()
 def screen_message(text: str) -> Screening:
     """Never raises. Call it outside a transaction, so that the classifiers do not hold the write lock."""
-    if not text.strip():
+    # A form that is refused for its length is screened too.
+    text = text.strip()[:MAX_MESSAGE_LENGTH]
+    if not text:
         return Screening()
     language = detect_message_language(text)
     assessment = assess(text, language=language)

@@ -123,6 +123,13 @@ class ProposeForm(ClaimForm):
             raise forms.ValidationError("Select “Another organisation”, or delete this name", code="two_organisations")
         return chosen.name if chosen else name
 
+    def suggest_categories(self) -> dict[str, list[str]]:
+        """Suggest nothing from answers that were refused, which can be of any length."""
+        keys = ("name", "description", "kind")
+        if any(key in self.errors for key in keys):
+            return {}
+        return suggest_categories(**{key: self.cleaned_data[key] for key in keys})
+
     @property
     def claim(self) -> dict[str, Any]:
         return super().claim | ({"role": self.access.role} if self.access else {})
@@ -137,7 +144,7 @@ class DetailsForm(UploadForm):
             editable_fields.Change(editable_fields.get_field(key), key, label) for key, label in DETAIL_LABELS.items()
         ]
         blank = {key: editable_fields.read(service, key) for key in DETAIL_LABELS}
-        suggested = suggest_categories(**{key: proposal.data.get(key, "") for key in ("name", "description", "kind")})
+        suggested = proposal.suggest_categories()
         self.has_suggestions = post is None and any(suggested.values())
         super().__init__(changes, service, blank | suggested, post, seen=blank, prefix="listing")
         self.fields["phone-new-number"].help_text = "This number will be public, so do not give a private one."

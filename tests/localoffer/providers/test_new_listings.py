@@ -4,6 +4,7 @@ from datetime import timedelta
 from importlib import import_module
 from io import BytesIO
 from typing import Any
+from unittest import mock
 
 import pytest
 from bs4 import BeautifulSoup
@@ -22,6 +23,7 @@ from localoffer.models import Claim, CostOption, Patch, Provider, Service, Term,
 from localoffer.providers import editable_fields, photos
 from localoffer.providers.actions import claims
 from localoffer.topics.selectors import get_topic_content
+from search.crisis.rules.tokens import MAX_MESSAGE_LENGTH
 from tests.factories.files import blank_image
 from tests.localoffer.providers.support import (
     SAME_ORIGIN,
@@ -266,3 +268,17 @@ def test_a_decision_quotes_the_accepted_price(
 
 def test_the_price_form_has_no_crisis_numbers(signed_in: Client, swimming: Service) -> None:
     assert "Childline" not in text(page(signed_in, url_for("provider-change-page", swimming.slug, "cost")).main)
+
+
+@pytest.mark.parametrize("step", ["continue", "details"])
+def test_an_overlong_description_is_refused_without_being_analysed_in_full(council, client, step):
+    answers = {"name": "Swimming", "kind": "activity", "description": "A swimming club. " * 5_000, step: "1"}
+    with (
+        mock.patch("localoffer.providers.forms.claim.suggest_categories") as suggest,
+        mock.patch("localoffer.lib.screening.messages.detect_message_language", return_value="en") as detect,
+    ):
+        response = client.post("/local-offer/providers/new/", answers, HTTP_ORIGIN="http://testserver")
+
+    assert b"govuk-error-summary" in response.content
+    suggest.assert_not_called()
+    assert len(detect.call_args.args[0]) == MAX_MESSAGE_LENGTH
