@@ -126,6 +126,7 @@ MIDDLEWARE = [
     "cms.redirects.middleware.RedirectMiddleware",
     "signpost.reserved_urls.ReservedUrlErrorMiddleware",
     "cms.middleware.demo_marker.DemoMarkerMiddleware",
+    "cms.middleware.full_disk.FullDiskMiddleware",
     "cms.middleware.busy_database.BusyDatabaseMiddleware",
 ]
 
@@ -245,7 +246,7 @@ STATIC_ROOT = DATA_DIR / "static"
 MEDIA_URL = "media/"
 MEDIA_ROOT = DATA_DIR / "media"
 STORAGES = {
-    "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
+    "default": {"BACKEND": "signpost.durable_files.WholeFileStorage"},
     "staticfiles": {"BACKEND": "cms.operations.server.static_storage.StaticStorage"},
 }
 WHITENOISE_USE_FINDERS = DEBUG

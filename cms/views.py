@@ -1,5 +1,7 @@
 """Health checks, error pages and the brand stylesheet."""
 
+import sys
+
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.template import loader
 from django.views.decorators.cache import cache_control, never_cache
@@ -7,6 +9,7 @@ from django.views.decorators.csrf import requires_csrf_token
 from django.views.decorators.http import require_safe
 
 from cms import health
+from cms.middleware.full_disk import is_disk_full, render_disk_full
 from cms.templating.environment import site_settings
 from governance import middleware
 from signpost.colours import BLACK, WHITE, mix
@@ -73,4 +76,6 @@ def page_not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """Render without the request or the database, because either may have caused the error."""
+    if is_disk_full(sys.exception()):
+        return render_disk_full(request)
     return HttpResponse(loader.render_to_string("500.html"), status=500)

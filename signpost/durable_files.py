@@ -1,8 +1,22 @@
-"""Write files so that they survive a power cut."""
+"""Write files whole or not at all, despite a power cut or a full disk."""
 
 import os
 import tempfile
 from pathlib import Path
+from typing import Any
+
+from django.core.files.storage import FileSystemStorage
+
+
+class WholeFileStorage(FileSystemStorage):
+    """Deletes a file that it could not finish writing, which Django's storage would leave."""
+
+    def _save(self, name: str, content: Any) -> str:
+        try:
+            return str(super()._save(name, content))  # type: ignore[misc]  # the documented hook has no stub
+        except OSError:
+            self.delete(name)
+            raise
 
 
 def write_durably(target: Path, data: bytes, *, mode: int = 0o644) -> None:

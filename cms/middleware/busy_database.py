@@ -4,16 +4,15 @@ import logging
 import sqlite3
 from collections.abc import Callable
 from http import HTTPStatus
-from typing import Any
 
 from django.contrib.sessions.backends.base import UpdateError
 from django.db import OperationalError
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.middleware.csrf import get_token
 from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
 
-CSRF_FIELD = "csrfmiddlewaretoken"
+from cms.middleware.unsaved_forms import describe_form
+
 RETRY_AFTER_SECONDS = 30
 # PostgreSQL's lock_not_available and deadlock_detected.
 POSTGRESQL_BUSY = frozenset({"55P03", "40P01"})
@@ -44,7 +43,7 @@ class BusyDatabaseMiddleware:
         if not is_database_busy(exception):
             return None
         logger.warning("The database was too busy to complete a request.")
-        response = render(request, "503_busy.html", _form_context(request), status=HTTPStatus.SERVICE_UNAVAILABLE)
+        response = render(request, "503_busy.html", describe_form(request), status=HTTPStatus.SERVICE_UNAVAILABLE)
         response["Retry-After"] = str(RETRY_AFTER_SECONDS)
         add_never_cache_headers(response)
         return response
@@ -60,25 +59,3 @@ def is_database_busy(error: BaseException | None) -> bool:
             return True
         error = error.__cause__ or error.__context__
     return False
-
-
-def _form_context(request: HttpRequest) -> dict[str, Any]:
-    """Describe the submitted form so that it can be sent again. Passwords are never put in the page."""
-    posted = [(name, value) for name, values in request.POST.lists() for value in values if name != CSRF_FIELD]
-    fields = [(name, value) for name, value in posted if "password" not in name]
-    return {
-        "is_form": request.method == "POST",
-        # Forms that work without a cookie must not be given one.
-        "form_token": get_token(request) if CSRF_FIELD in request.POST else "",
-        "fields": fields,
-        # Single words are mostly IDs, choices and tokens, which would mean nothing to the user.
-        "texts": [value for _, value in fields if len(value.split()) > 1 or "@" in value],
-        "passwords": [(name, _password_label(name)) for name, value in posted if "password" in name and value],
-        "files": [(name, file.name) for name, files in request.FILES.lists() for file in files],
-    }
-
-
-def _password_label(name: str) -> str:
-    if name.endswith("password1"):
-        return "New password"
-    return "Confirm new password" if name.endswith("password2") else "Password"

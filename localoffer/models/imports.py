@@ -3,11 +3,11 @@
 from uuid import uuid4
 
 from django.conf import settings
-from django.core.files.storage import FileSystemStorage
 from django.db import models
 
 from localoffer.models.services.listing import Service
 from localoffer.models.taxonomy import Term
+from signpost.durable_files import WholeFileStorage
 
 SCHOOLS_SOURCE = "GIAS schools register"
 # The key of a converted school's first difference.
@@ -104,9 +104,9 @@ class SourceRecord(models.Model):
         return f"{self.service} from {self.source}"
 
 
-def kept_files() -> FileSystemStorage:
+def kept_files() -> WholeFileStorage:
     """Return the storage for uploaded import files. It is in the data directory and is never served."""
-    return FileSystemStorage(settings.DATA_DIR / "imports")
+    return WholeFileStorage(settings.DATA_DIR / "imports")
 
 
 def upload_name(plan: "ImportPlan", name: str) -> str:

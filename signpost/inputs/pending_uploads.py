@@ -30,9 +30,13 @@ class PendingUpload:
     def save(self, file: "File[bytes]", details: dict[str, Any]) -> None:
         delete_expired()
         self.folder.mkdir(parents=True)
-        with (self.folder / "file").open("wb") as stored:
-            stored.writelines(file.chunks())
-        (self.folder / "details.json").write_text(json.dumps(details))
+        try:
+            with (self.folder / "file").open("wb") as stored:
+                stored.writelines(file.chunks())
+            (self.folder / "details.json").write_text(json.dumps(details))
+        except OSError:
+            self.delete()
+            raise
 
     def read_details(self) -> dict[str, Any]:
         with _raise_if_gone():

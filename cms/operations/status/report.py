@@ -1,13 +1,17 @@
 """Collect the facts and warnings for the status page."""
 
 import logging
+import shutil
+import tempfile
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from pathlib import Path
 
 from django.conf import settings
 from django.db import connection
-from django.template.defaultfilters import pluralize
+from django.template.defaultfilters import filesizeformat, pluralize
 from django.utils import dateformat, timezone
+from django.utils.text import get_text_list
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
@@ -22,12 +26,15 @@ from search.models import Note
 from signpost.background import mail_errors
 from signpost.background.mail import describe_missing_server
 from signpost.background.tasks import is_queue_enabled
+from signpost.inputs.limits import MB
 from signpost.version import get_version
 
 # How long a job or a task may wait before it counts as late.
 MAX_WAIT = timedelta(minutes=30)
 # Backups and ledger checks are expected nightly.
 MAX_AGE = timedelta(days=2)
+# Room for ten of the largest requests.
+MIN_FREE_BYTES = 1024 * MB
 
 logger = logging.getLogger(__name__)
 
@@ -44,6 +51,7 @@ def get_site_statuses() -> list[Status]:
     return [
         Status("Version", get_version()),
         _describe_database(),
+        _describe_disk_space(),
         *(_describe_index(replica, is_local=not number) for number, replica in enumerate(get_replicas())),
         _describe_workers(),
         _describe_queue(),
@@ -61,6 +69,30 @@ def get_job_statuses() -> list[Status]:
 def _describe_database() -> Status:
     version = ".".join(map(str, connection.get_database_version()))
     return Status("Database", f"{connection.display_name} {version}")
+
+
+def _describe_disk_space() -> Status:
+    folders = {
+        "site data": settings.DATA_DIR,
+        "uploads": settings.MEDIA_ROOT,
+        "temporary files": tempfile.gettempdir(),
+        "backups": settings.BACKUP_DIR,
+    }
+    amounts = []
+    nearly_full: list[str] = []
+    for purpose, folder in folders.items():
+        if not folder or not Path(folder).is_dir():
+            continue
+        free = shutil.disk_usage(folder).free
+        amounts.append(f"{filesizeformat(free)} for {purpose}")
+        if free < MIN_FREE_BYTES:
+            nearly_full.append(purpose)
+    warning = ""
+    if nearly_full:
+        warning = (
+            f"Disk space is running out for {get_text_list([*nearly_full], 'and')}. Free some, or saving will fail."
+        )
+    return Status("Free disk space", ", ".join(amounts), warning)
 
 
 def _describe_index(replica: Replica, *, is_local: bool) -> Status:

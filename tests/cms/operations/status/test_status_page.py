@@ -1,7 +1,9 @@
 """The admin status page."""
 
+import shutil
 from datetime import timedelta
 from io import StringIO
+from types import SimpleNamespace
 
 import pytest
 from bs4 import BeautifulSoup
@@ -21,6 +23,13 @@ from tests.localoffer.admin.test_listings import signed_in
 from tests.mail_servers import SmtpHandler, running
 
 pytestmark = pytest.mark.usefixtures("db", "queued")
+
+
+@pytest.fixture(autouse=True)
+def disk(monkeypatch):
+    usage = SimpleNamespace(free=report.MIN_FREE_BYTES)
+    monkeypatch.setattr(shutil, "disk_usage", lambda folder: usage)
+    return usage
 
 
 @pytest.fixture
@@ -52,6 +61,11 @@ def test_only_administrators_can_open_the_page(healthy):
 def test_a_new_site_is_warned_about_what_has_never_run(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     assert get_warned() == {"Worker", "Last backup", "Last ledger check"}
+
+
+def test_a_nearly_full_disk_is_warned_about(healthy, disk):
+    disk.free -= 1
+    assert get_warned() == {"Free disk space"}
 
 
 def test_late_work_is_warned_about(healthy, monkeypatch):
