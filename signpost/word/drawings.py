@@ -2,13 +2,20 @@
 
 from django.utils.html import format_html, format_html_join
 
+from signpost.word.appearance.concealed import COVERED
 from signpost.word.elements import Element, find, find_all, get_text, replace, w
 from signpost.word.notices import Notices
 from signpost.word.package import Package
 from signpost.word.pictures import Pictures
 from signpost.word.placeholders import Placeholders
 
-_LEFT_OUT = {"chart": "A chart", "equation": "An equation", "file": "An embedded file", "picture": "A picture"}
+_LEFT_OUT = {
+    "chart": "A chart",
+    "equation": "An equation",
+    "file": "An embedded file",
+    "picture": "A picture",
+    "covered_picture": "A partly covered picture",
+}
 # Word adds one of these to alt text that it guessed. Nobody has checked such text.
 _GENERATED_ALT = ("automatically generated", "AI-generated content")
 
@@ -42,7 +49,9 @@ class DrawingReader:
         kind, images = _get_unsupported_kind(drawing), []
         blocks = [self._leave_out(kind, drawing)] if kind else self._read_text(drawing)
         for reference in () if kind else find_all(drawing, ".//a:blip | .//v:imagedata[@r:id or @r:href]"):
-            if url := self.pictures.to_data_url(reference):
+            if reference.get(COVERED):
+                blocks.append(self._leave_out("covered_picture", drawing))
+            elif url := self.pictures.to_data_url(reference):
                 images.append(format_html('<img src="{}" alt="{}">', url, _get_alt_text(drawing)))
             else:
                 blocks.append(self._leave_out("picture", drawing))

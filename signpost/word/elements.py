@@ -1,5 +1,6 @@
 """Helpers for WordprocessingML elements (ECMA-376 part 1, section 17)."""
 
+import re
 from functools import cache
 from typing import Any
 
@@ -16,6 +17,8 @@ NAMESPACES = {
     "mc": "http://schemas.openxmlformats.org/markup-compatibility/2006",
     "v": "urn:schemas-microsoft-com:vml",
 }
+_POINTS = {"pt": 1, "in": 72, "cm": 72 / 2.54, "mm": 72 / 25.4, "pc": 12, "pi": 12, "px": 0.75}
+_LENGTH = re.compile(rf"(-?\d{{0,12}}\.?\d{{1,20}})({'|'.join(_POINTS)})?")
 
 
 def w(name: str) -> str:
@@ -33,6 +36,20 @@ def find_all(element: Element, path: str) -> list[Any]:
 
 def find(element: Element, path: str) -> Any:
     return next(iter(find_all(element, path)), None)
+
+
+def get_first(*candidates: Any) -> Any:
+    """Return the first that is not None. `or` would skip an element that has no children."""
+    return next((each for each in candidates if each is not None), None)
+
+
+def parse_points(value: str | None, *, per_point: int = 20) -> float:
+    """Return a length in points, or 0 if there is none. A bare number is usually in twentieths of a point."""
+    match = _LENGTH.fullmatch((value or "").strip())
+    if match is None:
+        return 0
+    number = float(match[1])
+    return number * _POINTS[match[2]] if match[2] else number / per_point
 
 
 def get_value(element: Element, path: str) -> str | None:

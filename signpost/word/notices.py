@@ -10,6 +10,12 @@ MESSAGES = {
     "tracked_changes": "Tracked changes were accepted: insertions are kept and deletions are left out",
     "comments": "Comments were left out",
     "hidden_text": "Hidden text was left out",
+    "blacked_out": "Hidden text that was blacked out was left out, and is marked [redacted]",
+    "invisible_text": "Hidden text in the same colour as its background was left out",
+    "covered_text": "Paragraphs that a shape covered, wholly or partly, were left out and are marked [redacted]. "
+    "To keep the rest of one, delete the shape and the words under it in Word",
+    "covered_picture": "Pictures that a shape covered, wholly or partly, were left out. "
+    "To keep one, replace it in Word with a screenshot that includes the shape",
     "headers": "Headers, footers and any watermark were left out",
     "status": "Text in the Document Status style was left out",
     "contents": "Word’s table of contents was left out, because the site makes its own",

@@ -9,12 +9,15 @@ from PIL import Image, ImageOps
 from signpost.inputs import limits
 from signpost.inputs.limits import LimitError
 from signpost.photos.decoding import CAMERA_FORMATS, FORMATS, open_image, to_rgb
-from signpost.word.elements import Element, find, is_on
+from signpost.word.appearance.palette import parse_fraction
+from signpost.word.elements import Element, find, find_all, is_on
 from signpost.word.package import Package
 
 MAX_SIDE = 1600
 _FORMATS = (*FORMATS, "BMP", "TIFF")
 _SIDES = ("left", "top", "right", "bottom")
+# A thinner strip is a trimmed border, with no room for a line of text.
+_MIN_HIDING_CROP = 0.02
 
 
 class Pictures:
@@ -47,6 +50,13 @@ class Pictures:
             raise LimitError("has too many pictures, or they are too large", code="too_many_pictures")
 
 
+def has_cropped_picture(root: Element) -> bool:
+    for reference in find_all(root, ".//a:blip | .//v:imagedata"):
+        if any(_get_crop(reference, side) >= _MIN_HIDING_CROP for side in _SIDES):
+            return True
+    return False
+
+
 def _transform(source: Image.Image, reference: Element) -> Image.Image:
     """Crop, flip and rotate. The file keeps the part that was cropped off, which its author may not want seen."""
     transform = find(reference, "../../*/a:xfrm")
@@ -70,6 +80,6 @@ def _transform(source: Image.Image, reference: Element) -> Image.Image:
 def _get_crop(reference: Element, side: str) -> float:
     """Return the fraction that is cropped from one side."""
     if value := find(reference, f"../a:srcRect/@{side[0]}"):
-        return float(value[:-1]) / 100 if value.endswith("%") else int(value) / 100_000
+        return parse_fraction(value)
     value = reference.get(f"crop{side}", "0")
     return int(value[:-1]) / 65_536 if value.endswith("f") else float(value)

@@ -14,6 +14,8 @@ from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 from signpost.word import tables
+from signpost.word.appearance.concealed import read_page
+from signpost.word.appearance.legibility import Page
 from signpost.word.drawings import DrawingReader
 from signpost.word.elements import Element, find_all, get_text, get_value, replace
 from signpost.word.notes import append_notes
@@ -21,6 +23,7 @@ from signpost.word.notices import Notices
 from signpost.word.numbering import Numbering
 from signpost.word.package import Package
 from signpost.word.paragraphs import STYLE_MAP, ParagraphWriter
+from signpost.word.pictures import has_cropped_picture
 from signpost.word.placeholders import Placeholders
 from signpost.word.styles import Styles
 from signpost.word.tidy import tidy, trim_spaces
@@ -38,6 +41,16 @@ _PARSE_ERRORS = (
     RuntimeError,
 )
 _RELATIONSHIPS = "{http://schemas.openxmlformats.org/package/2006/relationships}"
+# By the code of the notice.
+_UNPRINTED = {
+    "comments": "comments",
+    "tracked_changes": "tracked changes",
+    "hidden_text": "hidden text",
+    "blacked_out": "blacked-out text",
+    "invisible_text": "hidden text in the same colour as its background",
+    "covered_text": "a shape covering text",
+    "covered_picture": "a shape covering part of a picture",
+}
 _COLOURED_TEXT = (
     ".//w:r[w:t][not(parent::w:hyperlink)]/w:rPr"
     "[w:highlight[@w:val != 'none'] or w:u[@w:val != 'none'] or w:color[@w:val != 'auto' and @w:val != '000000']]"
@@ -71,19 +84,35 @@ def read_word(data: bytes) -> WordDocument:
 
 
 def find_unprinted(data: bytes) -> list[str] | None:
-    """Return which of "tracked changes", "comments" and "hidden text" the file holds, or None if it is unreadable."""
+    """Name the kinds of content that the file holds but does not show, or return None if it is unreadable."""
     notices = Notices()
     try:
         package = Package(data)
         styles = Styles(package.read_first("styles"))
-        reduce_to_visible(package.body, styles, notices)
-        for part_type in ("footnotes", "endnotes", "header", "footer"):
-            for part in package.read_all(part_type):
-                reduce_to_visible(part, styles, notices)
+        margins = package.read_all("header") + package.read_all("footer")
+        page = read_page(package, styles, margins)
+        for part in (package.body, *package.read_all("footnotes"), *package.read_all("endnotes")):
+            reduce_to_visible(part, styles, notices, page)
+        _reduce_margins(margins, styles, notices, page)
+        is_cropped = has_cropped_picture(package.body)
     except (LimitError, *_PARSE_ERRORS):
         return None
-    found = error_codes(notices.as_list())
-    return [code.replace("_", " ") for code in ("comments", "tracked_changes", "hidden_text") if code in found]
+    codes = error_codes(notices.as_list())
+    found = [name for code, name in _UNPRINTED.items() if code in codes]
+    if is_cropped:
+        found.append("the cropped-off part of a picture")
+    return found
+
+
+def _reduce_margins(margins: list[Element], styles: Styles, notices: Notices, page: Page) -> None:
+    """Reduce headers and footers. Their artwork is layered by design, and white text is usually on top of it."""
+    for part in margins:
+        own = Notices()
+        has_artwork = bool(find_all(part, ".//wp:anchor | .//w:pict"))
+        reduce_to_visible(part, styles, own, page)
+        for code in error_codes(own.as_list()):
+            if not (has_artwork and code in ("invisible_text", "covered_picture")):
+                notices.add(code)
 
 
 def _read(package: Package) -> WordDocument:
@@ -93,12 +122,15 @@ def _read(package: Package) -> WordDocument:
         raise LimitError(f"has more than {limits.MAX_WORD_PARAGRAPHS:,} paragraphs and cells", code="too_much_text")
     if find_all(body, f".//w:p[count(.//w:r) > {limits.MAX_WORD_PARAGRAPH_RUNS}]"):
         raise LimitError("has a paragraph with too many changes of formatting", code="too_much_text")
-    reduce_to_visible(body, styles, notices)
+    margins = package.read_all("header") + package.read_all("footer")
+    page = read_page(package, styles, margins)
+    reduce_to_visible(body, styles, notices, page)
     for kind in ("footnote", "endnote"):
         notes = package.read_first(f"{kind}s")
-        reduce_to_visible(notes, styles, notices)
+        reduce_to_visible(notes, styles, notices, page)
         append_notes(body, notes, kind, notices)
-    _name_page_design(package, styles, notices)
+    _reduce_margins(margins, styles, Notices(), page)
+    _name_page_design(body, margins, notices)
 
     numbering = Numbering(package.read_first("numbering"), styles, notices)
     # Text boxes do not interrupt the main text's numbers, and a section break alone has no number.
@@ -115,14 +147,13 @@ def _read(package: Package) -> WordDocument:
     return WordDocument(str(soup), notices.as_list())
 
 
-def _name_page_design(package: Package, styles: Styles, notices: Notices) -> None:
-    for part in (*package.read_all("header"), *package.read_all("footer")):
-        reduce_to_visible(part, styles, Notices())
+def _name_page_design(body: Element, margins: list[Element], notices: Notices) -> None:
+    for part in margins:
         lines = [*map(get_text, find_all(part, ".//w:p")), *find_all(part, ".//v:textpath/@string")]
         if any(lines) or find_all(part, ".//w:drawing | .//w:pict"):
             notices.add("headers", " ".join(line for line in lines if not line.isdecimal()))
     shaded_cells = f".//w:tr[position() > 1][not(w:trPr/w:tblHeader)]/w:tc[{tables.SHADED}]"
-    if find_all(package.body, _COLOURED_TEXT) or find_all(package.body, shaded_cells):
+    if find_all(body, _COLOURED_TEXT) or find_all(body, shaded_cells):
         notices.add("colour")
 
 

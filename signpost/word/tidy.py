@@ -5,6 +5,7 @@ import re
 import nh3
 from bs4 import BeautifulSoup, Tag
 
+from signpost.word.appearance.concealed import REDACTED
 from signpost.word.notices import Notices
 
 _TAGS = {
@@ -30,7 +31,9 @@ def tidy(html: str, notices: Notices) -> BeautifulSoup:
     clean = nh3.clean(html, tags=_TAGS, attributes=_ATTRIBUTES, url_schemes=_LINK_SCHEMES | {"data"}, link_rel=None)
     soup = BeautifulSoup(clean, "html.parser")
     for link in soup.find_all("a"):
-        if str(link.get("href", "")).partition(":")[0].lower() not in _LINK_SCHEMES:
+        if REDACTED in link.get_text().lower():  # its URL often repeats the hidden words
+            link.unwrap()
+        elif str(link.get("href", "")).partition(":")[0].lower() not in _LINK_SCHEMES:
             if link.get_text().strip():
                 notices.add("link", link.get_text())
             link.unwrap()

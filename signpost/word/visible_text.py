@@ -5,6 +5,9 @@ from dataclasses import dataclass
 
 from lxml import etree
 
+from signpost.word.appearance.concealed import remove_concealed
+from signpost.word.appearance.legibility import Page
+from signpost.word.appearance.palette import Palette
 from signpost.word.elements import (
     Element,
     find,
@@ -24,15 +27,17 @@ from signpost.word.styles import Styles
 _LINK_FIELD = re.compile(r'\s*HYPERLINK\s+(?:"([^"]*)"|([^\\\s]+))?(?:.*?\\l\s+"([^"]*)")?', re.IGNORECASE)
 _CONTENTS_STYLE = re.compile(r"toc \d|toc heading|contents heading|table of figures")
 _CONTENTS_TITLE = re.compile(r"(table of )?contents( page)?:?", re.IGNORECASE)
+_PLAIN_PAGE = Page(Palette(make("theme")))
 
 
-def reduce_to_visible(root: Element, styles: Styles, notices: Notices) -> None:
+def reduce_to_visible(root: Element, styles: Styles, notices: Notices, page: Page = _PLAIN_PAGE) -> None:
     # Newer content comes with a second copy for older programs.
     for each in reversed(find_all(root, ".//mc:AlternateContent")):
         is_known = find_all(each, "mc:Choice[1]//w:drawing") or not find_all(each, "mc:Fallback")
         replace(each, *find_all(each, "mc:Choice[1]/*" if is_known else "mc:Fallback/*"))
     _accept_changes(root, notices)
     _remove_hidden_text(root, styles, notices)
+    remove_concealed(root, styles, page, notices)
     # Word does not show or count what is in the lower part of a merged cell.
     remove_all(root, ".//w:tr[preceding-sibling::w:tr[1]]/w:tc[w:tcPr/w:vMerge[not(@w:val='restart')]]/w:p[not(w:r)]")
     if find_all(root, ".//w:commentReference"):
