@@ -11,7 +11,8 @@ RUN /opt/signpost/venv/bin/pip install --no-cache-dir --no-deps .
 FROM docker.io/library/python:3.11-slim-bookworm
 # Pango, HarfBuzz and the fonts are for PDFs. Backups need pg_dump, which must be the server's major version.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0 fonts-liberation \
+    && apt-get install -y --no-install-recommends libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0 \
+        fonts-liberation fonts-dejavu-core fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji \
         postgresql-client \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 10001 --home-dir /var/lib/signpost --shell /usr/sbin/nologin signpost \

@@ -13,6 +13,7 @@ from weasyprint.urls import URLFetcher
 
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline
+from signpost.exports.wide_tables import fit_tables
 from signpost.resources import package_path
 
 # Importing WeasyPrint turns this on for the whole process, which would then accept half-uploaded photos.
@@ -32,4 +33,16 @@ def typeset(outline: Outline, letterhead: Letterhead, *extra_styles: Path) -> Do
     html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
     fetcher = URLFetcher(allowed_protocols={"data"})
     styles = [CSS(string=each.read_text(), url_fetcher=fetcher) for each in (STYLE, *extra_styles)]
-    return HTML(string=html, url_fetcher=fetcher, base_url=settings.SITE_URL).render(stylesheets=styles)
+
+    def lay_out(text: str) -> Document:
+        return HTML(string=text, url_fetcher=fetcher, base_url=settings.SITE_URL).render(stylesheets=styles)
+
+    return fit_tables(html, lay_out)
+
+
+def list_missing_characters(document: Document) -> list[str]:
+    """Return the characters that no installed font has. They are known only once the PDF has been written."""
+    code_points: set[int] = set()
+    for font in document.fonts.values():
+        code_points.update(font.missing)
+    return [chr(each) for each in sorted(code_points)]

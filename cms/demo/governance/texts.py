@@ -119,6 +119,7 @@ TIMETABLE = Outline(
     "Invented for the demonstration",
     (
         Paragraph("The partnership will report progress to the board each term.", number="1.1"),
+        Paragraph("Families helped to set this timetable: ☒ Yes ☐ No", number="1.2"),
         Table(
             "First year",
             ("Term", "Milestone"),
