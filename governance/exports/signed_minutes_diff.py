@@ -2,9 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from io import BytesIO
 
-from docx import Document
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
 
@@ -12,6 +10,7 @@ from governance.documents import text_diff
 from governance.documents.text_diff import Change, Paragraph
 from governance.exports.minutes import is_generated_line, of_version
 from governance.files import storage
+from governance.files.word_body import read_body
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
 from signpost.exports import to_docx
@@ -47,7 +46,7 @@ def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]
 
 def _extract_lines(docx: bytes) -> list[str]:
     """Return the paragraphs and table rows of a Word file, without the status and checkpoint lines."""
-    body = Document(BytesIO(docx)).element.body
+    body = read_body(docx)
     lines = (
         " ".join(line.split())
         for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/*[self::w:p or self::w:tbl]"))

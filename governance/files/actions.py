@@ -20,7 +20,7 @@ from signpost.inputs.limits import LimitError, format_size
 # File signatures. An office file is a ZIP archive, recognised by a required member.
 _SIGNATURES = {".pdf": b"%PDF-", ".png": b"\x89PNG\r\n\x1a\n", ".jpg": b"\xff\xd8\xff", ".jpeg": b"\xff\xd8\xff"}
 _ARCHIVE_MEMBERS = {
-    ".docx": "word/document.xml",
+    ".docx": "[Content_Types].xml",  # the name of its main part varies
     ".xlsx": "xl/workbook.xml",
     ".pptx": "ppt/presentation.xml",
     ".odt": "content.xml",
@@ -112,10 +112,12 @@ def _is_archive_with(data: bytes, member: str) -> bool:
 
 def _opens_in_word(data: bytes) -> bool:
     """Return whether `data` can be parsed as a Word document."""
-    import docx  # noqa: PLC0415 (slow to import)
+    from governance.files.word_body import read_body  # noqa: PLC0415 (slow to import)
 
     try:
-        docx.Document(io.BytesIO(data))
+        read_body(data)
+    except LimitError:
+        raise
     except Exception:  # noqa: BLE001
         # Any parser error means that the file could not be read later either.
         return False

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from governance.files import storage
 from governance.models import Confirmation, Decision, KeptFile, Minutes, Paper
 from signpost.errors import ErrorDetail
+from signpost.photos.metadata import blank_location
 
 if TYPE_CHECKING:
     from pypdf import PdfReader
@@ -28,12 +29,15 @@ def validate_pdf(name: str, data: bytes) -> list[str]:
 
     try:
         reader = PdfReader(io.BytesIO(data), strict=False)
-        if reader.is_encrypted:
+        # A PDF that only restricts editing or copying is encrypted with an empty password.
+        if reader.is_encrypted and not reader.decrypt(""):
+            return [_encrypted_error(name)]
+        if reader.is_encrypted and _has_photo_location(reader):
             return [
                 ErrorDetail(
-                    f"“{name}” is password protected, so it may not open in future. Print it to a new PDF "
-                    "without a password and upload that.",
-                    code="pdf_encrypted",
+                    f"“{name}” has a photo that records where it was taken. The location cannot be removed because "
+                    "editing is restricted. Upload a copy without the restriction.",
+                    code="pdf_photo_location",
                 )
             ]
         if not len(reader.pages):
@@ -41,11 +45,32 @@ def validate_pdf(name: str, data: bytes) -> list[str]:
         runs_a_program = any(
             "/JS" in dictionary or dictionary.get("/S") in _PROGRAMS for dictionary in _dictionaries(reader)
         )
+    except NotImplementedError:  # encrypted with a certificate or a sensitivity label
+        return [_encrypted_error(name)]
     except (PyPdfError, *PDF_PARSE_ERRORS):
         return [_damaged_error(name)]
     if not runs_a_program:
         return []
     return [ErrorDetail(f"“{name}” contains JavaScript. Print it to a new PDF and upload that.", code="pdf_has_script")]
+
+
+def _has_photo_location(reader: "PdfReader") -> bool:
+    from pypdf.generic import StreamObject  # noqa: PLC0415
+
+    for each in _dictionaries(reader):
+        if isinstance(each, StreamObject) and each.get("/Filter") in ("/DCTDecode", ["/DCTDecode"]):
+            photo = each.get_data()
+            if blank_location(photo) != photo:
+                return True
+    return False
+
+
+def _encrypted_error(name: str) -> str:
+    return ErrorDetail(
+        f"“{name}” is password protected, so it may not open in future. Print it to a new PDF "
+        "without a password and upload that.",
+        code="pdf_encrypted",
+    )
 
 
 def _damaged_error(name: str) -> str:

@@ -84,8 +84,7 @@ def _extract_pages(path: Path, media_type: str) -> list[str]:
         except (PyPdfError, *validators.PDF_PARSE_ERRORS):  # an upload with a report's name
             return []
     if media_type.endswith("wordprocessingml.document"):
-        import docx  # noqa: PLC0415 (slow to import)
+        from governance.files.word_body import read_body  # noqa: PLC0415 (slow to import)
 
-        with path.open("rb") as stream:
-            return ["\n".join(paragraph.text for paragraph in docx.Document(stream).element.xpath("//w:p"))]
+        return ["\n".join(paragraph.text for paragraph in read_body(path.read_bytes()).xpath("//w:p"))]
     return []
