@@ -1,10 +1,11 @@
 """The agenda pack and its supplements as PDF files."""
 
-from contextlib import suppress
 from http import HTTPStatus
 
-from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import FileResponse, Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, render
+from django.utils.cache import add_never_cache_headers
+from django.utils.log import log_response
 from django.views.decorators.http import require_safe
 
 from governance.models import Meeting
@@ -20,33 +21,43 @@ def file(request: HttpRequest, pk: int, slug: str) -> HttpResponseBase:
     if volume is None or not volume.is_public:
         raise Http404
     # A program would save the page as if it were the PDF, so it waits for the build.
-    if "text/html" not in request.headers.get("Accept", "") and FORMATS["pdf"].is_available():
-        return _build_and_serve(volume)
-    if pdf := serve_volume(volume):
+    must_wait = "text/html" not in request.headers.get("Accept", "") and FORMATS["pdf"].is_available()
+    pdf = _build_and_serve(volume) if must_wait else serve_volume(volume)
+    if pdf:
         return pdf
     response = render(
         request, "governance/meetings/pack_not_ready.html", {"volume": volume}, status=HTTPStatus.ACCEPTED
     )
     response["Retry-After"] = "30"
+    add_never_cache_headers(response)
+    if must_wait or tasks.is_busy():
+        response.status_code = HTTPStatus.SERVICE_UNAVAILABLE.value
+        # Django would log a 503 as an error, which emails the operator.
+        log_response("An agenda pack is not built yet.", response=response, request=request, level="warning")
     return response
 
 
-def _build_and_serve(volume: Volume) -> HttpResponseBase:
-    pack = storage.find(volume.meeting.pk, volume.slug)
-    if pack and (pdf := _open(pack)):
+def _build_and_serve(volume: Volume) -> FileResponse | None:
+    pack = _find(volume)
+    if pdf := _open(pack):
         return pdf
-    with suppress(TimeoutError):
-        storage.build(volume.meeting.pk, volume.slug)
-    return serve_volume(volume) or HttpResponse(status=HTTPStatus.SERVICE_UNAVAILABLE, headers={"Retry-After": "30"})
+    tasks.build_now(pack)
+    # Its content may have changed during the wait.
+    return _open(_find(volume))
 
 
 def serve_volume(volume: Volume) -> FileResponse | None:
     """Return the up-to-date PDF, or None if it is not ready."""
+    pack = _find(volume)
+    tasks.request_build(pack, wait=True)
+    return _open(pack)
+
+
+def _find(volume: Volume) -> storage.StoredPack:
     pack = storage.find(volume.meeting.pk, volume.slug)
     if pack is None:
         raise Http404
-    tasks.request_build(pack, wait=True)
-    return _open(pack)
+    return pack
 
 
 def _open(pack: storage.StoredPack) -> FileResponse | None:
