@@ -22,6 +22,11 @@ from governance.rules import exempt_information
 from signpost.exports.letterhead import Letterhead, get_letterhead
 from signpost.exports.outline import Heading, Outline, Paragraph, Part
 
+# Raise this when the same content must print differently, so that stored packs are rebuilt after an upgrade.
+BUILD_VERSION = 2
+# The key of the cover, contents and agenda.
+FRONT = "front"
+
 
 @dataclass(frozen=True, slots=True)
 class Section:
@@ -57,7 +62,7 @@ class Content:
 
     @cached_property
     def digest(self) -> str:
-        return hashlib.sha256(repr(self).encode()).hexdigest()
+        return hashlib.sha256(f"{BUILD_VERSION} {self!r}".encode()).hexdigest()
 
 
 def load_content(meeting_id: int, slug: str) -> Content | None:

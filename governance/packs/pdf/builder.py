@@ -9,13 +9,13 @@ from typing import BinaryIO
 
 from django.utils.html import format_html, format_html_join
 
-from governance.packs.content import Content, Section
+from governance.packs.content import FRONT, Content, Section
 from governance.packs.pdf.merger import SECTION_LINK, Merger
 from governance.packs.pdf.sections import Rendered, render_link, render_outline, render_section
 from governance.packs.pdf.stamps import stamp
 from signpost.exports.outline import Heading, Paragraph, Part, PinnedText
 
-FRONT, BACK = "front", "back"
+BACK = "back"
 UNREADABLE = "This file could not be added. Save it as a new PDF and replace the paper."
 
 logger = logging.getLogger(__name__)

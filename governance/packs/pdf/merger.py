@@ -1,4 +1,4 @@
-"""Join PDFs, keeping their bookmarks, links and tags.
+"""Join PDFs, keeping their bookmarks, links, layers and tags.
 
 The result never claims to be PDF/UA, because nothing checks that the uploaded papers conform.
 """
@@ -8,6 +8,7 @@ from typing import BinaryIO
 from pypdf import PageObject, PdfReader, PdfWriter
 from pypdf.generic import ArrayObject, BooleanObject, NameObject, NumberObject, TextStringObject
 
+from governance.packs.pdf.layers import copy_layers
 from governance.packs.pdf.objects import as_list, entries, lookup
 from governance.packs.pdf.tags import TagTree
 
@@ -28,9 +29,11 @@ class Merger:
         start = len(self.writer.pages)
         with PdfReader(file) as reader:
             _resolve_named_links(reader)
+            reader.root_object.pop("/AcroForm", None)  # its fields are flattened, and it may say that it is signed
             self.writer.append(reader, outline_item=bookmark, excluded_fields=["/StructParent"])
             pages = list(self.writer.pages[start:])
             self._tags.copy(reader, pages)
+            copy_layers(reader, self.writer)
             self.writer.reset_translation(reader)
         self._links[SECTION_LINK + key] = pages[0]
         for index, number in enumerate(numbers, start):

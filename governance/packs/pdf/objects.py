@@ -1,9 +1,10 @@
 """Shorthand for pypdf's low-level objects."""
 
+from collections.abc import Iterable
 from typing import Any
 
-from pypdf import PdfWriter
-from pypdf.generic import DictionaryObject, NameObject, NullObject, PdfObject
+from pypdf import PageObject, PdfWriter
+from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, NameObject, NullObject, PdfObject
 
 
 def entries(**values: PdfObject) -> DictionaryObject:
@@ -26,3 +27,32 @@ def as_list(parent: Any, key: str) -> list[Any]:
     """Return the objects in an entry that may hold none, one or an array of them."""
     value = lookup(parent, key)
     return [each.get_object() for each in value] if isinstance(value, list) else [] if value is None else [value]
+
+
+def format_operands(numbers: Iterable[float]) -> str:
+    return " ".join(f"{each:.4f}" for each in numbers)
+
+
+def add_resource(page: PageObject, kind: str, resource: PdfObject) -> str:
+    """Add a resource, such as a "/Font", and return its name. Pages may share their resources, so copy them first."""
+    resources = DictionaryObject(lookup(page, "/Resources") or {})
+    named = DictionaryObject(lookup(resources, kind) or {})
+    name = f"/Pack{len(named)}"
+    while name in named:
+        name += "x"
+    named[NameObject(name)] = resource
+    resources[NameObject(kind)] = named
+    page.update(entries(Resources=resources))
+    return name
+
+
+def wrap_content(writer: PdfWriter, page: PageObject, *, before: list[str], after: list[str]) -> None:
+    """Add operators on either side of the page's content."""
+    streams = [_add_stream(writer, before), *as_list(page, "/Contents"), _add_stream(writer, after)]
+    page.update(entries(Contents=ArrayObject(each.indirect_reference for each in streams)))
+
+
+def _add_stream(writer: PdfWriter, operators: list[str]) -> Any:
+    stream = DecodedStreamObject()
+    stream.set_data("\n".join(["", *operators, ""]).encode())
+    return add_object(writer, stream)

@@ -1,6 +1,7 @@
 """Make a PDF of one section of a pack."""
 
 import gc
+import unicodedata
 from dataclasses import dataclass, field
 from io import BytesIO
 from typing import BinaryIO
@@ -10,6 +11,7 @@ from pypdf import PdfReader
 
 from governance.files import storage, validators
 from governance.packs.content import Section
+from governance.packs.pdf import annotations
 from signpost.exports import to_pdf
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, Paragraph, Part, PinnedText
@@ -21,6 +23,7 @@ from signpost.word.reader import read_word
 
 STYLE = package_path("governance.packs.pdf", "pack.css")
 LONG_PAPER_PAGES = 10
+MAX_CHARACTERS_NAMED = 10
 NO_LETTERHEAD = Letterhead("")
 
 
@@ -37,6 +40,8 @@ class Rendered:
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
     document = to_pdf.typeset(outline, letterhead, STYLE)
     rendered = Rendered(BytesIO(document.write_pdf(pdf_tags=True)), len(document.pages))
+    if missing := to_pdf.list_missing_characters(document):
+        rendered.notices.append(_describe_missing(missing))
     if rendered.pages > LONG_PAPER_PAGES:  # free its layout, which is large and full of reference cycles
         del document
         gc.collect()
@@ -63,6 +68,19 @@ def render_link(section: Section, problem: str = "") -> Rendered:
     if problem:
         rendered.notices.append(f"{problem} The pack has a page with a link instead.")
     return rendered
+
+
+def _describe_missing(characters: list[str]) -> str:
+    names = []
+    for character in characters[:MAX_CHARACTERS_NAMED]:
+        name = unicodedata.name(character, "symbol from a special font").lower()
+        names.append(f"{character} ({name}, U+{ord(character):04X})")
+    if len(characters) > len(names):
+        names.append(f"and {len(characters) - len(names)} more")
+    return (
+        f"These characters could not be printed, and show as empty boxes: {', '.join(names)}. "
+        "Retype them, upload the paper as a PDF, or ask your administrator to install a font that has them."
+    )
 
 
 def _render_parts(section: Section, *parts: Part) -> Rendered:
@@ -95,4 +113,8 @@ def _open_pdf(section: Section) -> Rendered:
         rendered.notices.append(
             "This PDF has no accessibility tags, so screen readers may not read it. It may be a scan."
         )
+    if annotations.needs_flattening(reader):
+        with file:
+            rendered.file, notices = annotations.flatten(reader)
+        rendered.notices += notices
     return rendered

@@ -63,6 +63,8 @@ class TagTree:
         self._seen.add(id(source))
         role = lookup(self._roles, source["/S"]) or source["/S"]
         texts = {NameObject(key): source[key].clone(self._writer) for key in _TEXT_KEYS if lookup(source, key)}
+        if role == "/Annot":  # its description may repeat a comment
+            texts = {}
         if role in _WRAPPERS and not texts:
             yield from self._copy_children(source, parent, page)
             return

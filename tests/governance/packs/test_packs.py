@@ -1,5 +1,6 @@
 """The agenda pack as a PDF, from publication to redaction."""
 
+import hashlib
 from contextlib import closing
 from datetime import timedelta
 from io import BytesIO
@@ -248,6 +249,44 @@ def test_program_gets_the_pdf_before_the_worker_has_built_it(client, meeting, by
     papers.publish_papers(meeting=meeting, by=by)
 
     assert client.get(f"/meetings/{meeting.pk}/pack.pdf").getvalue().startswith(b"%PDF")
+
+
+def test_other_requests_get_503_while_one_waits(client, meeting, by, attach, queued, monkeypatch, caplog):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+    url = f"/meetings/{meeting.pk}/pack.pdf"
+    others = []
+    build = Mock(side_effect=lambda *_: others.extend([client.get(url), download(client, meeting)]))
+    monkeypatch.setattr(storage, "build", build)
+
+    client.get(url)
+
+    build.assert_called_once()
+    for response in others:
+        assert (response.status_code, response["Retry-After"]) == (503, "30")
+        assert f"/meetings/{meeting.pk}/papers/1/" in response.text
+    assert "ERROR" not in caplog.text
+    assert download(client, meeting).status_code == 202
+
+
+def test_pack_stored_by_release_3_is_replaced(client, meeting, by, attach, folder):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+    digest = hashlib.sha256(repr(storage.find(meeting.pk, "pack").content).encode()).hexdigest()
+    folder.mkdir()
+    old = folder / f"{meeting.pk}.pack.{digest}.pdf"
+    old.write_text("Sam Jones")
+
+    assert download(client, meeting).getvalue().startswith(b"%PDF")
+    assert not old.exists()
+
+
+def test_clerk_is_told_of_a_character_missing_from_the_agenda(meeting, by, submission):
+    agenda.list_item(meeting=meeting, submission=submission, by=by)
+    agenda.list_item(meeting=meeting, title="Travel \U0003fff0", by=by)
+    clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
+
+    assert "U+3FFF0" in clerk.get(reverse("governance_admin:meeting-packs", args=[meeting.pk])).text
 
 
 def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, folder):

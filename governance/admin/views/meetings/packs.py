@@ -14,7 +14,7 @@ from wagtail.admin.auth import any_permission_required
 from governance.admin.base import View, can_view_governance, render_admin
 from governance.models import Meeting
 from governance.packs import storage, tasks
-from governance.packs.content import list_files
+from governance.packs.content import FRONT, list_files
 from governance.packs.file_warnings import get_warning
 from governance.packs.permissions import readable_volumes
 from governance.packs.volumes import MAIN, Volume
@@ -78,10 +78,9 @@ def _describe(volume: Volume) -> dict[str, Any]:
     pack = storage.find(volume.meeting.pk, volume.slug)
     if pack is None:
         raise Http404
-    notices: dict[str, list[str]] | None = {}
-    if any(each.url for each in pack.content.sections):
+    if pack.content.sections:
         tasks.request_build(pack, wait=False)
-        notices = pack.read_notices()
+    notices = pack.read_notices()
     sections = [
         (
             each,
@@ -90,4 +89,9 @@ def _describe(volume: Volume) -> dict[str, Any]:
         )
         for each in pack.content.sections
     ]
-    return {"volume": volume, "sections": sections, "is_waiting": notices is None}
+    return {
+        "volume": volume,
+        "sections": sections,
+        "agenda_notices": (notices or {}).get(FRONT, []),
+        "is_waiting": bool(sections) and notices is None,
+    }
