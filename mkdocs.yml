@@ -46,6 +46,7 @@ nav:
   - Reference:
       - reference/page-rules.md
       - reference/word-rules.md
+      - reference/hidden-content.md
       - reference/listing-rules.md
       - reference/moderation-rules.md
       - reference/statutory-rules.md

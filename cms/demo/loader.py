@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts, area, pages, redirects, translations, word, word_template
+from cms.demo import accounts, area, hidden_content, pages, redirects, translations, word, word_template
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     consultations,
@@ -144,6 +144,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     pages.load()
     redirects.load()
     word.load()
+    hidden_content.load()
     translations.load()
 
 

@@ -11,7 +11,8 @@ from django.utils.module_loading import import_string
 from django.utils.text import get_text_list
 
 CACHE_SECONDS = 60 * 60
-PLAIN_EXTENSIONS = (".txt", ".csv", ".tsv", ".md", ".ics")
+# Older versions of Python do not know the media type of WebP.
+PLAIN_EXTENSIONS = (".txt", ".csv", ".tsv", ".md", ".ics", ".webp")
 PLAIN_MEDIA_TYPES = ("image/", "audio/", "video/")
 # Given by name, because the libraries that they use are slow to import.
 FINDERS = {

@@ -26,7 +26,7 @@ MAX_BLACK_LEVEL = 0.22
 # The height of a small letter's middle, as a share of the font's size.
 LETTER_MIDDLE = 0.3
 FILL_OPERATORS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
-MAY_DRAW_BOX = re.compile(rb"\s(?:[fFbB]|Do)\b")
+FILL = re.compile(rb"\s[fFbB]\b")
 # This many comparisons of a letter with a box take as long as parsing one byte.
 COMPARISONS_PER_BYTE = 10
 IDENTITY = Transformation()
@@ -52,6 +52,7 @@ class _Area(NamedTuple):
 class _State:
     font: Font
     clip: _Area
+    clip_has_hole: bool = False
     matrix: Transformation = IDENTITY
     is_black: bool = True
     opacity: float = 1
@@ -72,7 +73,7 @@ class BoxFinder:
         """Raises LimitError."""
         self.spend(0)
         contents = page.get_contents()
-        if contents is None or not MAY_DRAW_BOX.search(contents.get_data()):
+        if contents is None or not _may_draw_box(page, contents.get_data()):
             return False
         canvas = _Canvas(self)
         _Painter(canvas, get_entry(page, "/Resources"), _State(Font(None), _Area())).run(contents)
@@ -170,6 +171,7 @@ class _Painter:
                 self.outlines[-1].append(state.matrix.apply_on((values[-2], values[-1])))
             case b"W" | b"W*" if self.outlines:
                 state.clip = state.clip.crop_to(list(chain.from_iterable(self.outlines)))
+                state.clip_has_hole |= len(self.outlines) > 1
             case b"n" | b"S" | b"s":
                 self.outlines = []
             case b"sh":
@@ -188,7 +190,8 @@ class _Painter:
         state = self.state
         is_black = state.is_black and state.opacity == 1
         # Several outlines in one path usually make a frame or a letter.
-        if is_black and not (len(self.outlines) == 1 and _is_box(self.outlines[0])):
+        is_solid = len(self.outlines) == 1 and not state.clip_has_hole
+        if is_black and not (is_solid and _is_box(self.outlines[0])):
             return
         for outline in self.outlines:
             self.canvas.add_fill(state.clip.crop_to(outline), is_black=is_black)
@@ -249,6 +252,13 @@ class _Painter:
                 elif code == SPACE:
                     self.advance += state.word_spacing
                 self.advance += width + state.letter_spacing
+
+
+def _may_draw_box(page: PageObject, operators: bytes) -> bool:
+    """Parsing is slow, so skip a page that has only text and pictures."""
+    included = get_entry(page, "/Resources", "/XObject") or {}
+    has_drawing = any(get_entry(included, name, "/Subtype") == "/Form" for name in included)
+    return has_drawing or FILL.search(operators) is not None
 
 
 def _is_black(operator: bytes, values: list[Any]) -> bool:
