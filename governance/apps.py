@@ -13,10 +13,12 @@ class GovernanceConfig(AppConfig):
 
     def ready(self) -> None:
         from governance.checks import check_triggers
+        from governance.consultations import signal_handlers as reviewer_links
         from governance.evidence.signal_handlers import copy_citations
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import register_sqlite_functions
         from governance.packs.signal_handlers import update_packs
+        from governance.rounds import signal_handlers as owner_links
         from governance.signals import priority_copied
         from signpost import reserved_urls
 
@@ -27,6 +29,8 @@ class GovernanceConfig(AppConfig):
         priority_copied.connect(copy_citations)
         post_save.connect(update_packs, sender="governance.LedgerEntry")
         post_migrate.connect(_install_triggers, sender=self)
+        reviewer_links.connect()
+        owner_links.connect()  # first, because it needs a deleted account's person
         pre_delete.connect(_unlink_deleted_user, sender=settings.AUTH_USER_MODEL)
 
 

@@ -19,6 +19,7 @@ from governance.public.views import (
     scrutiny,
     workshops,
 )
+from signpost.private_links import register_signed_converter
 
 
 class Sha256:
@@ -39,6 +40,7 @@ class PackConverter(StringConverter):
 
 register_converter(PackConverter, "pack")
 register_converter(Sha256, "sha256")
+register_signed_converter()
 
 app_name = "governance"
 urlpatterns = [
@@ -64,8 +66,8 @@ urlpatterns = [
     path("workshops/<int:pk>/", workshops.workshop, name="workshop"),
     path("scrutiny/", scrutiny.index, name="scrutiny"),
     path("plan/", plan.current, name="plan"),
-    path("plan/updates/send/<slug:token>/", rounds.task_list, name="report"),
-    path("plan/updates/send/<slug:token>/<slug:item_key>/", rounds.update, name="report-update"),
+    path("plan/updates/send/<signed:token>/", rounds.task_list, name="report"),
+    path("plan/updates/send/<signed:token>/<slug:item_key>/", rounds.update, name="report-update"),
     path("plan/indicators/", indicators.index, name="indicators"),
     path("plan/indicators/<slug:slug>/", indicators.detail, name="indicator"),
     path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),
@@ -89,8 +91,8 @@ urlpatterns = [
     path("have-your-say/<int:pk>/agree-or-disagree/", consultations.agreement, name="consultation-agreement"),
     path("have-your-say/<int:pk>/results/", consultations.results, name="consultation-results"),
     path("have-your-say/<int:pk>/files/<sha256:sha256>/<str:name>", consultations.file, name="consultation-file"),
-    path("have-your-say/your-comment/<slug:token>/", consultations.own_comment, name="consultation-own-comment"),
-    path("have-your-say/review/<slug:token>/", circulations.review, name="review"),
-    path("have-your-say/review/<slug:token>/files/<sha256:sha256>/", circulations.file, name="review-file"),
+    path("have-your-say/your-comment/<signed:token>/", consultations.own_comment, name="consultation-own-comment"),
+    path("have-your-say/review/<signed:token>/", circulations.review, name="review"),
+    path("have-your-say/review/<signed:token>/files/<sha256:sha256>/", circulations.file, name="review-file"),
     path("forward-plan/", meetings.plan, name="forward-plan"),
 ]

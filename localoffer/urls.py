@@ -19,6 +19,9 @@ from localoffer.shortlist import views as shortlist_views
 from localoffer.taxonomy import views as taxonomy_views
 from localoffer.webhooks import views as webhook_views
 from localoffer.whats_on import views as whats_on_views
+from signpost.private_links import register_signed_converter
+
+register_signed_converter()
 
 app_name = "localoffer"
 urlpatterns = [
@@ -49,8 +52,8 @@ urlpatterns = [
     path("comments/new/", feedback_views.new_comment, name="new-comment"),
     path("comments/send/", feedback_views.send_comment, name="send-comment"),
     path("comments/<int:pk>/", feedback_views.published_comment, name="comment"),
-    path("comments/<slug:token>/", feedback_views.own_comment, name="own-comment"),
-    path("comments/<slug:token>/withdraw/", feedback_views.withdraw_comment, name="withdraw-comment"),
+    path("comments/<signed:token>/", feedback_views.own_comment, name="own-comment"),
+    path("comments/<signed:token>/withdraw/", feedback_views.withdraw_comment, name="withdraw-comment"),
     path("confirm-listings/<str:token>/", review_views.still_right, name="confirm-listings"),
     path("confirm-listings/<str:token>/send/", review_views.send_answer, name="send-answer"),
     path("annual-report/", report_views.annual_reports, name="annual-reports"),

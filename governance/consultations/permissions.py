@@ -31,6 +31,11 @@ def validate_links(consultation: Consultation) -> list[str]:
     if not consultation.is_open:
         ended_on = format_date(consultation.cancelled_on or consultation.closes_on)
         return [ErrorDetail(f"This circulation ended on {ended_on}.", code="circulation_ended")]
+    return validate_copy(consultation)
+
+
+def validate_copy(consultation: Consultation) -> list[str]:
+    """Return an error if the circulated copy is exempt or redacted."""
     if errors := validate_shareable(consultation.edition):
         return errors
     with as_the_public():

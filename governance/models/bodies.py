@@ -53,6 +53,10 @@ class Person(Ledgered):
         return self.name
 
     @property
+    def is_deactivated(self) -> bool:
+        return self.user is not None and not self.user.is_active
+
+    @property
     def contact_email(self) -> str:
         """The address for emails that need no sign-in, or an empty string if there is none."""
         if self.email and ERASED not in self.email:

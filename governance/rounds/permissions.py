@@ -20,7 +20,7 @@ def needs_review(item: Item, by: Actor) -> bool:
 
 
 def is_link_live(link: ReportingLink) -> bool:
-    return link.round.closed_on is None and link.has_current_address and is_public(link.round.year.edition)
+    return link.round.closed_on is None and not link.is_revoked and is_public(link.round.year.edition)
 
 
 def list_note_boards(person: Person | None) -> QuerySet[Body]:

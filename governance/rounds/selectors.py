@@ -24,7 +24,7 @@ class OwnerItems:
 
     @property
     def can_be_emailed(self) -> bool:
-        return bool(self.owner and self.owner.contact_email)
+        return bool(self.owner and self.owner.contact_email and not self.owner.is_deactivated)
 
     @property
     def not_asked(self) -> list[Item]:
@@ -107,7 +107,7 @@ def group_by_owner(round: ReportingRound) -> list[OwnerItems]:
     for item in list_requested(round):
         grouped[item.owner].append(item)
     issued = round.links.select_related("owner__user") if round.pk else ()
-    links: dict[Person | None, ReportingLink] = {link.owner: link for link in issued if link.has_current_address}
+    links: dict[Person | None, ReportingLink] = {link.owner: link for link in issued if not link.is_revoked}
     groups = (OwnerItems(owner, items, links.get(owner)) for owner, items in grouped.items())
     return sorted(groups, key=lambda group: (not group.outstanding, str(group.owner or "")))
 

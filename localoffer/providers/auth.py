@@ -13,9 +13,9 @@ from django.utils import timezone
 
 from localoffer.emails import notify
 from localoffer.exceptions import ActionError
-from localoffer.lib.tokens import SignedKeys
 from localoffer.models import Provider, SignInLink
 from search.lib import dates
+from signpost.private_links import SignedKeys
 
 LINK_LIFETIME = timedelta(hours=1)
 MAX_LINKS_PER_HOUR = 5  # per email address

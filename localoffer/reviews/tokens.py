@@ -2,8 +2,8 @@
 
 from datetime import date, timedelta
 
-from localoffer.lib.tokens import SignedKeys
 from localoffer.models import ReviewLink, ReviewRequest
+from signpost.private_links import SignedKeys
 
 LINK_LIFETIME_DAYS = 60
 _keys = SignedKeys("localoffer.still-right")

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.django_db
 
 def example_url(route):
     """Return a URL that matches the route."""
+    route = re.sub(r"<sha256:\w+>", "0" * 64, route)
     return re.sub(r"<[^>]+>", "1", re.sub(r"<uuid:\w+>", str(UUID(int=1)), route))
 
 

@@ -16,11 +16,13 @@ from django.contrib.auth.models import Group
 from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
+from django.urls import resolve
 from wagtail.models import Page, PageLogEntry
 
 from cms.models import SiteSettings
 from cms.operations.backup import postgresql
 from cms.safety_advice.actions import CHECK_REQUESTED_ACTION
+from governance.models import ReportingLink
 from localoffer.models import CoverageRow, Term
 from search.areas import current
 from search.models import CrisisContact
@@ -42,6 +44,14 @@ CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in
 CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty"), ("localoffer_guidepage", "body")}  # checked below
 # set_up adds pages under the Local Offer page and the page for young people.
 CHILD_COUNTS = {("wagtailcore_page", "numchild")}
+# The tokens of private links are replaced by their hashes. The links are checked below.
+PRIVATE_LINKS = {
+    "governance_reportinglink": "/plan/updates/send/{}/",
+    "governance_reviewer": "/have-your-say/review/{}/",
+    "governance_consultationcomment": "/have-your-say/your-comment/{}/",
+    "localoffer_comment": "/local-offer/comments/{}/",
+}
+HASHED = {(table, "token") for table in PRIVATE_LINKS} | {("governance_reportinglink", "fingerprint")}
 RENAMED_TERMS = ("step_free", "bus_near")  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
 # set_up corrects the safety advice in these cells: {table: (rows, columns)}. The result is checked below.
@@ -85,7 +95,7 @@ def restore(folder, release=1):
 
 
 def columns_by_table(release):
-    converted = FROM_SETTINGS | CHILD_COUNTS | (CONVERTED_COLUMNS if release == 1 else set())
+    converted = FROM_SETTINGS | CHILD_COUNTS | HASHED | (CONVERTED_COLUMNS if release == 1 else set())
     with connection.cursor() as cursor:
         return {
             table: [
@@ -127,7 +137,22 @@ def release(request):
 
 
 @pytest.fixture(scope="module")
-def upgraded(release, django_db_setup, django_db_blocker, tmp_path_factory):
+def sent_links(release):
+    """The URL of each private link that the release had sent, by its token. `upgraded` fills it."""
+    return {}
+
+
+def read_links():
+    links = {}
+    with connection.cursor() as cursor:
+        for table in PRIVATE_LINKS.keys() & connection.introspection.table_names():
+            cursor.execute(f"SELECT token FROM {table}")
+            links |= {token: PRIVATE_LINKS[table].format(token) for (token,) in cursor.fetchall()}
+    return links
+
+
+@pytest.fixture(scope="module")
+def upgraded(release, sent_links, django_db_setup, django_db_blocker, tmp_path_factory):
     """Upgrade the release's site. Return {table: (columns, rows)} as the release stored them."""
     folder = tmp_path_factory.mktemp(f"release_{release}")
     usual = connection.settings_dict["NAME"]
@@ -144,6 +169,7 @@ def upgraded(release, django_db_setup, django_db_blocker, tmp_path_factory):
             before = {
                 table: (columns, rows(table, columns, release)) for table, columns in columns_by_table(release).items()
             }
+            sent_links.update(read_links())
             call_command("set_up", stdout=io.StringIO())
             yield before
         finally:
@@ -221,6 +247,22 @@ def test_editors_and_administrators_gain_redirects(upgraded):
     groups = Group.objects.filter(permissions__codename="add_redirect")
 
     assert {group.name for group in groups} == {"Editor", "Administrator"}
+
+
+def test_sent_links_still_work_and_are_no_longer_stored(upgraded, release, sent_links, client):
+    stored = "".join(str(rows(table, columns, release)) for table, (columns, _) in upgraded.items())
+    keys = read_links()
+
+    assert {resolve(url).kwargs["token"] for url in sent_links.values()} == keys.keys()
+    for token in sent_links:
+        assert token not in stored
+        assert token not in keys
+    for link in ReportingLink.objects.all():
+        assert not link.is_revoked
+    last_of_each_kind = {resolve(url).url_name: url for url in sent_links.values()}
+    assert len(last_of_each_kind) == {1: 1, 2: 2, 3: 4}[release]
+    for url in last_of_each_kind.values():
+        assert client.get(url).status_code in (200, 410)  # a circulation expires
 
 
 def test_the_ledger_verifies(upgraded):

@@ -8,6 +8,8 @@ from urllib.parse import quote
 from django.http import HttpRequest
 from django.urls import Resolver404, ResolverMatch, resolve
 
+from signpost.private_links import LinkKey
+
 # URL parameters that give access to something. allauth calls its tokens "key".
 SECRET_PARAMETERS = ("token", "key")
 MAX_SEGMENTS = 6  # no URL with a token has more
@@ -33,7 +35,10 @@ def redact_path(request: HttpRequest) -> str:
     path = request.path
     for match in _find_matches(request):
         for name in SECRET_PARAMETERS:
-            if isinstance(value := match.kwargs.get(name), str) and value:
+            value = match.kwargs.get(name)
+            if isinstance(value, LinkKey):
+                value = value.as_sent
+            if isinstance(value, str) and value:
                 path = path.replace(value, f"<{name}>")
     return format_path(path)
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.admin.forms.base import BaseActionForm, PrefilledForm
 from governance.admin.forms.fields import DayInput
-from governance.models import ReportingRound
+from governance.models import ReportingLink, ReportingRound
 from governance.plan import validators
 from governance.rounds.defaults import name_period
 from governance.rounds.forms import UpdateForm, build_text_field
@@ -55,6 +55,15 @@ class CloseForm(BaseActionForm):
 
     def clean(self) -> dict[str, Any]:
         return {}
+
+
+class ReplaceLinkForm(BaseActionForm):
+    def configure(self, about: ReportingLink) -> None:
+        if about.owner.contact_email:
+            delivery = f"The new link will be emailed to {about.owner.contact_email}."
+        else:
+            delivery = "They have no email address, so pass on the new link yourself."
+        self.intro = f"The current link for {about.owner} will stop working. Their updates will stay. {delivery}"
 
 
 class ReviewSettingForm(PrefilledForm):

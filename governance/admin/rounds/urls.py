@@ -13,6 +13,7 @@ urlpatterns = [
     path("<int:pk>/edit/", views.edit, name="edit"),
     path("<int:pk>/email/", views.email_owners, name="email"),
     path("<int:pk>/email/<int:owner_pk>/", views.email_owners, name="email"),
+    path("links/<int:pk>/replace/", views.replace_link, name="replace-link"),
     path("<int:pk>/close/", views.close, name="close"),
     path("<int:pk>/answer/<slug:item_key>/", owner_views.answer, name="answer"),
     path("plans/<int:pk>/review/", review.queue, name="review"),

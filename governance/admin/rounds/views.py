@@ -4,6 +4,7 @@ from collections import Counter
 from functools import partial
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.template.defaultfilters import pluralize
@@ -19,11 +20,11 @@ from governance.admin.base import (
     render_admin,
 )
 from governance.admin.form_pages import post_data, process_form
-from governance.admin.rounds.forms import CloseForm, RoundForm
+from governance.admin.rounds.forms import CloseForm, ReplaceLinkForm, RoundForm
 from governance.admin.rounds.navigation import TITLE, crumbs_to
 from governance.emails import absolute_url
 from governance.exceptions import ActionError
-from governance.models import Person, PlanYear, ReportingRound
+from governance.models import Person, PlanYear, ReportingLink, ReportingRound
 from governance.plan import selectors as plans
 from governance.rounds import defaults, permissions, selectors
 from governance.rounds.actions import rounds
@@ -103,6 +104,23 @@ def email_owners(request: HttpRequest, by: Person, pk: int, owner_pk: int | None
         is_link_only = owner and not owner.contact_email
         messages.success(request, "Link created." if is_link_only else f"Emailed {sent} owner{pluralize(sent)}.")
     return redirect("rounds_admin:round", pk)
+
+
+@form_view
+def replace_link(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    link = get_object_or_404(ReportingLink, pk=pk)
+    if get_blocking_errors(permissions.validate_lead, by=by, year=link.round.year):
+        raise PermissionDenied  # the form gives the owner's address
+    return process_form(
+        request,
+        ReplaceLinkForm(post_data(request), about=link),
+        partial(rounds.replace_link, link=link, by=by),
+        title="Replace link",
+        crumbs=crumbs_to(link.round),
+        button="Replace link",
+        success=f"Link replaced for {link.owner}.",
+        blocking_errors=get_blocking_errors(rounds.validate_replace_link, by=by, link=link),
+    )
 
 
 @form_view

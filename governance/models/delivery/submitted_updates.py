@@ -18,10 +18,12 @@ class ReportingLink(models.Model):
 
     round = models.ForeignKey(ReportingRound, on_delete=models.PROTECT, related_name="links")
     owner = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
+    # Signed when it is put in a URL. See `signpost.private_links`.
     token = models.CharField(max_length=64, unique=True, editable=False, default=secrets.token_hex)
     # A digest of the address that it was issued to, so that correcting the address ends the link.
     fingerprint = models.CharField(max_length=64, editable=False)
     emailed_on = models.DateField(null=True, blank=True)
+    revoked_on = models.DateField(null=True, blank=True)
     # The keys of the actions and indicators that its emails have named.
     asked_for = models.JSONField(default=list, blank=True)
 
@@ -41,6 +43,10 @@ class ReportingLink(models.Model):
     @property
     def has_current_address(self) -> bool:
         return self.fingerprint == self.digest_address()
+
+    @property
+    def is_revoked(self) -> bool:
+        return self.revoked_on is not None or self.owner.is_deactivated or not self.has_current_address
 
 
 class SubmittedUpdate(models.Model):

@@ -453,7 +453,7 @@ _PARTICIPATION = (
     # The public's own text, which they can withdraw. Moderation is recorded against the consultation.
     Kind(
         "ConsultationComment",
-        # The token is the writer's private link, so the record's page shows only its digest.
+        # The token is the key to the writer's private link, so the record's page shows only its digest.
         ModelPolicy(Mutability.FREE, by_digest=frozenset({"token"})),
         public=("public_text",),
         never_public={"text": "the public reads only the approved version"},
@@ -524,7 +524,7 @@ _WITHOUT_ENTRIES = (
     Kind("Reading", _FREE),
     # Anonymous answers with no text, which are only ever counted.
     Kind("ConsultationResponse", _FREE),
-    # Secret tokens. Sending them is recorded against the round.
+    # The keys of private links. Sending them is recorded against the round.
     Kind("ReportingLink", ModelPolicy(Mutability.FREE, by_digest=frozenset({"token"}))),
     # Page counts only.
     Kind("PackLayout", _FREE),

@@ -20,6 +20,7 @@ from governance.files import snapshot_html
 from governance.models import ConsultationComment, Reviewer
 from governance.public.views.consultations import require_same_origin, return_late_comment
 from governance.public.views.documents import serve_file
+from signpost.private_links import LinkKey
 
 # A forum passes one link round its members, so the link alone shows no comments. This lists the browser's own.
 COOKIE = "review_comments"
@@ -30,13 +31,13 @@ LINK_ENDED = "This link no longer works. Copy your comments and email them to th
 @csrf_exempt
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def review(request: HttpRequest, token: str) -> HttpResponse:
+def review(request: HttpRequest, token: LinkKey) -> HttpResponse:
     reviewer, screening = get_object_or_404(Reviewer, token=token), get_screening()
     if is_post := request.method == "POST":
         require_same_origin(request)
     boxes = (str(text).strip() for name, text in request.POST.items() if name.startswith(ReviewForm.PREFIX))
     unsent = "\n\n".join(filter(None, boxes))
-    own = reviewer.comments.counted().filter(pk__in=_get_own_ids(request, reviewer))
+    own = reviewer.comments.counted().filter(pk__in=_get_own_ids(request, token))
     if not can_review(reviewer):
         if unsent:
             return return_late_comment(request, unsent, None, LINK_ENDED)
@@ -54,7 +55,7 @@ def review(request: HttpRequest, token: str) -> HttpResponse:
         except ActionError as error:
             form.add_error(None, str(error))
         else:
-            return _redirect_to_saved(request, reviewer, saved)
+            return _redirect_to_saved(request, token, saved)
     context = {
         "reviewer": reviewer,
         "consultation": reviewer.consultation,
@@ -77,8 +78,8 @@ def file(request: HttpRequest, token: str, sha256: str) -> FileResponse:
     return serve_file(get_list_or_404(reviewer.consultation.pin.files, sha256=sha256)[0])
 
 
-def _get_own_ids(request: HttpRequest, reviewer: Reviewer) -> set[int]:
-    listed = request.get_signed_cookie(COOKIE, default="", salt=reviewer.token)
+def _get_own_ids(request: HttpRequest, token: LinkKey) -> set[int]:
+    listed = request.get_signed_cookie(COOKIE, default="", salt=token.as_sent)
     return set(map(int, listed.split("."))) if listed else set()
 
 
@@ -93,16 +94,16 @@ def _find_flagged(saved: list[ConsultationComment]) -> ConsultationComment | Non
     return None
 
 
-def _redirect_to_saved(request: HttpRequest, reviewer: Reviewer, saved: list[ConsultationComment]) -> HttpResponse:
+def _redirect_to_saved(request: HttpRequest, token: LinkKey, saved: list[ConsultationComment]) -> HttpResponse:
     """Return to the reviewer's place in the draft, unless a comment needs the help on its own page."""
-    url = reviewer.get_private_url()
+    url = request.path
     flagged = _find_flagged(saved)
     pressed = next((each for each in saved if str(each.section) == request.POST.get("send")), saved[-1])
     response = redirect(flagged.get_private_url() if flagged else f"{url}#sent-{pressed.pk}")
     response.set_signed_cookie(
         COOKIE,
-        ".".join(map(str, _get_own_ids(request, reviewer) | {each.pk for each in saved})),
-        salt=reviewer.token,
+        ".".join(map(str, _get_own_ids(request, token) | {each.pk for each in saved})),
+        salt=token.as_sent,
         max_age=COOKIE_AGE,
         path=url,
         secure=request.is_secure(),

@@ -99,6 +99,9 @@ def validate_return(*, update: SubmittedUpdate, by: Actor) -> list[str]:
 
 def validate_owner_can_reply(item: Item) -> list[str]:
     owner = item.owner
+    if owner and owner.is_deactivated:
+        message = "The owner’s account is deactivated. Edit or discard the update instead."
+        return [ErrorDetail(message, code="owner_cannot_reply")]
     if owner and owner.contact_email and (item.round or (item.progress and has_active_account(owner))):
         return []
     message = "The owner has no email address, or no link or account to reply with. Edit or discard the update instead."

@@ -49,12 +49,14 @@ def email_owners(*, round: ReportingRound, by: Actor, owner: Person | None = Non
         for group in selectors.group_by_owner(round):
             if group.owner is None or not (group.owner == owner if owner else group.outstanding):
                 continue
+            if group.owner.is_deactivated:
+                continue
             link = group.link or get_or_create_link(round, group.owner)
             if group.can_be_emailed:
                 is_reminder = bool(group.outstanding) and not group.not_asked
                 emails.send_request(link, group.outstanding or group.items, by, is_reminder=is_reminder)
                 link.emailed_on, link.asked_for = timezone.localdate(), [item.key for item in group.items]
-                link.save()
+                link.save(update_fields=["emailed_on", "asked_for"])
                 sent += 1
         if sent:
             chain.save_with_entry(round, action="reportinground.emailed", by=by, why=f"Owners emailed: {sent}")
@@ -62,12 +64,28 @@ def email_owners(*, round: ReportingRound, by: Actor, owner: Person | None = Non
 
 
 def get_or_create_link(round: ReportingRound, owner: Person) -> ReportingLink:
-    link = next((each for each in round.links.filter(owner=owner) if each.has_current_address), None)
+    link = next((each for each in round.links.filter(owner=owner) if not each.is_revoked), None)
     if link is None:
         link = ReportingLink(round=round, owner=owner)
         link.fingerprint = link.digest_address()
         link.save()
     return link
+
+
+def replace_link(*, link: ReportingLink, by: Actor) -> None:
+    """Revoke an owner's link and give them a new one, by email if they have an address. Their updates stay."""
+    with chain.write_transaction():
+        link = ReportingLink.objects.get(pk=link.pk)
+        raise_if_errors(validate_replace_link(link=link, by=by))
+        revoke_link(link=link)
+        chain.save_with_entry(link.round, action="reportinground.changed", by=by, why=f"{link} was replaced.")
+        email_owners(round=link.round, owner=link.owner, by=by)
+
+
+def revoke_link(*, link: ReportingLink) -> None:
+    """Stop a link for good. The caller records the cause."""
+    link.revoked_on = timezone.localdate()
+    link.save(update_fields=["revoked_on"])
 
 
 def close_round(*, round: ReportingRound, by: Actor, closed_on: date | None = None) -> ReportingRound:
@@ -98,6 +116,14 @@ def validate_open(*, year: PlanYear, by: Actor) -> list[str]:
 
 def validate_change(*, round: ReportingRound, by: Actor) -> list[str]:
     return permissions.validate_lead(year=round.year, by=by) or validators.validate_round_open(round)
+
+
+def validate_replace_link(*, link: ReportingLink, by: Actor) -> list[str]:
+    if errors := validate_change(round=link.round, by=by):
+        return errors
+    if link.is_revoked:
+        return [ErrorDetail("This link has already stopped working. Go back to the round.", code="link_revoked")]
+    return []
 
 
 def validate_details(round: ReportingRound) -> list[str]:

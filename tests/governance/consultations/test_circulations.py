@@ -25,7 +25,7 @@ from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.models import Access, ErasureRequest, LedgerPayload
-from governance.redaction.actions import withhold
+from governance.redaction.actions import lift, withhold
 from governance.reports import pack_pages
 from governance.rules.types import Privacy
 from tests.errors import raises_code
@@ -171,6 +171,7 @@ def test_exempt_draft_cannot_be_shared(client, cast, edition, reviewer):
 
     assert response.status_code == 410
     assert edition.title not in response.text
+    assert not reviewer.consultation.reviewers.filter(revoked_on=None).exists()
     with raises_code(ActionError, "edition_exempt"):
         circulate(cast, edition)
 
@@ -178,7 +179,10 @@ def test_exempt_draft_cannot_be_shared(client, cast, edition, reviewer):
 @pytest.mark.parametrize("name", ["document", "edition", "snapshot", "circulation"])
 def test_redaction_stops_the_links(client, edition, consultation, reviewer, monitoring, name):
     rows = {"document": edition.document, "edition": edition, "snapshot": consultation.pin, "circulation": consultation}
-    withhold(subject=rows[name], ground="personal", by=monitoring)
+    redaction = withhold(subject=rows[name], ground="personal", by=monitoring)
+    assert client.get(reviewer.get_private_url()).status_code == 410
+
+    lift(withholding=redaction, why="Made in error.", by=monitoring)
 
     assert client.get(reviewer.get_private_url()).status_code == 410
 

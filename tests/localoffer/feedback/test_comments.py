@@ -176,7 +176,8 @@ def test_anonymous_comment_gets_an_unguessable_url(client: Client) -> None:
 
     comment = Comment.objects.get()
     assert response.status_code == 302
-    assert response["Location"] == f"{COMMENTS}{comment.token}/"
+    assert response["Location"] == comment.get_own_url()
+    assert client.get(f"{COMMENTS}{comment.token}/").status_code == 404
     assert len(comment.token) > 40
     assert (comment.service.name, comment.contact, comment.state) == ("Saturday swimming", "", "waiting")
     own = client.get(response["Location"])
