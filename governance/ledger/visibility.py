@@ -18,6 +18,7 @@ from governance.models import (
     Erasure,
     LedgerEntry,
     Minutes,
+    Passage,
     Pin,
     PinnedFile,
     Withholding,
@@ -174,11 +175,13 @@ def _submitted_only_in_private(model: type[Model]) -> QuerySet:
 def _public_editions() -> QuerySet[Edition]:
     """Return the editions submitted in public or known from another source.
 
-    An edition that a body decided on in public stays known when it returns to draft.
+    An edition that a body decided on in public stays known when it returns to draft. A draft that was withdrawn
+    without being submitted stays unknown.
     """
     decided = Decision.objects.open().current().filter(submission__isnull=False).values("submission__passage__edition")
     is_known = ~Q(state=EditionState.DRAFTING) | Q(pk__in=decided)
-    return Edition.objects.filter(is_known).exclude(pk__in=private_editions())
+    is_abandoned = Q(state=EditionState.WITHDRAWN) & ~Q(pk__in=Passage.objects.values("edition"))
+    return Edition.objects.filter(is_known).exclude(is_abandoned).exclude(pk__in=private_editions())
 
 
 def _circulated_subjects() -> Iterator[str]:
