@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.models import Condition, Decision, Edition, Person, Post, Submission, Terms
+from governance.models import Condition, Decision, Edition, Paper, Person, Post, Submission, Terms
 from governance.rules import effective_dates, separation_of_duties, terms_of_reference
 from governance.states import GRANTING, ConditionState
 from signpost.mail import send_notification
@@ -88,6 +88,17 @@ def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> 
     notify(can_read, subject, f"{intro} Read what changed, and tell the clerk whether the condition is met:\n\n{url}")
     clerks = permissions.holders(post=Post.CLERK, body=decision.body, on=today)
     notify(clerks, subject, f"{intro} Send the changes to whoever signs them off, and record their decision:\n\n{url}")
+
+
+def notify_paper_taken_down(paper: Paper) -> None:
+    """Email the monitoring officer. The title and the reason are left out, because they may name someone."""
+    url = absolute_url(reverse("governance_admin:record", args=["paper", paper.pk]))
+    message = (
+        f"The clerk has taken down paper {paper.number} of this meeting: {paper.meeting}.\n\n"
+        "Anyone who has already downloaded the paper or its agenda pack still has their copy.\n\n"
+        f"Read the paper and the clerk’s reason. You can restore it from the same page:\n\n{url}"
+    )
+    notify(permissions.monitoring_officers(), f"Paper taken down: {paper.meeting}", message)
 
 
 def _changes_path(decision: Decision) -> str:

@@ -73,6 +73,12 @@ def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:
     return Person.objects.filter(appointments__in=_appointments(post=post, body=body, on=on)).distinct()
 
 
+def monitoring_officers() -> QuerySet[Person]:
+    """Return today's monitoring officer and deputies, if they can sign in."""
+    appointments = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER)
+    return Person.objects.filter(appointments__in=appointments, user__is_active=True).distinct()
+
+
 def has_clerk(body: Body, on: date) -> bool:
     """Return whether the body has a clerk who can sign in."""
     return holders(post=Post.CLERK, body=body, on=on).filter(user__is_active=True).exists()

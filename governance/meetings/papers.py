@@ -3,15 +3,19 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.files import storage
-from governance.models import AgendaItem, Decision, KeptFile, Meeting, Paper, Submission
+from governance.ledger.serializers import subject_of
+from governance.models import AgendaItem, Decision, KeptFile, Meeting, Paper, Submission, Withholding
 from governance.models.meetings import PaperQuerySet
+from governance.models.redaction.paper_files import FILE_PART
 from governance.models.redaction.reader import Redactor, as_the_public
+from governance.models.redaction.related_rows import by_kind
 from governance.redaction import report_files
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
@@ -83,9 +87,16 @@ def is_late(meeting: Meeting) -> bool:
 
 
 def current_papers(meeting: Meeting) -> PaperQuerySet:
-    """Return the meeting's papers, except superseded ones and those of removed items."""
-    papers = meeting.papers.filter(replaced_by__isnull=True, agenda_item__in=meeting.agenda)
+    """Return the meeting's papers, except superseded and removed ones, and those of removed items."""
+    papers = meeting.papers.filter(replaced_by__isnull=True, is_removed=False, agenda_item__in=meeting.agenda)
     return papers.select_related("agenda_item", "pin", "file").order_by("agenda_item__number", "number")
+
+
+def for_item(item: AgendaItem) -> PaperQuerySet:
+    """Return the item's current papers, and the superseded ones that were published."""
+    is_current = Q(replaced_by__isnull=True, is_removed=False)
+    papers = item.papers.filter(is_current | Q(published_at__isnull=False))
+    return papers.select_related("meeting__body", "file", "replaced_by").order_by("number")
 
 
 def printed_papers(meeting: Meeting) -> list[Paper]:
@@ -104,6 +115,41 @@ def _last_published(paper: Paper | None) -> Paper | None:
     while paper and paper.published_at is None:
         paper = paper.replaces
     return paper
+
+
+def get_readable_version(paper: Paper) -> Paper | None:
+    """Return the paper's last published version, unless that has been taken down."""
+    published = _last_published(paper)
+    if published is None or is_taken_down(published):
+        return None
+    return published
+
+
+def get_takedowns(paper: Paper) -> QuerySet[Withholding]:
+    return active_takedowns().filter(subject=subject_of(paper))
+
+
+def active_takedowns() -> QuerySet[Withholding]:
+    """Return the redactions in force that cover a whole paper."""
+    return Withholding.objects.filter(subject__startswith="paper:", part__in=("", FILE_PART), lifted_at=None)
+
+
+def is_taken_down(paper: Paper) -> bool:
+    return get_takedowns(paper).exists()
+
+
+@cache_until_changed
+def list_taken_down(meeting: Meeting) -> list[Paper]:
+    ids = by_kind(active_takedowns().values_list("subject", flat=True))
+    with as_the_public(Redactor()):
+        return list(meeting.papers.filter(pk__in=ids.get("paper", ())))
+
+
+def get_own_title(paper: Paper) -> str:
+    """Return the paper's title, or "" if it is only the name of its file."""
+    if paper.file and paper.title == paper.file.name:
+        return ""
+    return paper.title
 
 
 def public(meeting: Meeting) -> PaperQuerySet:
@@ -176,6 +222,21 @@ def difference(paper: Paper) -> Difference | None:
     public = Decision.objects.open().settled().exclude(agenda_item__meeting=paper.meeting_id)
     before = public.filter(body=paper.meeting.body_id, recorded_at__lt=paper.published_at or timezone.now())
     return text_diff.since_last(before, paper.pin)
+
+
+def validate_not_removed(paper: Paper) -> list[str]:
+    if not paper.is_removed:
+        return []
+    return [
+        ErrorDetail(f"Paper {paper.number} has been removed. Attach a new paper if you need one.", code="paper_removed")
+    ]
+
+
+def validate_not_confirmed(item: AgendaItem) -> list[str]:
+    if not Decision.objects.settled().filter(agenda_item=item).exists():
+        return []
+    message = f"The papers for item {item.number} cannot be changed because its decision has been confirmed."
+    return [ErrorDetail(message, code="decision_confirmed")]
 
 
 def validate_integrity(paper: Paper) -> list[str]:

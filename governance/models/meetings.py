@@ -293,7 +293,7 @@ class PaperQuerySet(GovernedQuerySet):
 
     def unpublished(self) -> "PaperQuerySet":
         """Return unpublished papers that have content. Papers marked "to follow" are already on the agenda by title."""
-        return self.filter(published_at=None).exclude(pin=None, file=None)
+        return self.filter(published_at=None, is_removed=False).exclude(pin=None, file=None)
 
 
 class Paper(Ledgered):
@@ -315,6 +315,7 @@ class Paper(Ledgered):
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     is_background = models.BooleanField("background paper", default=False)
     is_supplementary = models.BooleanField("supplementary", default=False)
+    is_removed = models.BooleanField("removed before publication", default=False)
     published_at = models.DateTimeField(null=True, blank=True)
     replaces = models.OneToOneField("self", null=True, blank=True, on_delete=models.PROTECT, related_name="replaced_by")
 

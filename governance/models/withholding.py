@@ -9,6 +9,7 @@ from simple_history.models import HistoricalRecords
 from governance.models.base import Ledgered
 from governance.models.bodies import Person
 from governance.models.redaction.columns import WITHHELD
+from governance.models.redaction.paper_files import FILE_PART
 
 
 class Withholding(Ledgered):
@@ -50,7 +51,8 @@ class Withholding(Ledgered):
     def notice(self) -> str:
         """The text shown in place of the withheld text."""
         day = date_format(timezone.localdate(self.withheld_at), "j F Y")
-        opening = f"Part {WITHHELD}" if self.part else WITHHELD.capitalize()
+        is_partial = self.part not in ("", FILE_PART)
+        opening = f"Part {WITHHELD}" if is_partial else WITHHELD.capitalize()
         return f"{opening} {day}: {self.get_ground_display().lower()}."
 
 

@@ -26,22 +26,29 @@ def withhold(
     """Replace the field `part`, or all the row's text, with a notice for the public."""
     with chain.write_transaction():
         raise_if_errors(validate_withholding(subject=subject, ground=ground, part=part, by=by))
-        withholding = Withholding(
-            subject=subject_of(subject),
-            part=part,
-            ground=ground,
-            note=note,
-            withheld_at=timezone.now(),
-            withheld_by=by,
-        )
-        chain.save_with_entry(withholding, action="withholding.made", by=by)
-        for other in _copies_on_other_agendas(subject):
-            copy_redactions(came_from=subject, onto=other, by=by)
-            send_changed_signals(other)
-        if isinstance(subject, Membership):
-            _anonymize_seats(subject.person, by)
-        send_changed_signals(subject)
-        return withholding
+        return record_redaction(subject=subject, ground=ground, part=part, note=note, by=by)
+
+
+def record_redaction(
+    *, subject: models.Model, ground: Withholding.Ground, part: str, note: str, by: Person
+) -> Withholding:
+    """Save a redaction and its copies, in the transaction of an action that has checked who may make it."""
+    withholding = Withholding(
+        subject=subject_of(subject),
+        part=part,
+        ground=ground,
+        note=note,
+        withheld_at=timezone.now(),
+        withheld_by=by,
+    )
+    chain.save_with_entry(withholding, action="withholding.made", by=by)
+    for other in _copies_on_other_agendas(subject):
+        copy_redactions(came_from=subject, onto=other, by=by)
+        send_changed_signals(other)
+    if isinstance(subject, Membership):
+        _anonymize_seats(subject.person, by)
+    send_changed_signals(subject)
+    return withholding
 
 
 def validate_withholding(

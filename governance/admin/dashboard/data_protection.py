@@ -1,17 +1,23 @@
-"""Tasks about erasure, disposal and legal holds."""
+"""Tasks about erasure, disposal, takedowns and legal holds."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 
+from django.urls import reverse
 from django.utils import timezone
 
+from governance import permissions
 from governance.admin.dashboard.tasks import Task, TaskSource
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import dispose, erase
+from governance.meetings import papers
 from governance.models import (
     ErasureRequest,
+    Paper,
     Person,
 )
+
+TAKEDOWN_LISTED_FOR = timedelta(days=14)
 
 
 def erasure_tasks(person: Person) -> TaskSource:
@@ -40,6 +46,21 @@ def legal_hold_tasks(person: Person, on: date) -> TaskSource:
             yield Task(hold.until or on, sentence, "Review", hold)
 
     return TaskSource(holds, build)
+
+
+def takedown_tasks(on: date) -> TaskSource:
+    """Find the papers that clerks took down recently, in case the email did not arrive."""
+    recent = papers.active_takedowns().filter(withheld_at__date__gte=on - TAKEDOWN_LISTED_FOR)
+    takedowns = recent.exclude(withheld_by__in=permissions.monitoring_officers())
+
+    def build() -> Iterator[Task]:
+        for takedown in takedowns:
+            paper = Paper.objects.get(pk=takedown.subject.partition(":")[2])
+            sentence = f"The clerk took down paper {paper.number}: {paper.meeting}"
+            url = reverse("governance_admin:record", args=["paper", paper.pk])
+            yield Task(timezone.localdate(takedown.withheld_at), sentence, "Review", paper.meeting, url)
+
+    return TaskSource(takedowns, build)
 
 
 def _subject_label(subject: str) -> str:

@@ -36,6 +36,8 @@ def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
     ]
     if any(appointment.post in erase.OFFICERS for appointment in appointments):
         sources += [data_protection.erasure_tasks(person), data_protection.legal_hold_tasks(person, on)]
+    if any(appointment.post == Post.MONITORING_OFFICER for appointment in appointments):
+        sources.append(data_protection.takedown_tasks(on))
     return sorted(collect_tasks(person, sources), key=lambda task: task.on)
 
 

@@ -150,11 +150,6 @@ class SupplyForm(BaseActionForm):
     file = build_file_field(label="File")
 
 
-class CorrectPaperForm(BaseActionForm):
-    file = build_file_field(label="Corrected paper")
-    why = forms.CharField(widget=textarea(2), label="Reason for correction")
-
-
 class AmendItemForm(ActionModelForm):
     number = forms.IntegerField(
         min_value=1, required=False, label="Item number", help_text="The other items will be renumbered."

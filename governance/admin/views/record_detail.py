@@ -14,12 +14,14 @@ from governance.audit import field_changes, timeline
 from governance.ledger import registry as ledger_registry
 from governance.ledger import visibility
 from governance.ledger.serializers import serialize_redacted, subject_of
+from governance.meetings import papers
 from governance.models import (
     Body,
     CallIn,
     ConsultationComment,
     ConsultationResponse,
     KeptFile,
+    Paper,
     Person,
     PinnedFile,
     ReportingLink,
@@ -30,7 +32,7 @@ from governance.models import (
 from governance.models.base import Ledgered
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
 from governance.models.redaction.reader import redacted
-from governance.public.views.documents import serve_file
+from governance.public.views.documents import serve_file, serve_unredacted_file
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction import references
 
@@ -58,7 +60,7 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         facts=_field_values(row),
         public=_public_values(row),
         withheld=Withholding.objects.filter(subject=subject_of(row)),
-        files=_file_links(row) if redaction_permissions.can_open_files(row, request.user) else [],
+        files=_file_links(row) if _offers_files(request, row) else [],
         related=_related_records(row) if is_information_officer(request) else [],
         available_actions=action_registry.get_available(
             action_registry.get_kind(row), row, get_current_person(request)
@@ -75,6 +77,8 @@ def file(request: HttpRequest, kind: str, pk: int, column: str) -> FileResponse:
     stored = row if isinstance(row, PinnedFile) else kept_file
     if row is None or stored is None or not redaction_permissions.can_open_files(row, request.user):
         raise Http404
+    if _reviews_paper(request, row):
+        return serve_unredacted_file(stored)
     return serve_file(stored)
 
 
@@ -87,6 +91,17 @@ def withhold(request: HttpRequest) -> HttpResponse:
         return redirect(reverse("governance_admin:act", args=[action_registry.get_kind(row), row.pk, "withhold"]))
     crumb = ("Redactions", reverse("governance_admin:register-withheld"))
     return render_admin(request, "data_protection/withhold", "Redact a record", crumb, form=reference_form)
+
+
+def _reviews_paper(request: HttpRequest, row: Model) -> bool:
+    """Return whether the row is a paper that the user may open while it is withheld."""
+    return isinstance(row, Paper) and is_information_officer(request)
+
+
+def _offers_files(request: HttpRequest, row: Model) -> bool:
+    if isinstance(row, Paper) and papers.public_file(row) is None:
+        return _reviews_paper(request, row)
+    return redaction_permissions.can_open_files(row, request.user)
 
 
 def _field_values(row: Model) -> list[tuple[str, str]]:

@@ -11,6 +11,7 @@ from governance.documents import implications, workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import emails, papers
+from governance.meetings.actions import takedowns
 from governance.models import (
     CLOSED,
     Access,
@@ -71,13 +72,7 @@ def validate_paper(
 ) -> list[str]:
     meeting = agenda_item.meeting
     errors = _validate_clerk(meeting, by) + agenda.validate_on_agenda(agenda_item) + _validate_meeting_state(meeting)
-    if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
-        errors.append(
-            ErrorDetail(
-                f"The papers for item {agenda_item.number} cannot be changed because its decision has been confirmed.",
-                code="decision_confirmed",
-            )
-        )
+    errors += papers.validate_not_confirmed(agenda_item)
     if title is not None and not title.strip():
         errors.append(ErrorDetail("Enter a title for the paper.", code="title_required"))
     if file and pin:
@@ -104,7 +99,7 @@ def supply_paper(*, paper: Paper, file: KeptFile, by: Person) -> Paper:
 
 
 def validate_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -> list[str]:
-    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file)
+    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file) + papers.validate_not_removed(paper)
     if not papers.is_to_follow(paper):
         errors.append(
             ErrorDetail(
@@ -115,16 +110,25 @@ def validate_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -
     return errors
 
 
-def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Paper:
-    """Replace a paper with a corrected one. The old paper stays readable."""
+def correct_paper(
+    *, paper: Paper, file: KeptFile, why: str, by: Person, title: str = "", take_down: bool = False
+) -> Paper:
+    """Replace a paper with a corrected one. Its last published version stays readable unless `take_down` is set.
+
+    `title` defaults to the old title or, if that was only the file's name, to the new file's name.
+    """
     with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
         raise_if_errors(validate_correction(paper=paper, file=file, why=why, by=by))
+        if take_down and (published := papers.get_readable_version(paper)):
+            takedowns.take_down_paper(paper=published, reason=why, by=by)
+            # The reason may say what was private, so it is stored only with the redaction.
+            why = f"Paper {published.number} was taken down."
         corrected = Paper(
             meeting=paper.meeting,
             number=_next_number(paper.meeting),
             agenda_item=paper.agenda_item,
-            title=paper.title,
+            title=title.strip() or papers.get_own_title(paper) or file.name,
             file=file,
             access=paper.access,
             is_background=paper.is_background,
@@ -136,7 +140,7 @@ def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Pape
 
 def validate_correction(*, paper: Paper, by: Person, file: KeptFile | None = None, why: str | None = None) -> list[str]:
     """Validate a correction. A submitted snapshot can only be changed by resubmitting the edition."""
-    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file)
+    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file) + papers.validate_not_removed(paper)
     if paper.pin_id:
         errors.append(
             ErrorDetail(

@@ -121,7 +121,14 @@ def _edition(document: str, edition: str) -> Edition:
 
 def serve_file(file: PinnedFile | KeptFile) -> FileResponse:
     """Serve a stored file under its own name. Raise Http404 if it is redacted or does not match its hash."""
-    if report_files.is_withheld(file) or not storage.is_intact(file.sha256):
+    if report_files.is_withheld(file):
+        raise Http404
+    return serve_unredacted_file(file)
+
+
+def serve_unredacted_file(file: PinnedFile | KeptFile) -> FileResponse:
+    """Serve a stored file even if it is redacted, for an officer who must decide whether to restore or erase it."""
+    if not storage.is_intact(file.sha256):
         raise Http404
     return FileResponse(
         open_without_location(storage.path(file.sha256)),

@@ -8,10 +8,20 @@ from governance.admin.forms.attendance import ApologiesForm
 from governance.admin.forms.base import ReasonForm
 from governance.admin.forms.decisions import MakePublicForm
 from governance.admin.forms.work_programme import DraftAgendaForm, RecurringItemsForm
+from governance.admin.papers import forms as paper_forms
 from governance.admin.views.actions.base import GovernanceAction, store_uploads
 from governance.imports.actions import meetings
 from governance.lib import dates
-from governance.meetings.actions import action_items, apologies, base, papers, private_session, schedule, work_programme
+from governance.meetings.actions import (
+    action_items,
+    apologies,
+    base,
+    papers,
+    private_session,
+    schedule,
+    takedowns,
+    work_programme,
+)
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Person, WorkItem
@@ -19,6 +29,14 @@ from governance.rules import agenda, exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import MeetingState
 from signpost.errors import ErrorDetail
+
+
+def _describe_old_version(data: dict[str, Any]) -> str:
+    if "take_down" not in data:
+        return ""
+    if data["take_down"]:
+        return f" The old version has been taken down. {paper_forms.describe_oversight()}"
+    return " The old version can still be read."
 
 
 def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
@@ -287,12 +305,38 @@ PAPER = {
     ),
     "correct": GovernanceAction(
         "Replace paper",
-        "Replaced: {about}.",
+        "Replaced: {about}. Publish the papers to issue the new version.",
         papers.correct_paper,
         "paper",
         papers.validate_correction,
-        form=forms.CorrectPaperForm,
+        form=paper_forms.CorrectPaperForm,
         to_kwargs=store_uploads,
+        get_warning=_describe_old_version,
+    ),
+    "remove": GovernanceAction(
+        "Remove paper",
+        "Removed: {about}.",
+        takedowns.remove_paper,
+        "paper",
+        takedowns.validate_removal,
+        form=paper_forms.RemovePaperForm,
+    ),
+    "take-down": GovernanceAction(
+        "Take down now",
+        "The paper has been taken down.",
+        takedowns.take_down_paper,
+        "paper",
+        takedowns.validate_takedown,
+        form=paper_forms.TakeDownForm,
+        get_warning=lambda data: f" {paper_forms.describe_oversight()}",
+    ),
+    "restore": GovernanceAction(
+        "Restore paper",
+        "Restored: {about}.",
+        takedowns.restore_paper,
+        "paper",
+        takedowns.validate_restoration,
+        form=paper_forms.RestorePaperForm,
     ),
 }
 MINUTES = {

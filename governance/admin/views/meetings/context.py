@@ -125,6 +125,7 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         is_email_off=emails_members and not settings.CAN_SEND_EMAIL,
         without_email=emails.find_members_without_email(meeting) if emails_members else [],
         readable_papers=_get_readable_papers(request, meeting),
+        taken_down_papers=papers.list_taken_down(meeting),
         withheld_papers=papers.list_withheld(meeting),
         to_take=attendance_blockers,
         attendance=rows,
@@ -234,7 +235,7 @@ def _recorded_attendance(meeting: Meeting) -> list[Attendance]:
 
 
 def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None) -> ItemActions:
-    attached = papers.current_papers(item.meeting).filter(agenda_item=item)
+    attached = papers.for_item(item)
     declared = item.interests.select_related("membership__person").order_by("pk")
     return ItemActions(
         interests=[(each, action_registry.get_available("interest", each, by, names=("void",))) for each in declared],

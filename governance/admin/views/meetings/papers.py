@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from governance.admin.base import read_only_view, render_admin
 from governance.admin.views.meetings.context import crumb
+from governance.meetings import papers
 from governance.models import Paper
 from governance.public.views.documents import serve_file
 from governance.redaction import permissions as redaction_permissions
@@ -17,6 +18,8 @@ def open_paper(request: HttpRequest, pk: int) -> HttpResponseBase:
     paper = get_object_or_404(Paper.objects.select_related("meeting__body", "file", "pin"), pk=pk)
     if not redaction_permissions.can_open_files(paper, request.user):
         return redirect("governance:paper", paper.meeting_id, paper.number)
+    if paper.file and papers.is_taken_down(paper):
+        return redirect("governance_admin:record", "paper", paper.pk)
     if paper.file:
         return serve_file(paper.file)
     if paper.pin is None:

@@ -1,0 +1,40 @@
+"""Hide the names that a withheld file goes by: its paper's title and its file name."""
+
+from django.apps import apps
+
+from governance.models.redaction.related_rows import by_kind
+
+# The part of a paper that is withheld when its file is taken down.
+FILE_PART = "file"
+
+
+def with_file_names(parts: dict[str, dict[str, str]]) -> dict[str, dict[str, str]]:
+    """Return the notices by subject and field, extended to the names of withheld files.
+
+    Do not search other rows for these names. The agenda item and a corrected paper often have the same ones.
+    """
+    extended = {subject: dict(notices) for subject, notices in parts.items()}
+    for notices in extended.values():
+        if FILE_PART in notices:
+            notices.setdefault("", notices[FILE_PART])
+
+    for file, owner in _find_files(by_kind(parts)).items():
+        notice = next(iter(parts[owner].values()))
+        extended.setdefault(file, {}).setdefault("name", notice)
+    return extended
+
+
+def _find_files(ids: dict[str, list[int]]) -> dict[str, str]:
+    """Map the subject of each file of these papers and snapshots to its owner's subject."""
+    uploads = apps.get_model("governance", "KeptFile")._base_manager
+    attachments = apps.get_model("governance", "PinnedFile")._base_manager
+    owners = {}
+
+    # Match by content, because each attempt to upload a file is recorded.
+    papers_by_hash = dict(uploads.filter(papers__in=ids.get("paper", ())).values_list("sha256", "papers"))
+    for pk, sha256 in uploads.filter(sha256__in=papers_by_hash).values_list("pk", "sha256"):
+        owners[f"keptfile:{pk}"] = f"paper:{papers_by_hash[sha256]}"
+
+    for pk, pin in attachments.filter(pin__in=ids.get("pin", ())).values_list("pk", "pin"):
+        owners[f"pinnedfile:{pk}"] = f"pin:{pin}"
+    return owners

@@ -1,0 +1,192 @@
+"""Removing, taking down and restoring a wrong paper."""
+
+from datetime import timedelta
+from io import BytesIO
+
+import docx
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.dashboard import todo
+from governance.admin.papers.forms import describe_oversight
+from governance.exceptions import ActionError
+from governance.files.actions import store_file
+from governance.meetings.actions import agenda, papers, schedule, takedowns
+from governance.meetings.papers import current_papers, is_taken_down
+from governance.models import Post
+from governance.packs.content import load_content
+from tests import answers
+from tests.errors import raises_code
+from tests.factories import governance as making
+from tests.governance.support import officers
+from tests.governance.support.public_pages import crawl, text_at, urls_containing
+
+TITLE = "Transport budget outturn"
+
+
+@pytest.fixture(scope="module")
+def module_data(submitted_edition_data):
+    return submitted_edition_data
+
+
+@pytest.fixture
+def by(send_board):
+    return send_board.clerk
+
+
+@pytest.fixture
+def meeting(send_board, by, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=by)
+
+
+@pytest.fixture
+def unpublished(meeting, by):
+    document = docx.Document()
+    document.add_paragraph("Kit Fallow was excluded.")
+    output = BytesIO()
+    document.save(output)
+    file = store_file(name="Fallow.docx", data=output.getvalue(), by=by)
+    item = agenda.list_item(meeting=meeting, title=TITLE, by=by)
+    return papers.attach_paper(agenda_item=item, title=TITLE, file=file, by=by)
+
+
+@pytest.fixture
+def paper(unpublished, meeting, by):
+    papers.publish_papers(meeting=meeting, by=by)
+    unpublished.refresh_from_db()
+    return unpublished
+
+
+def replace(paper, by, name="right.txt", **options):
+    file = store_file(name=name, data=name.encode(), by=by)
+    return papers.correct_paper(paper=paper, file=file, why="Wrong file.", by=by, **options)
+
+
+def action_url(paper, name):
+    return reverse("governance_admin:act", args=["paper", paper.pk, name])
+
+
+def file_url(paper):
+    return reverse("governance:paper-file", args=[paper.meeting_id, paper.number, paper.file.name])
+
+
+@pytest.mark.slow
+def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meeting, paper, by):
+    corrected = replace(paper, by)
+    papers.publish_papers(meeting=meeting, by=by)
+    with making.clock(timezone.now() + timedelta(days=22)):
+        schedule.hold_meeting(meeting=meeting, by=by)
+        making.record(send_board, paper.agenda_item)
+        assert f"/meetings/{meeting.pk}/pack.pdf" in urls_containing(crawl(client), "Fallow")
+        clerk = officers.signed_in(by, role="Governance officer")
+        assert action_url(paper, "take-down") in text_at(clerk, reverse("governance_admin:meeting", args=[meeting.pk]))
+
+        clerk.post(action_url(paper, "take-down"), {"reason": "It names Kit Fallow."})
+
+        pages = crawl(client)
+    assert urls_containing(pages, "Fallow") == []
+    assert f"Paper 2: {TITLE}" in pages[f"/meetings/{meeting.pk}/"]
+    assert file_url(corrected) in pages
+
+
+def test_monitoring_officer_is_told_reads_the_paper_and_restores_it(
+    client, paper, by, mailoutbox, django_capture_on_commit_callbacks
+):
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    with django_capture_on_commit_callbacks(execute=True):
+        takedowns.take_down_paper(paper=paper, reason="It names Kit Fallow.", by=by)
+
+    (task,) = todo.get_tasks(officer)
+    (email,) = [each for each in mailoutbox if each.to == [officer.user.email]]
+    assert task.url in email.body
+    assert "Fallow" not in email.body
+    browser = officers.signed_in(officer, role="Monitoring officer")
+    assert "It names Kit Fallow." in text_at(browser, task.url)
+    original = reverse("governance_admin:record-file", args=["paper", paper.pk, "file"])
+    assert "Fallow" in answers.response_text(browser.get(original))
+    assert officers.signed_in(by, role="Governance officer").get(original).status_code == 404
+    with raises_code(ActionError, "not_monitoring_officer"):
+        takedowns.restore_paper(paper=paper, reason="Invented.", by=by)
+
+    browser.post(action_url(paper, "restore"), {"reason": "The name is invented."})
+
+    assert "Fallow" in answers.response_text(client.get(file_url(paper)))
+    assert todo.get_tasks(officer) == []
+
+
+def test_clerk_is_told_when_nobody_will_be_emailed(by, settings):
+    assert "no monitoring officer" in describe_oversight()
+    making.council_officer(Post.MONITORING_OFFICER)
+    settings.CAN_SEND_EMAIL = False
+    assert "cannot send email" in describe_oversight()
+
+
+@pytest.mark.parametrize(("answer", "count", "is_served"), [("", 1, True), ("no", 2, True), ("yes", 2, False)])
+def test_replacing_asks_whether_to_take_down(client, paper, by, answer, count, is_served):
+    data = {"file": SimpleUploadedFile("right.txt", b"Right"), "why": "Wrong file.", "take_down": answer}
+
+    officers.signed_in(by, role="Governance officer").post(action_url(paper, "correct"), data)
+
+    assert paper.meeting.papers.count() == count
+    assert client.get(file_url(paper)).getvalue().startswith(b"PK") == is_served
+
+
+def test_wrong_supplement_is_emptied_and_its_file_name_is_not_inherited(meeting, paper, by):
+    file = store_file(name="Quill.txt", data=b"Private", by=by)
+    late = papers.attach_paper(agenda_item=paper.agenda_item, file=file, by=by)
+    papers.publish_papers(meeting=meeting, by=by)
+
+    assert replace(late, by, take_down=True).title == "right.txt"
+    assert file.sha256 not in repr(load_content(meeting.pk, "supplement-1"))
+
+
+def test_takedown_follows_a_paper_to_another_agenda(meeting, paper, by):
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+    later = schedule.schedule_meeting(body=meeting.body, starts_at=meeting.starts_at + timedelta(days=7), by=by)
+    item = agenda.list_item(meeting=later, title=TITLE, by=by)
+
+    (copy,) = papers.carry_papers(item=paper.agenda_item, onto=item, by=by)
+
+    assert is_taken_down(copy)
+
+
+def test_private_title_is_hidden_where_it_is_repeated(client, meeting, paper, by):
+    takedowns.take_down_paper(paper=paper, reason="Private.", is_title_private=True, by=by)
+
+    assert TITLE not in text_at(client, f"/meetings/{meeting.pk}/")
+
+
+def test_submitted_draft_can_be_taken_down_but_not_removed(client, meeting, submission, by):
+    paper = agenda.list_item(meeting=meeting, submission=submission, by=by).papers.get()
+    with raises_code(ActionError, "paper_is_submitted_version"):
+        takedowns.remove_paper(paper=paper, by=by)
+    papers.publish_papers(meeting=meeting, by=by)
+
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+
+    assert "Every child is heard." not in text_at(client, f"/meetings/{meeting.pk}/papers/1/")
+
+
+def test_only_the_clerk_takes_down_a_published_paper_once(send_board, paper, by):
+    with raises_code(ActionError, "paper_published"):
+        takedowns.remove_paper(paper=paper, by=by)
+    with raises_code(ActionError, "not_clerk"):
+        takedowns.take_down_paper(paper=paper, reason="Private.", by=send_board.lead)
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+    with raises_code(ActionError, "already_withheld"):
+        takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+
+
+def test_removing_a_correction_goes_back_to_the_published_version(meeting, paper, by):
+    second = replace(paper, by)
+    third = replace(second, by, "third.txt")
+
+    takedowns.remove_paper(paper=third, by=by)
+
+    assert list(current_papers(meeting)) == [paper]
+    assert not papers.has_unpublished(meeting)
+    with raises_code(ActionError, "paper_removed"):
+        replace(third, by)
