@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('governance', '0044_action_reference'),
+        ('governance', '0045_private_links'),
     ]
 
     operations = [
