@@ -12,6 +12,7 @@ from django.utils.cache import add_never_cache_headers
 from django.utils.deprecation import MiddlewareMixin
 
 from cms.middleware.unsaved_forms import describe_form
+from signpost.inputs.limits import MB
 
 SQLITE_FULL = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE)
 POSTGRESQL_FULL = "53100"
@@ -47,6 +48,8 @@ def is_disk_full(error: BaseException | None) -> bool:
 
 def render_disk_full(request: HttpRequest, *, form: dict[str, Any] | None = None) -> HttpResponse:
     """Render without the database, which may not open."""
+    while request.read(MB):
+        pass  # A browser whose upload is cut short shows a connection error instead of the response.
     match = request.resolver_match
     if request.method == "POST" and match and match.view_name in MULTIPLE_UPLOAD_VIEWS:
         return JsonResponse({"success": False, "error_message": UPLOAD_ERROR})
