@@ -54,10 +54,14 @@ def filled(request, own_index, settings, cluster_index):
 def test_totals_and_facets_match_and_top_results_overlap(filled, record_property):
     embedded, cluster = filled
     alike = {3: 0.0, DEEP: 0.0}
-    asked: list[SearchRequest] = [read_parameters(QueryDict(f"q={query}")).request for query in questions()]
-    asked += [replace(request, sort=sort) for request in asked[::5] for sort in ("az", "near", "soonest")]
+    cases = [(query, None) for query in questions()]
+    cases += [(query, sort) for query in questions()[::5] for sort in ("az", "near", "soonest")]
     # A smaller sample is enough for the large directory.
-    asked = asked[:: 19 if len(list(embedded.held())) == LISTINGS else 7]
+    step = 19 if len(list(embedded.held())) == LISTINGS else 7
+    asked: list[SearchRequest] = []
+    for query, sort in cases[::step]:
+        request = read_parameters(QueryDict(f"q={query}")).request
+        asked.append(replace(request, sort=sort or request.sort))
     asked += [read_parameters(QueryDict(f"q=club+{words}")).request for words in ("no parents staying", "without ehcp")]
     asked += [
         read_parameters(QueryDict(f"q={words}")).request for words in ("primary schools", "nursery", "autism unit")
