@@ -45,6 +45,10 @@ ARGUMENTS = [
     "--disable-component-update",
     "--disable-sync",
     "--no-first-run",
+    # RenderDocument makes a new frame for every page, which is slow. This replaces Playwright's list, so the rest are
+    # those of its features that affect a headless page.
+    "--disable-features=RenderDocument,PaintHolding,AvoidUnnecessaryBeforeUnloadCheckSync,HttpsUpgrades,"
+    "AvoidCorsURLLoaderRestartOnRedirect,DestroyProfileOnBrowserClose,ThirdPartyStoragePartitioning",
 ]
 BACKEND = "allauth.account.auth_backends.AuthenticationBackend"
 # In milliseconds. Generous, so that a busy machine does not cause failures.
