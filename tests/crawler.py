@@ -4,11 +4,20 @@ import re
 from urllib.parse import urljoin, urlsplit
 
 from django.db import connection
-from django.test.utils import CaptureQueriesContext
 
 # Every listing has these URLs, so a sample of each is enough.
 PER_LISTING = ("/calendar.ics", "/providers/claim/")
 SAMPLE_SIZE = 10
+
+
+class QueryCounter:
+    """Cheaper than Django's query log, which formats every statement."""
+
+    count = 0
+
+    def __call__(self, execute, *arguments):
+        self.count += 1
+        return execute(*arguments)
 
 
 def crawl(client):
@@ -16,10 +25,11 @@ def crawl(client):
     queue, seen = ["/"], {"/"}
     while queue:
         path = queue.pop()
-        with CaptureQueriesContext(connection) as queries:
+        counter = QueryCounter()
+        with connection.execute_wrapper(counter):
             response = client.get(path)
         html = response.content.decode() if response.headers["Content-Type"].startswith("text/html") else ""
-        yield path, response, html, len(queries)
+        yield path, response, html, counter.count
         for link in re.findall(r'href="([^"]+)"', html):
             target = _public_path(urljoin(path, link))
             if target and target not in seen and not _is_sampled(target, seen):
