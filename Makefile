@@ -11,7 +11,7 @@ export PORT
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove prove-slow prove-postgresql check docs screenshots bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs screenshots bench cluster lock assets
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -83,15 +83,9 @@ test-machines: $(VENV)/installed-dev ## Two web machines that share a temporary 
 test-package: $(VENV)/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo
 	$(BIN)/python -m ops.check_package
 
-prove: $(VENV)/installed-dev ## What test-all adds to test
-	@$(MAKE) --no-print-directory prove-slow
-	@$(MAKE) --no-print-directory prove-postgresql
-
 # The cluster and package checks spend much of their time waiting or on one core, so they run beside a long suite.
-prove-slow: $(VENV)/installed-dev
+prove: $(VENV)/installed-dev ## What test-all adds to test
 	@$(MAKE) --no-print-directory -j2 test-slow test-cluster test-machines
-
-prove-postgresql: $(VENV)/installed-dev
 	@$(MAKE) --no-print-directory -j2 test-postgresql test-package
 
 check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
