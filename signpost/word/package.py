@@ -65,7 +65,7 @@ class Package:
         self._elements += data.count(b"<") - data.count(b"</")
         if self._elements > limits.MAX_WORD_ELEMENTS:
             raise LimitError("has too much text and formatting", code="too_much_text")
-        data = _STRICT_NAMESPACE.sub(rb"http://schemas.openxmlformats.org/\1/2006/", data)
+        data = convert_strict(data)
         root = etree.fromstring(data, etree.XMLParser(resolve_entities=False, remove_comments=True, remove_pis=True))
         if root.getroottree().docinfo.doctype:
             raise ValueError("Word files have no document type declaration.")
@@ -83,6 +83,10 @@ class Package:
             elif part := self._names.get(path.lstrip("/").lower()):
                 self.parts[key] = part
                 self._parts_by_type.setdefault(part_type, []).append(part)
+
+
+def convert_strict(xml: bytes) -> bytes:
+    return _STRICT_NAMESPACE.sub(rb"http://schemas.openxmlformats.org/\1/2006/", xml)
 
 
 def _check_signature(data: bytes) -> None:

@@ -9,6 +9,7 @@ from docx.text.paragraph import Paragraph
 
 from signpost.exports.word.elements import Element, make, remove_all
 from signpost.exports.word.styles import Styles
+from signpost.word.elements import parse_points
 
 A4 = Mm(210), Mm(297)
 MARGIN = Mm(22)
@@ -17,6 +18,7 @@ CONTENT = ".//w:t[normalize-space()] | .//w:drawing | .//w:pict | .//w:object | 
 
 def set_paper(document: WordFile) -> int:
     """Make every section A4, and return the width of the last one's text in twentieths of a point."""
+    _round_lengths(document)
     for section in document.sections:
         is_landscape = (section.page_width or 0) > (section.page_height or 0)
         section.page_width, section.page_height = reversed(A4) if is_landscape else A4
@@ -25,6 +27,13 @@ def set_paper(document: WordFile) -> int:
         if getattr(last, side) is None:
             setattr(last, side, MARGIN)
     return int(last.page_width.twips - last.left_margin.twips - last.right_margin.twips)
+
+
+def _round_lengths(document: WordFile) -> None:
+    """Google Docs writes margins such as "1133.8582677165355", which python-docx cannot read."""
+    for length in document.element.xpath("//w:pgMar/@* | //w:pgSz/@w:w | //w:pgSz/@w:h"):
+        twips = round(parse_points(length) * 20)
+        length.getparent().set(length.attrname, str(twips))
 
 
 def fill_margins(document: WordFile, styles: Styles, *, name: str, marking: str) -> None:

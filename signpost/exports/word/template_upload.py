@@ -17,7 +17,7 @@ from signpost.exports.word.styles import Styles
 from signpost.exports.word.template import PARSE_ERRORS
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
-from signpost.word.package import Package
+from signpost.word.package import Package, convert_strict
 
 _DOTX = b"application/vnd.openxmlformats-officedocument.wordprocessingml.template.main+xml"
 _DESIGN_PARTS = {"officeDocument", "styles", "numbering", "settings", "theme", "fontTable"}
@@ -29,6 +29,7 @@ def prepare_template(data: bytes) -> bytes:
     """Return a .docx with no text, given a .docx or .dotx. Raises UnreadableInputError with advice for the user."""
     try:
         document = Document(_as_docx(Package(data).archive))
+        document.element.attrib.pop(qn("w:conformance"), None)
         _keep_main_section(document.element.body)
         _remove_other_parts(document)
         document.save(file := BytesIO())
@@ -48,10 +49,12 @@ def prepare_template(data: bytes) -> bytes:
 
 
 def _as_docx(source: ZipFile) -> BytesIO:
-    """A .dotx differs only in its content type, which python-docx refuses."""
+    """A .dotx differs in its content type, and a Strict file in its namespaces. python-docx refuses both."""
     with ZipFile(file := BytesIO(), "w") as copy:
         for name in dict.fromkeys(source.namelist()):
             data = source.read(name)
+            if name.endswith((".xml", ".rels")):
+                data = convert_strict(data)
             is_index = name == "[Content_Types].xml"
             copy.writestr(name, data.replace(_DOTX, CONTENT_TYPE.WML_DOCUMENT_MAIN.encode()) if is_index else data)
     return file

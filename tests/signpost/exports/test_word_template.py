@@ -15,6 +15,7 @@ from signpost.exports.word.elements import make
 from signpost.exports.word.styles import set_numbering
 from signpost.exports.word.template_upload import prepare_template
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.word.reader import read_word
 
 AGENDA = Outline("Agenda", "", (Heading("1. Apologies"),))
 
@@ -112,3 +113,22 @@ def test_a_damaged_template_is_rejected():
         with pytest.raises(UnreadableInputError) as raised:
             prepare_template(data)
         assert raised.value.code == "damaged"
+
+
+@pytest.mark.parametrize("margin", [b"1133.8582677165355", b"56.7pt"])
+def test_fractional_margins_are_rounded(render, margin):
+    own = replace_in(save(Document()), b'w:left="1800"', b'w:left="%s"' % margin)
+
+    assert render(own).sections[0].left_margin.twips == 1134
+
+
+def test_a_strict_file_with_a_renamed_main_part_is_read_and_can_be_a_template(render):
+    own = Document()
+    own.add_heading("Aims")
+    own.part.partname = type(own.part.partname)("/word/document2.xml")
+    data = save(own)
+    for name in (b"wordprocessingml", b"officeDocument", b"drawingml"):
+        data = replace_in(data, b"schemas.openxmlformats.org/%s/2006" % name, b"purl.oclc.org/ooxml/%s" % name)
+
+    assert read_word(data).html == "<h2>Aims</h2>"
+    assert render(data).paragraphs[0].text == "Agenda"
